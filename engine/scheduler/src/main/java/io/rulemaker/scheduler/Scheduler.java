@@ -81,7 +81,6 @@ public final class Scheduler {
         GraphBuilder::build);
   }
 
-  /** Computes the decision for a snapshot. */
   public Decision schedule(ClusterSnapshot snapshot) {
     return decide(observe(snapshot), ScoreListener.NONE);
   }
@@ -95,8 +94,8 @@ public final class Scheduler {
    * Computes the decision for an observed cluster, streaming the transition graph because it may
    * not fit in memory.
    *
-   * @param synapses receives the synapses one at a time, in order; the graph of the returned
-   *     decision has none
+   * @param synapses receives the synapses one at a time, in order; they are omitted from the
+   *     returned decision
    */
   public Decision decide(Cluster cluster, ScoreListener scores, Consumer<Synapse> synapses) {
     return ChangedRuleGuard.run(

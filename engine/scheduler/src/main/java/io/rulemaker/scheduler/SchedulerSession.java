@@ -23,7 +23,6 @@ public final class SchedulerSession {
     this.rules = scheduler.userRules();
   }
 
-  /** Computes the decision for a snapshot. */
   public Decision decide(ClusterSnapshot snapshot) {
     return decide(observe(snapshot, PlacementRecorder.NONE), ScoreListener.NONE);
   }

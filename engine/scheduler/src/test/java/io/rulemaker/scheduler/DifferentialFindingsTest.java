@@ -115,7 +115,7 @@ class DifferentialFindingsTest {
     return found;
   }
 
-  /** F-29: a device's history on one node does not cause other nodes to be unfenced. */
+  /** Changing a device triggers unfencing only on the node where the device runs (F-29). */
   @Test
   void unfencesOnlyNodeRunningChangedDevice() throws Exception {
     String device = "class='stonith' type='fence_xvm'";
@@ -143,8 +143,8 @@ class DifferentialFindingsTest {
   }
 
   /**
-   * F-28: if a device's node is unavailable, other nodes are unfenced in its place only if the
-   * device has changed.
+   * Other nodes are unfenced in place of a device's unavailable node only if the device has changed
+   * (F-28).
    */
   @Test
   void doesNotUnfenceOtherNodesIfDeviceOnLostNodeIsUnchanged() throws Exception {
@@ -196,22 +196,22 @@ class DifferentialFindingsTest {
   }
 
   /**
-   * ST-47, AC-26: an expired failure reschedules an operation only if the failure is the
-   * operation's first history entry.
+   * An expired failure reschedules an operation only if the failure is the operation's first
+   * history entry (ST-47, AC-26).
    */
   @Test
-  void doesNotRescheduleMonitorIfExpiredFailureIsLaterEntry() throws Exception {
+  void doesNotRescheduleMonitorIfExpiredFailureIsNotFirstInOperationHistory() throws Exception {
     assertFalse(actions(afterExpiredFailure(2, 3), "p_monitor_10000").get(0).required());
   }
 
   @Test
-  void reschedulesMonitorIfExpiredFailureIsFirstEntry() throws Exception {
+  void reschedulesMonitorIfExpiredFailureIsFirstInOperationHistory() throws Exception {
     assertTrue(actions(afterExpiredFailure(3, 2), "p_monitor_10000").get(0).required());
   }
 
   /**
-   * CL-42: when choosing an instance to probe, a group split across nodes does not count as
-   * assigned to any node.
+   * A group instance that is split across nodes is not chosen for a probe on any of those nodes
+   * (CL-42).
    */
   @Test
   void probesGroupInstanceThatIsFullyAssignedToNode() throws Exception {
@@ -233,7 +233,7 @@ class DifferentialFindingsTest {
     assertEquals("remote4", probes.get(0).node().name);
   }
 
-  /** OG-39.2: a stop that waited for a connection that cannot start would never run. */
+  /** If the stop waited for a connection that cannot start, the stop would never run (OG-39.2). */
   @Test
   void stopDoesNotWaitForConnectionThatCannotStart() throws Exception {
     String anywhere =
@@ -256,7 +256,7 @@ class DifferentialFindingsTest {
     assertFalse(inputs.contains("bun-1_start_0"), inputs.toString());
   }
 
-  /** BR-10: a required stop without a node would block the start of the container. */
+  /** A required stop without a node would block the start of the container (BR-10). */
   @Test
   void failedConnectionDoesNotStopInactiveContainer() throws Exception {
     String failed =
@@ -279,9 +279,12 @@ class DifferentialFindingsTest {
     assertTrue(actions(decision, "bun-docker-0_start_0").get(0).runnable());
   }
 
-  /** CF-18, CF-36: #default on a clone does not override a value set on its child. */
+  /**
+   * The value {@code #default} on a clone does not override a value set on its child (CF-18,
+   * CF-36).
+   */
   @Test
-  void ancestorDefaultDoesNotOverrideDescendantValue() throws Exception {
+  void defaultKeywordOnCloneDoesNotOverrideChildValue() throws Exception {
     String stopped =
         """
         <clone id="c">
@@ -300,7 +303,7 @@ class DifferentialFindingsTest {
   }
 
   /**
-   * OG-2, OG-30: a constraint that serializes two clones also serializes their paired instances.
+   * A constraint that serializes two clones also serializes their paired instances (OG-2, OG-30).
    */
   @Test
   void serializesInterleavedInstancesOfSerializedClones() throws Exception {
@@ -324,7 +327,7 @@ class DifferentialFindingsTest {
     assertTrue(inputs.contains("pa:0_start_0"), inputs.toString());
   }
 
-  /** F-18: a probe of one group member does not establish the state of the others. */
+  /** Probing one group member does not reveal the state of the other members (F-18). */
   @Test
   void unprobedGroupMemberWaitsForFencing() throws Exception {
     String group =
@@ -350,8 +353,8 @@ class DifferentialFindingsTest {
   }
 
   /**
-   * OG-20.2: probe orderings use the assignments from before flag propagation, when every instance
-   * still has a node.
+   * Probes are ordered using the initial assignments, even if an ordering later unassigns an
+   * instance (OG-20.2).
    */
   @Test
   void ordersProbeBeforeStopOfBlockedInterleavedInstance() throws Exception {

@@ -47,7 +47,7 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
     if (!action.runnable()) {
       return "blocked";
     }
-    // The action is not executed if its resource is unmanaged or it awaits impossible fencing.
+    // The action is skipped if its resource is unmanaged or required fencing is impossible.
     return action.resource instanceof Primitive && !outcome.has(action) ? "not executed" : "done";
   }
 
@@ -110,7 +110,7 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
     };
   }
 
-  /** Returns ": REASON" for the start that follows a stop, or "" if no reason was recorded. */
+  /** Returns the reason for the start that follows a stop, prefixed with ": "; empty if unknown. */
   private static String cause(Action stop) {
     for (Link output : stop.outputs) {
       Action start = output.other;

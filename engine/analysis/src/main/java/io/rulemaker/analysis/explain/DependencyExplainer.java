@@ -57,15 +57,18 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
     }
   }
 
-  /** Returns whether the reason text of another action refers to this action. */
+  /**
+   * Returns whether {@code reason} names {@code action} as the unrunnable action that caused a
+   * block.
+   */
   private static boolean isNamed(Action action, String reason) {
     return action.resource != null
         && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
   }
 
   /**
-   * Returns why the awaited action {@code other} does not run, or null if the cause must be sought
-   * in its predecessors.
+   * Returns why the awaited action {@code other} does not run, or null if the cause lies with one
+   * of its predecessors.
    */
   private String cause(Resource waiting, Action other) {
     if (outcome.isUnreachableFencing(other)) {

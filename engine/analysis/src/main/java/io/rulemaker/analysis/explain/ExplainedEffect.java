@@ -15,7 +15,10 @@ import java.util.Optional;
  */
 public record ExplainedEffect(String subject, String what, String because) {
 
-  /** Returns {@code SUBJECT: why}; empty if there is no reason to report. */
+  /**
+   * Formats the effect as {@code SUBJECT: REASON}, or returns empty if there is no reason to
+   * report.
+   */
   public Optional<String> sentence() {
     return because.isEmpty() ? Optional.empty() : Optional.of(subject + ": " + because);
   }

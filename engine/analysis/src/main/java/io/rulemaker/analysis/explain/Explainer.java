@@ -79,11 +79,11 @@ public final class Explainer {
   }
 
   /**
-   * Returns the obstacle that prevents a resource from running anywhere; empty if it will run, or
-   * if its node scores explain the outcome better.
+   * Returns the obstacle that prevents a resource from running anywhere. Returns an empty string if
+   * the resource will run or only its node scores prevent it.
    *
-   * @param asked true if the explanation was requested for this resource; advice is omitted for its
-   *     children
+   * @param asked true if the user asked about this resource; false for its children, whose text
+   *     omits the advice
    */
   private String obstacle(Resource resource, Reason.Choice choice, boolean asked) {
     boolean nowhere = choice == null ? resource.isCollective() : choice.node() == null;
@@ -126,7 +126,8 @@ public final class Explainer {
   }
 
   /**
-   * Describes the largest contribution to the score difference, if the node was chosen by score.
+   * Describes the largest contribution to the chosen node's lead over the runner-up. Returns an
+   * empty string if scores did not decide the choice.
    */
   private String describeMainContribution(Resource resource, Reason.Choice choice) {
     if (choice == null || choice.by() != Criterion.SCORE || !choice.runnerUp().available()) {
@@ -169,7 +170,6 @@ public final class Explainer {
     return new PlacementOutcomes(cluster, recording, outcome());
   }
 
-  /** Returns the transition outcome, computing it on first use. */
   private TransitionOutcome outcome() {
     if (outcome == null) {
       outcome = new TransitionOutcome(decision);
@@ -187,11 +187,11 @@ public final class Explainer {
   }
 
   /**
-   * Returns the conditions of a resource and, if it should run, the obstacles that prevent it from
-   * running anywhere.
+   * Returns the notes about a resource: the conditions that affect it and, if it should run but
+   * cannot, the obstacles.
    *
-   * @param asked true if the explanation was requested for this resource; notes that apply to a
-   *     whole group are not repeated for its members
+   * @param asked true if the user asked about this resource; false for its children, which do not
+   *     repeat the parent's notes
    */
   private List<String> notes(Resource resource, boolean asked) {
     List<String> notes = new ArrayList<>();

@@ -14,14 +14,12 @@ public final class ExplanationText {
 
   private ExplanationText() {}
 
-  /** Formats the explanation of a resource, including its children and actions. */
   public static List<String> of(ResourceExplanation explanation) {
     ExplanationText text = new ExplanationText();
     text.resource(explanation, "");
     return text.lines;
   }
 
-  /** Formats the explanation of an action. */
   public static List<String> of(ActionExplanation action) {
     ExplanationText text = new ExplanationText();
     text.action(action, "", true);

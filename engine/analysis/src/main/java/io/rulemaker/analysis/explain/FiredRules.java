@@ -82,8 +82,8 @@ record FiredRules(Cluster cluster) {
   }
 
   /**
-   * Returns whether a recorded score source matches the source in a conclusion. For a user policy,
-   * the recorded source has the rule name as a prefix.
+   * Returns whether the score source recorded during placement matches {@code given}, the source
+   * named in a conclusion. The recorded source of a user policy has the rule name as a prefix.
    */
   private static boolean matchesSource(String source, String given) {
     return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);

@@ -83,9 +83,9 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
   }
 
   /**
-   * Returns the primitive that determines whether a resource runs on a node: the first group member
-   * that does not run there, or an unplaced clone instance. Returns null if all instances run
-   * elsewhere.
+   * Returns the primitive that explains why a resource does not run on a node: the first group
+   * member that does not run there, or a clone instance that runs nowhere. Returns null if all
+   * instances run on other nodes.
    */
   private Resource part(Resource resource, Node node) {
     if (resource instanceof Primitive) {
@@ -147,7 +147,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
 
   private void addBan(
       Resource resource, Node node, int score, String source, Set<String> obstacles) {
-    // Skip target-role and derived bans, which are reported separately.
+    // Skip target-role and bans caused by another obstacle: both are reported separately.
     if (score <= -Score.INFINITY
         && !source.equals("target-role")
         && !ScoreSources.isConsequence(source)) {
@@ -194,7 +194,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     collect(primary, node, visited, obstacles);
   }
 
-  /** Names the sources that lowered the node's score, as a suffix; empty if there are none. */
+  /** Returns a "because of" clause naming what lowered the node's score; empty if nothing did. */
   private String describeNegativeContributions(Resource resource, Node node) {
     Set<String> names = new LinkedHashSet<>();
     for (Reason reason : recording.of(resource)) {
@@ -207,7 +207,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     return names.isEmpty() ? "" : " because of " + String.join(", ", names);
   }
 
-  /** Adds constraints that force a resource to another node; returns false if there are none. */
+  /** Adds the constraints that force the resource onto {@code other}. Returns true if any exist. */
   private boolean addForcingConstraints(Resource resource, Node other, Set<String> obstacles) {
     boolean found = false;
     for (Reason.Contribution c : recording.of(resource, Reason.Contribution.class)) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Answers whether a resource runs on a node after the transition. */
+/** Explains whether a resource runs on a node after the transition. */
 final class PlacementOutcomes {
   private final TransitionOutcome outcome;
   private final RestartExplainer restarts;
@@ -133,7 +133,7 @@ final class PlacementOutcomes {
     return missing;
   }
 
-  /** Returns the promotable clone that contains a resource; null if there is none. */
+  /** Returns the promotable clone of a clone, instance or bundle, or null if there is none. */
   static Clone promotable(Resource resource) {
     Clone clone =
         resource instanceof Clone self

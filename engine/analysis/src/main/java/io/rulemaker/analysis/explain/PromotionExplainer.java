@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Explains why an instance of a promotable clone is not promoted. */
 record PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
 
-  /** Returns why the instance that runs or will run on a node is not promoted; never empty. */
+  /** Returns the reasons why the clone's instance on a node is not promoted; never empty. */
   List<String> whyNot(Clone clone, Node place) {
     Node node = instanceNode(clone, place);
     List<String> why = new ArrayList<>();

@@ -9,7 +9,7 @@ import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 public sealed interface Reason {
 
   /**
-   * A score was added to a node; -INFINITY is a veto.
+   * The resource's score on a node was increased or decreased; -INFINITY is a ban.
    *
    * @param source a constraint's id, a policy, or a name such as {@code stickiness}
    */
@@ -31,7 +31,7 @@ public sealed interface Reason {
       return fromDependent ? by.dependent().id : by.primary().id;
     }
 
-    /** Returns whether the colocation excluded the node. */
+    /** Returns whether the colocation banned the resource from the node. */
     boolean vetoes() {
       return before > -Score.INFINITY && after <= -Score.INFINITY;
     }

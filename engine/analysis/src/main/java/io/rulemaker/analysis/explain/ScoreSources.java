@@ -12,8 +12,8 @@ final class ScoreSources {
   static final String NO_CAPACITY = "__limit_utilization__";
 
   /**
-   * Matches score sources that merely result from an unavailable node, a removed instance or a ban
-   * on the whole clone.
+   * Matches the sources of bans that are only a consequence of another obstacle: an unavailable
+   * node, a removed instance or a ban on the whole clone.
    */
   private static final Pattern CONSEQUENCE =
       Pattern.compile("node not available|removed instance|not allowed for .*");
@@ -97,12 +97,11 @@ final class ScoreSources {
     return text > 0 ? source.substring(0, text - 2) : source;
   }
 
-  /** Returns whether a source is a user-defined rule. */
   static boolean isRule(String source) {
     return source.startsWith("rule \"");
   }
 
-  /** Returns the index of the text in {@code rule "name" (file): text}, or 0 if there is none. */
+  /** Returns the index of REASON in {@code rule "NAME" (FILE): REASON}, or 0 if it is absent. */
   private static int ruleTextIndex(String source) {
     int end = isRule(source) ? source.indexOf("): ") : -1;
     return end < 0 ? 0 : end + 3;

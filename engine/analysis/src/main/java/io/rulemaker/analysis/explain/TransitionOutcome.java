@@ -40,7 +40,9 @@ final class TransitionOutcome {
         });
   }
 
-  /** Returns the nodes of a resource and its children, with the highest role on each. */
+  /**
+   * Returns the nodes where a resource runs after the transition, with its highest role on each.
+   */
   Map<Node, Role> of(Resource resource) {
     return PlacementText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
   }

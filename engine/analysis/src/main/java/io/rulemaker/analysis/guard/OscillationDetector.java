@@ -39,8 +39,8 @@ import java.util.stream.IntStream;
  */
 public final class OscillationDetector {
   /**
-   * The maximum number of scheduler runs to simulate. A service that moves in at least half of them
-   * counts as oscillating.
+   * The maximum number of scheduler runs to simulate. A service that moves in at least half of
+   * these runs counts as oscillating.
    */
   private static final int MAX_SCHEDULER_RUNS = 8;
 
@@ -64,7 +64,7 @@ public final class OscillationDetector {
     Set<String> oscillating = findOscillating(placements);
     if (oscillating.isEmpty()
         || !findOscillating(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
-      return; // The cluster converges, or oscillates even without user policies.
+      return; // The cluster converges, or user policies are not the cause.
     }
     String moved = oscillating.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
@@ -92,7 +92,10 @@ public final class OscillationDetector {
     return false;
   }
 
-  /** Returns the placement of all services, initially and after each decision, until none moves. */
+  /**
+   * Returns the placement of all services before the first simulated decision and after each one.
+   * Returns an empty list if the cluster reaches a state with no pending actions.
+   */
   private static List<Map<String, Set<String>>> placements(
       ClusterSnapshot snapshot, PolicySet policies) {
     List<Map<String, Set<String>>> all = new ArrayList<>();
@@ -107,7 +110,7 @@ public final class OscillationDetector {
       for (int i = 0; i < MAX_SCHEDULER_RUNS && findOscillating(all).isEmpty(); i++) {
         cluster = simulation.advance(cluster.get());
         if (cluster.isEmpty()) {
-          return List.of(); // the cluster converges
+          return List.of(); // The cluster converges.
         }
         all.add(placement(cluster.get()));
         if (all.get(all.size() - 1).equals(all.get(all.size() - 2))) {
@@ -134,9 +137,9 @@ public final class OscillationDetector {
   }
 
   /**
-   * Returns the oscillating services. A service oscillates if it moved in a decision that restored
-   * an earlier placement or, once the run limit is reached, if it moved in at least half of the
-   * runs.
+   * Returns the oscillating services. If the last decision restored an earlier placement, these are
+   * the services that it moved. Once the run limit is reached, services that moved in at least half
+   * of the runs also count.
    */
   private static Set<String> findOscillating(List<Map<String, Set<String>>> placements) {
     int last = placements.size() - 1;

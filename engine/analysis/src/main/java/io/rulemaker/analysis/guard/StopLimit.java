@@ -53,7 +53,7 @@ final class StopLimit {
     }
     stopped.removeAll(stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot)));
     if (stopped.size() <= limit) {
-      return; // Few enough of the stops are caused by user policies.
+      return; // The stops caused by user policies are within the limit.
     }
     UserPolicies user = policies.user().get();
     Derivation rule = OscillationDetector.rule(decision.cluster(), stopped.iterator().next(), user);

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the incidents in a timeline. An incident starts during a period of cluster activity and
- * lasts until the services that stopped in that period run again. Further activity during that time
+ * Finds the incidents in a timeline. An incident starts with a failure or an outage, and lasts
+ * until the services that went down are running again. Further cluster activity during that time
  * belongs to the same incident, unless it causes a new outage.
  */
 public final class IncidentFinder {
@@ -90,7 +90,7 @@ public final class IncidentFinder {
     return drafts.stream().map(this::incident).toList();
   }
 
-  /** Merges the events and actions that are at most {@code QUIET_MS} apart into periods. */
+  /** Groups events and actions into busy periods, split at gaps longer than {@code QUIET_MS}. */
   private List<BusyPeriod> busyPeriods() {
     List<BusyPeriod> all = new ArrayList<>();
     timeline.events().stream()

@@ -32,7 +32,7 @@ import java.util.Set;
 
 /** Builds a timeline from controller messages. Not thread-safe. */
 public final class TimelineBuilder {
-  /** The text that follows the node name in the first event of each recording segment. */
+  /** The suffix of the event text that announces a new leader, whose node name precedes it. */
   public static final String BECAME_LEADER = " became the leader";
 
   static final String NO_QUORUM = "no quorum";
@@ -49,12 +49,12 @@ public final class TimelineBuilder {
   private boolean quorate = true;
 
   /**
-   * The services that should be running. Null until a configuration is known, in which case all
-   * services are assumed to be wanted.
+   * The services that should be running. Null until a configuration is known; until then, every
+   * service is assumed to be needed.
    */
   private Set<String> wanted;
 
-  /** Creates an empty timeline, given the time it takes to detect a node failure, in ms. */
+  /** Creates an empty timeline. {@code detectionMs} is the time needed to detect a node failure. */
   public TimelineBuilder(long detectionMs) {
     this.detectionMs = detectionMs;
   }
@@ -92,7 +92,7 @@ public final class TimelineBuilder {
     return List.copyOf(events.subList(before, events.size()));
   }
 
-  /** Adds a message to or from a controller. */
+  /** Adds a controller's input event or output effect to the timeline. */
   public void take(long atMs, Message message) {
     if (message instanceof Event event) {
       take(atMs, event);
@@ -105,7 +105,7 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Starts a segment from a new leader's CIB, which shows where each service is running. */
+  /** Starts a recording segment, initializing the running services from the new leader's CIB. */
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
     extendTo(atMs);
@@ -145,7 +145,7 @@ public final class TimelineBuilder {
   }
 
   /**
-   * Sets the services that run from the given time on; {@code places} maps each service to its
+   * Records which services are running at the given time. {@code places} maps each service to its
    * nodes.
    */
   public void runs(long atMs, Map<String, Set<String>> places) {
@@ -285,7 +285,6 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Adds an informational event about the whole cluster. */
   public void addClusterEvent(long atMs, String text) {
     addEvent(atMs, Kind.NEWS, "", text);
   }
@@ -340,7 +339,6 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Returns the timeline so far. */
   public Timeline build() {
     List<RunPeriod> periods = new ArrayList<>(finishedPeriods);
     periods.addAll(running.values());

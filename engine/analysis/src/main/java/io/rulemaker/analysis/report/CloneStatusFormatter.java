@@ -40,7 +40,7 @@ record CloneStatusFormatter(
         case OWN_LINE -> writer.accept(instance, out);
         case PROMOTED -> promoted.add(activeNodes(instance).iterator().next().name);
         case STARTED -> started.add(activeNodes(instance).iterator().next().name);
-        case STOPPED, HIDDEN -> {} // The stopped lists are built from the clone's nodes.
+        case STOPPED, HIDDEN -> {} // Stopped instances are listed separately, by node.
       }
     }
     writeList(out, "Promoted", promoted);
@@ -144,8 +144,8 @@ record CloneStatusFormatter(
   }
 
   /**
-   * Returns why an instance cannot run on a node, or null if no reason is known. Always null for
-   * cloned groups, where the reason applies only to members.
+   * Returns why the clone's probe found that it cannot run on a node, or null if there is no such
+   * probe. Always null for a cloned group, because probes are recorded for its members.
    */
   private String maskedText(Clone clone, Node node) {
     return !clone.instances.isEmpty() && clone.instances.get(0) instanceof Primitive primitive

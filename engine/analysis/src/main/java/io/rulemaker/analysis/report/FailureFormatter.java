@@ -23,7 +23,6 @@ final class FailureFormatter {
 
   private FailureFormatter() {}
 
-  /** Formats a timestamp in UTC. */
   private static String time(long epochSeconds) {
     return TIME.format(Instant.ofEpochSecond(epochSeconds));
   }

@@ -14,7 +14,6 @@ public enum HealthStatus {
   YELLOW,
   RED;
 
-  /** Returns the health of a node. */
   public static HealthStatus of(Cluster cluster, Node node) {
     HealthStatus worst = GREEN;
     if (cluster.options().healthStrategy.equals("none")) {

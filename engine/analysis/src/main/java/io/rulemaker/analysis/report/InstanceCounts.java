@@ -15,7 +15,6 @@ import java.util.List;
  */
 public record InstanceCounts(int total, int disabled, int blocked) {
 
-  /** Counts a cluster's instances. */
   public static InstanceCounts of(Cluster cluster) {
     List<Primitive> counted =
         cluster.primitives().stream()
@@ -27,7 +26,6 @@ public record InstanceCounts(int total, int disabled, int blocked) {
         (int) counted.stream().filter(Primitive::isBlocked).count());
   }
 
-  /** Returns whether any instance is disabled or blocked. */
   public boolean hasDisabledOrBlocked() {
     return disabled > 0 || blocked > 0;
   }

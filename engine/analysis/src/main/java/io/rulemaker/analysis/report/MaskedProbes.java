@@ -47,8 +47,8 @@ final class MaskedProbes {
   }
 
   /**
-   * Returns the display text of a resource's masked probe. Returns null if there is none, and for
-   * members of cloned groups, because SO-14 looks the probe up under the group's name.
+   * Returns the display text of a resource's masked probe, or null if there is none. Always null
+   * for a member of a cloned group (SO-14).
    *
    * @param node the node to check; null for any node
    */

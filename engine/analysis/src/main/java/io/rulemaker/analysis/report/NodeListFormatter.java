@@ -29,7 +29,6 @@ public final class NodeListFormatter {
     }
   }
 
-  /** Returns the lines of the node list. */
   public static List<String> of(Cluster cluster) {
     List<String> lines = new ArrayList<>();
     Map<Label, List<String>> lists = new EnumMap<>(Label.class);

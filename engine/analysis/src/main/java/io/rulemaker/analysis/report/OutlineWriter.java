@@ -25,7 +25,6 @@ public final class OutlineWriter {
     depth++;
   }
 
-  /** Ends the innermost list. */
   public void end() {
     if (depth == 0) {
       throw new IllegalStateException("No list is open");
@@ -33,12 +32,10 @@ public final class OutlineWriter {
     depth--;
   }
 
-  /** Writes an item of the innermost list. */
   public void item(String text) {
     lines.accept(indent() + text);
   }
 
-  /** Writes a named item of the innermost list. */
   public void item(String name, String text) {
     item(name + ": " + text);
   }
@@ -48,7 +45,6 @@ public final class OutlineWriter {
     lines.accept(text);
   }
 
-  /** Writes an empty line. */
   public void spacer() {
     lines.accept("");
   }

@@ -91,7 +91,7 @@ final class ResourceListFormatter {
     return primitiveFormatter.of(described, name, node);
   }
 
-  /** Returns the flags that apply: disabled, and either maintenance or unmanaged. */
+  /** Returns the status flags of a group or clone, such as "disabled" or "unmanaged". */
   static List<String> collectiveFlags(Resource resource) {
     List<String> flags = new ArrayList<>();
     if (resource.config.disabled()) {

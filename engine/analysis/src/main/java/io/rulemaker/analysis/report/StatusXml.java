@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 public final class StatusXml {
   private StatusXml() {}
 
-  /** Builds the {@code nodes} element. */
   public static Element nodes(Cluster cluster) {
     Element list = new Element("nodes");
     for (Node node : cluster.nodes) {
@@ -49,7 +48,6 @@ public final class StatusXml {
     return NodeAttributeFormatter.xml(cluster);
   }
 
-  /** Builds the {@code resources} element. */
   public static Element resources(Cluster cluster) {
     Element list = new Element("resources");
     for (Resource resource : cluster.resources) {
@@ -141,7 +139,6 @@ public final class StatusXml {
     return element;
   }
 
-  /** Builds the {@code failures} element. */
   public static Element failures(Cluster cluster) {
     Element list = new Element("failures");
     for (FailedOperationEntry failed : FailureFormatter.failures(cluster)) {

@@ -35,7 +35,7 @@ public record Injections(
     List<String> ticketsActivated,
     List<String> operations) {
 
-  /** Creates injections without any changes. */
+  /** Creates an empty set of changes. */
   Injections() {
     this(
         null,

@@ -110,11 +110,11 @@ public final class Simulation {
   }
 
   /**
-   * Like {@link #begin(Element)}, but for a CIB that has already been observed, or a copy of one.
+   * Like {@link #begin(Element)}, but skips the upgrade and the initial observation.
    *
    * @param document a CIB of the latest schema version with a status section; it is modified in
    *     place
-   * @param observed the cluster as observed from that CIB; it is not modified
+   * @param observed the cluster as observed from that CIB or an identical copy; it is not modified
    */
   public Cluster begin(Element document, Cluster observed) {
     cib = document;
@@ -164,7 +164,7 @@ public final class Simulation {
     return session.observe(snapshot, PlacementRecorder.NONE);
   }
 
-  /** Executes a transition against the CIB and returns whether the graph was valid. */
+  /** Executes a transition against the CIB. Returns false if the transition deadlocks. */
   private boolean applyDecision(Decision decision) {
     listeners.forEach(SimulationListener::executing);
     StatusDocument status = new StatusDocument(cib);

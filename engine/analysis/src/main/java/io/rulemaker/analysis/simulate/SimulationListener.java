@@ -29,13 +29,10 @@ public interface SimulationListener {
     return ScoreListener.NONE;
   }
 
-  /** Called with the scheduler's decision. */
   default void decided(Decision decision) {}
 
-  /** Called before the transition is executed. */
   default void executing() {}
 
-  /** Called for each executed action. */
   default void executed(GraphAction action, String line) {}
 
   /** Called with a one-line notice during the transition. */

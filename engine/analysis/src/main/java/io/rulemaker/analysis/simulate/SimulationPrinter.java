@@ -28,7 +28,6 @@ public class SimulationPrinter implements SimulationListener {
   public record Options(
       boolean quiet, boolean scores, boolean utilization, Set<StatusReport.Section> sections) {}
 
-  /** Creates a printer; errors and notices go to {@code standardError}. */
   public SimulationPrinter(
       Consumer<String> standardOut, Consumer<String> standardError, Options options) {
     this.standardOut = standardOut;

@@ -42,7 +42,7 @@ record BaselineSimulation(
         .run(new SchedulerSession(scheduler), cib, observed, event);
   }
 
-  /** Returns the event that starts a cluster without history: all nodes up, all tickets granted. */
+  /** Creates the startup event of a new cluster: all nodes come up and all tickets are granted. */
   private static FailureCase initialState(Cluster idle) {
     boolean down = idle.nodes.stream().noneMatch(node -> node.online());
     return new FailureCase(

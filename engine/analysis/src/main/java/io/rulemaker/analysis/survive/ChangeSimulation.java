@@ -116,7 +116,7 @@ public final class ChangeSimulation {
     return decision;
   }
 
-  /** Returns one sentence per initial action, with its reason and the rules responsible. */
+  /** Returns one sentence per change that an event directly causes, with the reason and rules. */
   public List<String> reasons() {
     return List.copyOf(reasons);
   }

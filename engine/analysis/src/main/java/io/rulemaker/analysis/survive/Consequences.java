@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param cluster the cluster before the failure
  * @param services the nodes of each service before the failure
- * @param disks see {@link SharedDisks}
+ * @param disks the ids of the resources that mount each shared disk; see {@link SharedDisks}
  */
 record Consequences(Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks) {
 
@@ -108,9 +108,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
     }
   }
 
-  /**
-   * Returns advice for a single network link or an unfenceable node, or null if neither applies.
-   */
+  /** Returns advice for the failure of the only link or for an unfenceable node; otherwise null. */
   private String advice(FailureCase failure, FailureSimulation simulation) {
     if (failure.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
       return "give each member an address in a second network; see 'More than one link'"

@@ -50,7 +50,7 @@ public record DecisionDifference(
 
   private static List<String> without(List<String> left, List<String> right) {
     List<String> rest = new ArrayList<>(left);
-    right.forEach(rest::remove); // Unlike removeAll, this preserves surplus duplicates.
+    right.forEach(rest::remove); // Unlike removeAll, this removes only one occurrence per match.
     return rest.stream().map(String::strip).toList();
   }
 

@@ -41,7 +41,6 @@ final class EstimatedDurations {
     return InstanceIds.stripInstanceNumber(String.valueOf(resource)) + " " + task;
   }
 
-  /** Returns the duration of a fencing operation in seconds. */
   double fencingSeconds() {
     return runtimeFacts.fencingMs() / 1000.0;
   }

@@ -24,13 +24,12 @@ record FailureCase(
     Set<String> affectedNodes,
     Effect effect) {
 
-  /** A wildcard node name, meaning that the failure may affect any resource. */
+  /** A wildcard for {@code affectedNodes}, meaning that the failure may affect any resource. */
   static final String EVERYWHERE = "*";
 
-  /** The scenario in which nothing fails. */
   static final FailureCase NOTHING = new FailureCase("nothing", (cib, request) -> {});
 
-  /** Applies a failure to a CIB, in place, and to the request for the next scheduler run. */
+  /** Injects a failure by modifying the CIB in place or by adding to the simulation request. */
   @FunctionalInterface
   interface Effect {
     void apply(Element cib, SimulationRequest request);
@@ -70,7 +69,7 @@ record FailureCase(
     return new FailureCase(name, Set.of(), failed, Set.of(), hanging, Set.of(), effect);
   }
 
-  /** Returns the scenario in which both failures occur simultaneously. */
+  /** Creates a scenario in which this failure and {@code other} occur simultaneously. */
   FailureCase and(FailureCase other) {
     return new FailureCase(
         name + ", and " + other.name,

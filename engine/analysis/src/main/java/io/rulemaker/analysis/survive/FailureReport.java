@@ -108,12 +108,12 @@ public final class FailureReport {
   }
 
   /**
-   * Returns the failures whose impact is worse than before a change, node failures first. Each
+   * Returns the forecasts that a configuration change has made worse, node failures first. Each
    * forecast lists only the newly affected services. Services that were not running before the
    * change are excluded.
    *
    * @param before the report for the same cluster at the same time, without the change
-   * @param limit the maximum number of failures to simulate among those that the change may affect
+   * @param limit the maximum number of failures to simulate
    * @param inTime checked before each simulation; once it returns {@code false}, the remaining
    *     failures are skipped
    */
@@ -138,8 +138,8 @@ public final class FailureReport {
   }
 
   /**
-   * Returns whether the parts of the cluster that a failure affects are identical in both reports.
-   * Changes to fencing are detected through the node failure scenarios.
+   * Returns whether the resources that a failure affects are identical before and after a
+   * configuration change. Changes to fencing are detected through the node failure scenarios.
    */
   private boolean isUnaffectedByChange(FailureCase failure, FailureReport before) {
     Set<String> affected = parts.partsAffectedBy(failure);
@@ -246,8 +246,8 @@ public final class FailureReport {
   }
 
   /**
-   * Simulates a failure on the affected parts of the cluster, including parts with services on
-   * nodes that get fenced.
+   * Simulates a failure on only the {@link IndependentParts} that it affects. Repeats with more
+   * parts if a node that runs other services gets fenced.
    */
   private SimulatedFailure simulateAffectedParts(FailureCase failure) {
     if (failure.nodes().isEmpty()
@@ -281,7 +281,7 @@ public final class FailureReport {
     }
   }
 
-  /** Simulates all single failures of the given configuration version and summarizes them. */
+  /** Simulates all single failures and returns a summary labeled with the configuration version. */
   public ResilienceSummary summary(String version) {
     List<FailureForecast> forecasts = singles();
     return new ResilienceSummary(

@@ -25,7 +25,9 @@ record FailureScenarios(
   private static final Set<String> STATE_ATTRIBUTES =
       Set.of("standby", "maintenance", "terminate", "shutdown");
 
-  /** Returns the scenarios that require two simultaneous failures of the same kind. */
+  /**
+   * Returns the scenarios that need two failures: the loss of both links, and the loss of quorum.
+   */
   List<FailureCase> doubleFailures() {
     List<FailureCase> failures = new ArrayList<>();
     if (links == 2) {
@@ -37,7 +39,6 @@ record FailureScenarios(
     return failures;
   }
 
-  /** Returns all single-failure scenarios. */
   List<FailureCase> all() {
     List<FailureCase> failures = new ArrayList<>();
     List<String> nodes = votes.nodes();
@@ -67,8 +68,8 @@ record FailureScenarios(
   }
 
   /**
-   * Returns failure domains such as racks and sites: sets of at least two, but not all, nodes that
-   * share an attribute value.
+   * Returns the nodes of each failure domain, such as a rack or site. A failure domain is a set of
+   * nodes that share an attribute value; it must have at least two nodes, but not all of them.
    */
   private Map<String, Set<String>> failureDomains() {
     Map<String, Set<String>> domains = new TreeMap<>();

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * critical path of each transition determines the elapsed time.
  */
 final class FailureSimulation implements SimulationListener {
-  /** A cluster that still has actions after this many transitions is assumed not to converge. */
+  /** The maximum number of transitions to simulate while waiting for the cluster to converge. */
   private static final int MAX_TRANSITIONS = 8;
 
   private final long now;
@@ -67,7 +67,7 @@ final class FailureSimulation implements SimulationListener {
   }
 
   /**
-   * Simulates a failure, continuing from the end of any earlier run.
+   * Simulates a failure. The simulated clock continues from the previous call, if any.
    *
    * @param cib the CIB, which is modified in place
    * @param observed the cluster as observed from that CIB
@@ -169,13 +169,12 @@ final class FailureSimulation implements SimulationListener {
     }
   }
 
-  /** Records that another member fences a node at the current simulated time. */
+  /** Records that a node is fenced, and advances the simulated clock by the fencing duration. */
   void fence(String node) {
     fenced.merge(node, clock, Math::min);
     clock += durations.fencingSeconds();
   }
 
-  /** Returns the nodes that were fenced. */
   Set<String> fenced() {
     return fenced.keySet();
   }

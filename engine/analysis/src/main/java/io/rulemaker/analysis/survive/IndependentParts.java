@@ -37,7 +37,7 @@ final class IndependentParts {
   private final Set<String> devices = new HashSet<>();
   private final Set<String> all = new TreeSet<>();
 
-  /** The elements of the resources and constraints sections, grouped by part. */
+  /** Maps the resources and constraints sections to their child elements, grouped by part. */
   private final Map<Element, Members> members = new HashMap<>();
 
   /** The resource histories by node state element and part. */
@@ -123,8 +123,8 @@ final class IndependentParts {
   }
 
   /**
-   * Returns whether a service is placed only by load balancing, because several nodes tie at score
-   * 0.
+   * Returns whether a service may move just to balance the load, because its node ties with another
+   * node at score 0.
    */
   private static boolean movesForBalance(Primitive primitive) {
     Node chosen = primitive.placement.assigned();
@@ -169,7 +169,7 @@ final class IndependentParts {
     }
   }
 
-  /** Returns the part that contains an id, identified by its root in the union-find forest. */
+  /** Returns the name of the part that contains an id, which is the id's union-find root. */
   private String part(String id) {
     String last = id;
     for (String next = parents.get(last); next != null && !next.equals(last); ) {
@@ -185,7 +185,7 @@ final class IndependentParts {
   /** Returns the parts that a failure affects directly. */
   Set<String> partsAffectedBy(FailureCase failure) {
     if (singlePart || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
-      return all; // In a single-part cluster, even a moved fence device may displace a service.
+      return all; // Even a moved fence device may displace any service.
     }
     Set<String> affected = on(failure.nodes());
     affected.addAll(on(failure.affectedNodes()));
@@ -200,12 +200,10 @@ final class IndependentParts {
     return parts;
   }
 
-  /** Returns the parts that contain fence devices. */
   Set<String> devices() {
     return devices;
   }
 
-  /** Returns all parts. */
   Set<String> all() {
     return all;
   }
@@ -237,7 +235,9 @@ final class IndependentParts {
     return excerpt;
   }
 
-  /** Groups the elements of a section by part. Elements without a part belong to all parts. */
+  /**
+   * Groups the elements of a section by part. An element that names no resource is in every part.
+   */
   private Members membersOf(Element section) {
     Members members = new Members(new HashMap<>(), new HashMap<>());
     for (Element element : section.children()) {

@@ -22,7 +22,6 @@ import java.util.Set;
  */
 record PingTargets(String resource, String attribute, int multiplier, List<String> hosts) {
 
-  /** Returns the targets of all ping resources in a cluster. */
   static List<PingTargets> of(Cluster cluster) {
     return cluster.primitives().stream()
         .filter(primitive -> "ping".equals(primitive.config.agent().type()))

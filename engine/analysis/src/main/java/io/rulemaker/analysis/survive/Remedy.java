@@ -36,7 +36,6 @@ record Remedy(String command, String service, Change change) {
     return service == null || failure.failed().contains(service);
   }
 
-  /** Applies a command to the configuration. */
   @FunctionalInterface
   interface Change {
     void apply(ConfigurationEdit edit) throws EditException;
@@ -45,7 +44,8 @@ record Remedy(String command, String service, Change change) {
   /**
    * Returns all candidate remedies for a cluster.
    *
-   * @param unmonitored the services without a monitor, including the role if it is not the default
+   * @param unmonitored maps each service without a monitor to the name to use when creating one,
+   *     such as {@code db:Promoted}
    */
   static List<Remedy> of(Cluster cluster, Map<String, String> unmonitored) {
     List<Remedy> remedies = new ArrayList<>();
@@ -103,7 +103,7 @@ record Remedy(String command, String service, Change change) {
             .toList();
     for (Resource resource : cluster.resources) {
       String hosts = hosts(cluster, resource);
-      // Extend only multi-host devices; a single-host device is assumed to be tied to its host.
+      // Skip devices that list only one host: they are assumed to be unable to fence any other.
       if (!uncovered.isEmpty() && hosts.contains(",")) {
         String all = hosts + "," + String.join(",", uncovered);
         add.accept(

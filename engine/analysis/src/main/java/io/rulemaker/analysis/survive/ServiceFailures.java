@@ -20,21 +20,22 @@ import java.util.TreeMap;
 /** Enumerates the failure scenarios of services, and finds those that no monitor detects. */
 final class ServiceFailures {
   /**
-   * The part of an operation specification that denotes a recurring monitor. The interval is
-   * arbitrary.
+   * The text between the resource and the node in the specification of an injected monitor failure.
+   * The interval is arbitrary.
    */
   private static final String MONITOR = "_monitor_10000@";
 
-  /** The number of other nodes on which a permanently failed resource attempts to start. */
+  /**
+   * The maximum number of other nodes on which a failing start is simulated for a permanently
+   * failed resource.
+   */
   private static final int MAX_START_ATTEMPTS = 4;
 
   private final Cluster cluster;
   private final Map<String, Set<String>> services;
   private final List<String> nodes;
 
-  /**
-   * For each service, the running instance that is made to fail: preferably the promoted instance.
-   */
+  /** Maps each service to the instance to inject failures into, preferring a promoted instance. */
   private final Map<String, Primitive> running = new TreeMap<>();
 
   private final Map<String, String> unmonitored = new TreeMap<>();
@@ -96,15 +97,15 @@ final class ServiceFailures {
     return unmonitored;
   }
 
-  /** Returns whether no monitor detects any of these failures. */
+  /** Returns whether {@code failed} is not empty and none of its services has a monitor. */
   boolean areUndetected(Collection<String> failed) {
     return !failed.isEmpty()
         && failed.stream().allMatch(each -> unmonitored.containsKey(each.split(" ")[0]));
   }
 
   /**
-   * Returns all failure scenarios of all services. An unmonitored service has only one, because its
-   * failure is never detected.
+   * Returns the failure scenarios of all services. An unmonitored service gets only the "fails
+   * once" scenario, because the cluster never reacts to its failure.
    */
   List<FailureCase> all() {
     List<FailureCase> failures = new ArrayList<>();
@@ -149,7 +150,7 @@ final class ServiceFailures {
         });
   }
 
-  /** Returns the scenario in which a service fails and its stop hangs, so its node is fenced. */
+  /** Creates the scenario in which a service fails and its stop hangs, so its node is fenced. */
   private FailureCase hanging(String service) {
     return FailureCase.ofServices(
         "resource " + service + " fails and its stop hangs",
@@ -175,8 +176,9 @@ final class ServiceFailures {
   }
 
   /**
-   * Marks the service's start as already failed on all but a few other nodes. Does nothing if the
-   * start has an {@code on-fail} setting, because each failure could then have other effects.
+   * Shortens the simulation by marking the service's start as already failed on all but {@link
+   * #MAX_START_ATTEMPTS} other nodes. Does nothing if the start has an {@code on-fail} setting,
+   * because each failed start could then have further effects.
    */
   private void banRemainingNodes(String service, Element cib) {
     Primitive primitive = running.get(service);

@@ -18,7 +18,10 @@ record SimulatedFailure(
     Set<String> gone,
     Set<String> needed) {
 
-  /** Merges in the result for the other side of a partition, where the lost nodes still run. */
+  /**
+   * Combines this result with the result for the other side of a network partition, where the lost
+   * nodes are still running.
+   */
   SimulatedFailure mergePartition(SimulatedFailure other) {
     return new SimulatedFailure(
         failure,

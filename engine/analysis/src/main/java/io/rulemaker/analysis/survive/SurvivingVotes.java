@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /** Determines which members keep running after other members fail or the network partitions. */
 final class SurvivingVotes {
-  /** The pseudo node name of the witness, which has a vote. */
+  /** The name that stands for the witness in sets of lost nodes. */
   static final String WITNESS = "the witness";
 
   private final Cluster cluster;
@@ -42,8 +42,8 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns whether the remaining members have quorum. Each node and the witness has one vote; with
-   * two votes in total, one is enough.
+   * Returns whether the cluster keeps quorum after losing the given voters. Each node has one vote,
+   * as does the witness. If there are only two votes, one is enough.
    */
   boolean isQuorate(Collection<String> lost) {
     long votes = cluster.nodes.stream().filter(node -> !node.remote).count();
@@ -60,9 +60,9 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns the scenarios for a partition that isolates every member. If a member can continue
-   * alone, there is one scenario per such member. Otherwise, the only scenario is the loss of
-   * quorum.
+   * Returns the scenarios for a network failure that isolates every member. If members can continue
+   * alone, there is one scenario for each possible survivor. Otherwise, the only scenario is the
+   * loss of quorum.
    */
   List<FailureCase> partitionScenarios(String name) {
     if (nodes.size() < 2) {
@@ -78,14 +78,14 @@ final class SurvivingVotes {
     return winners.isEmpty() ? List.of(quorumLoss(name)) : winners;
   }
 
-  /** Returns the scenario in which no member has quorum. */
+  /** Creates the scenario in which no member has quorum. */
   static FailureCase quorumLoss(String name) {
     return new FailureCase(name, (cib, request) -> cib.set("have-quorum", "0"));
   }
 
   /**
-   * Returns the failure from the viewpoint of the lost nodes, assuming that they are only
-   * disconnected. Returns empty if fencing is enabled or the lost nodes cannot continue alone.
+   * Returns the scenario that the lost nodes experience if they are only disconnected: all other
+   * nodes appear lost. Returns empty if fencing is enabled or the lost nodes cannot continue alone.
    */
   Optional<FailureCase> fromOtherPartition(FailureCase failure) {
     Set<String> others = allExcept(failure.nodes());

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks the node attributes used in location rules. Built-in attributes must exist, and
- * connectivity attributes must be set; agents such as {@code ocf:pacemaker:ping} set them only on
- * the nodes where they run.
+ * Checks the node attributes used in location rules. Warns about misspelled built-in attributes,
+ * and about ping attributes that are not set on every node because the ping resource is missing or
+ * not cloned.
  */
 final class AttributeCheck {
   private static final String DEFAULT_PING_ATTRIBUTE = "pingd";
@@ -22,7 +22,7 @@ final class AttributeCheck {
   private final Cluster cluster;
   private final Map<String, Primitive> writers = new TreeMap<>();
 
-  /** Whether the CIB sets the default connectivity attribute; null until computed. */
+  /** Whether the CIB sets the {@code pingd} attribute; null until computed. */
   private Boolean isDefaultAttributeSet;
 
   AttributeCheck(Cluster cluster) {

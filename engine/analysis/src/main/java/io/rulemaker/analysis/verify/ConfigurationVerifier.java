@@ -30,11 +30,10 @@ public final class ConfigurationVerifier {
   private ConfigurationVerifier() {}
 
   /**
-   * Returns all problems in a CIB: those found while reading it, and those in its ids, rules,
-   * resources and constraints.
+   * Returns all problems in a CIB, including those in its ids, rules, resources and constraints.
    *
    * @param cib the root element, upgraded to the latest schema version; it is not modified
-   * @return each problem once: first those from reading, then those of each check in CIB order
+   * @return the distinct problems, starting with those found while reading the configuration
    */
   public static List<Problem> verify(Element cib) {
     // Validation does not depend on the current time, so pass 0.
@@ -65,8 +64,8 @@ public final class ConfigurationVerifier {
   }
 
   /**
-   * Returns all problems in a CIB plus advisory warnings: for watchdog fencing, and for constraints
-   * left by commands such as move or ban, which pin a resource until an operator removes them.
+   * Returns the problems found by {@link #verify}, plus advisory warnings about watchdog fencing
+   * and about leftover constraints from commands such as move or ban.
    */
   public static List<Problem> review(Element cib) {
     List<Problem> problems = new ArrayList<>(verify(cib));

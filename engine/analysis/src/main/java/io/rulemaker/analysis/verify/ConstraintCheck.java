@@ -230,7 +230,7 @@ record ConstraintCheck(Cluster cluster, ResourceNames names) {
         "grant the ticket, or correct its name");
   }
 
-  /** Checks the resource sets of a constraint and returns whether it has any. */
+  /** Checks the resource sets of a constraint. Returns true if the constraint has any sets. */
   private boolean checkSets(Element constraint, Consumer<Element> details) {
     for (Element written : constraint.children("resource_set")) {
       Element set = cluster.document.resolve(written);

@@ -57,7 +57,7 @@ final class Cycles<V> {
     return numbers.get(vertex);
   }
 
-  /** Returns the components with more than one vertex. Their vertices are in insertion order. */
+  /** Returns the cycles, each as a set of vertices in insertion order. */
   List<Set<V>> find() {
     Search search = new Search();
     for (int start = 0; start < vertices.size(); start++) {

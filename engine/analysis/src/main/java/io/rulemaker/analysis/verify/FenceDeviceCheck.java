@@ -50,7 +50,7 @@ final class FenceDeviceCheck {
   private void checkFixedPlug(Primitive device) {
     String name = parameterValue(device, "plug").isEmpty() ? "port" : "plug";
     String plug = parameterValue(device, name);
-    // For a cluster-glue plugin, "port" is a network port.
+    // Check only fence_* agents: for cluster-glue plugins, "port" is a network port.
     if (plug.isEmpty()
         || !device.config.agent().type().startsWith("fence_")
         || !Set.of("", "plug", "port").contains(parameterValue(device, "pcmk_host_argument"))) {

@@ -126,8 +126,8 @@ final class OrderCycles {
   }
 
   /**
-   * Returns the event for an action and adds the edges implied by the resource's structure. Returns
-   * null for a stop or demote.
+   * Creates the event that begins or ends an action, and adds the edges implied by the resource's
+   * structure. Returns null for a stop or demote.
    */
   private Event event(Resource resource, String action, boolean end) {
     if (isDown(action)) {
@@ -138,8 +138,8 @@ final class OrderCycles {
   }
 
   /**
-   * Adds the structural edges: a group, clone or bundle is up once all its children are, and a
-   * start precedes a promotion.
+   * Adds the edges implied by a resource's structure: a group, clone or bundle finishes starting
+   * only after all its children have started, and a start precedes a promotion.
    */
   private void addStructuralEdges(Resource resource) {
     if (!expanded.add(resource)) {

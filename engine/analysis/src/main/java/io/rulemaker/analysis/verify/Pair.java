@@ -18,7 +18,6 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
   /** A resource, template or tag that a constraint names, with its action or role. */
   private record Reference(String name, String role) {}
 
-  /** Returns the pairs of all ordering constraints. */
   static List<Pair> ordered(ResourceNames names, Element section) {
     List<Pair> pairs = new ArrayList<>();
     for (Element order : section.children("rsc_order")) {
@@ -29,7 +28,6 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     return pairs;
   }
 
-  /** Returns the pairs of all colocation constraints. */
   static List<Pair> colocated(ResourceNames names, Element section) {
     List<Pair> pairs = new ArrayList<>();
     for (Element xml : section.children("rsc_colocation")) {

@@ -76,7 +76,7 @@ final class PlacementCheck {
     List<Resource> resources = new ArrayList<>(names.resources(location.get("rsc", "")));
     names.sets(location).forEach(set -> resources.addAll(names.members(set)));
     if (location.has("rsc-pattern")) {
-      // ConstraintCheck reports an invalid pattern. Matching everything avoids follow-up warnings.
+      // An invalid pattern, already reported by ConstraintCheck, matches everything here.
       ResourcePattern pattern = ResourcePattern.compile(location.get("rsc-pattern"));
       cluster.resources.stream()
           .filter(resource -> pattern == null || pattern.match(resource.id) != null)

@@ -14,7 +14,6 @@ import java.util.List;
  */
 public record Relation(Kind kind, String resource, String constraint) {
 
-  /** The kinds of relations. */
   public enum Kind {
     /** Both resources run on the same node. */
     WITH,

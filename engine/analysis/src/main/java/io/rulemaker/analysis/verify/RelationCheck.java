@@ -58,7 +58,7 @@ final class RelationCheck {
     return cluster.options().score(constraint.get("score", "INFINITY")).orElse(0) > 0;
   }
 
-  /** Returns the representative of the set of resources that are colocated with the given one. */
+  /** Returns the one resource that represents all resources colocated with the given resource. */
   private Resource representative(Resource resource) {
     Resource top = resource.rootIncludingBundle();
     while (together.containsKey(top) && together.get(top) != top) {
@@ -115,8 +115,8 @@ final class RelationCheck {
   }
 
   /**
-   * Warns if a stop ordering is listed before the equivalent start ordering. Only the first
-   * constraint takes effect, and the stop ordering is the weaker one.
+   * Warns if an ordering of two stops is listed before the equivalent ordering of their starts.
+   * Only the first constraint takes effect, and it does not restart the dependent resource.
    */
   private void checkStopOrderedFirst(List<Pair> orders) {
     for (int i = 0; i < orders.size(); i++) {

@@ -34,7 +34,7 @@ final class ResourceCheck {
           "standby",
           "stop");
 
-  /** The operation names that the cluster runs or that tools read. */
+  /** The standard operation names, used to detect misspellings. */
   private static final List<String> OPERATIONS =
       List.of(
           "start",

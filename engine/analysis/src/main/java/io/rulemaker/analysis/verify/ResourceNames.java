@@ -70,7 +70,6 @@ final class ResourceNames {
         .toList();
   }
 
-  /** Returns the resources that a set refers to. */
   List<Resource> members(Element set) {
     return set.children("resource_ref").stream()
         .flatMap(ref -> resources(ref.id()).stream())

@@ -195,7 +195,10 @@ class OscillationDetectorTest {
     assertDoesNotThrow(() -> OscillationDetector.check(snapshot, decision));
   }
 
-  /** Oscillation does not have to involve a stop on one node and a start on another. */
+  /**
+   * Detects a service that live-migrates back and forth, and a service that repeatedly stops and
+   * starts.
+   */
   @Test
   void detectsOscillationThroughLiveMigrationOrStop() {
     PolicyFailure migrates =

@@ -214,7 +214,7 @@ class FailureReportTest {
   }
 
   @Test
-  void assumesPromotionAndGrantedTicketsWithoutHistory() throws CibException {
+  void assumesClonesArePromotedAndTicketsGrantedIfClusterHasNoHistory() throws CibException {
     String text =
         FENCED
             + """
@@ -275,7 +275,7 @@ class FailureReportTest {
               """;
     FailureForecast failure = of(report(text).singles(), "resource web fails and its stop hangs");
     assertEquals(Set.of("neighbour", "web"), failure.downtimeSeconds().keySet());
-    // 40 s stop timeout, 5 s fencing and 2 s start.
+    // The downtime is 40 s for the stop timeout, 5 s for fencing and 2 s for the start.
     assertEquals(47, failure.downtimeSeconds().get("web"), 2);
     String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
     FailureForecast held = of(report(unfenced).singles(), "resource web fails and its stop hangs");
@@ -303,7 +303,10 @@ class FailureReportTest {
         of(forecasts, "a ping target of reach becomes unreachable from all nodes").stopped());
   }
 
-  /** The lost node runs only the fence device, which then moves to the service's node. */
+  /**
+   * Node n1 runs only the fence device. When n1 fails, the device moves to the service's node and
+   * displaces the service.
+   */
   @Test
   void rebalancesServiceWithoutStickinessAfterNodeFailure() throws CibException {
     String failure = "node n1 loses power";

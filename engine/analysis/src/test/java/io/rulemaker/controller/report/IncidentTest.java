@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests incident reports. */
 class IncidentTest {
   private static final long BEGIN_MS = 1_795_000_000_000L;
   private static final String STOPPED =
@@ -162,7 +161,7 @@ class IncidentTest {
    * Only the saved timeline, not the new leader's CIB, shows which services ran before the restart.
    */
   @Test
-  void continuesOutageAcrossRestart() {
+  void tracksOutageAcrossLeaderRestart() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     TimelineBuilder restarted = new TimelineBuilder(1_000);

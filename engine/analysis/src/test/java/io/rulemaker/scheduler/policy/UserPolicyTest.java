@@ -23,8 +23,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that user policies can draw the same conclusions as built-in ones, and that explanations
- * name the rule.
+ * Tests that user policies can make the same decisions as built-in rules, and that explanations
+ * name the user's rule.
  */
 class UserPolicyTest {
   private static final String CIB =
@@ -166,7 +166,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void policyFencesNodeUnlessAnotherRuleHoldsFencing() throws Exception {
+  void policyFencesNodeUnlessAnotherRuleBlocksFencing() throws Exception {
     String cib = CIB.replace("FENCING", "true");
     String demand = rule("new FencingDemand( \"n2\", \"smoke\" )");
     Decision fenced = decide(cib, demand, new PlacementReasons());
@@ -222,7 +222,7 @@ class UserPolicyTest {
             .anyMatch(problem -> problem.message().contains("'nowhere'")));
   }
 
-  /** Timestamp 1,700,000,000 is 22:13 UTC. */
+  /** The decision time, 1,700,000,000, is 22:13 in UTC and 07:13 in Tokyo. */
   @Test
   void policiesSeeHourInClusterTimeZone() throws Exception {
     String rule =

@@ -47,7 +47,7 @@ final class CollectiveActions {
     }
   }
 
-  /** Creates the start and stop pseudo-actions of a clone or bundle from its parts (CL-37). */
+  /** Creates the start and stop pseudo-actions of a clone or bundle (CL-37). */
   static void createStartAndStop(Cluster cluster, Resource collective) {
     List<Primitive> primitives =
         collective.parts().stream().flatMap(part -> part.primitives().stream()).toList();
@@ -68,7 +68,7 @@ final class CollectiveActions {
     pair(cluster, bundle, Task.DEMOTE, false);
   }
 
-  /** Creates the pseudo-actions for a task and its completion, and returns the completion. */
+  /** Creates the begin and completion pseudo-actions of a task. Returns the completion action. */
   private static Action pair(Cluster cluster, Resource collective, Task task, boolean required) {
     ActionFactory.pseudo(cluster, collective, task).requireIf(required);
     Action completion = ActionFactory.pseudo(cluster, collective, Tasks.completed(task));

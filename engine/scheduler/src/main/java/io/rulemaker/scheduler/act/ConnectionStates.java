@@ -13,7 +13,6 @@ final class ConnectionStates {
     FAILED,
     /** The connection is stopping gracefully. */
     STOPPED,
-    /** The state of the connection is unknown. */
     UNKNOWN,
     /** The connection will be re-established on another node. */
     MOVING,

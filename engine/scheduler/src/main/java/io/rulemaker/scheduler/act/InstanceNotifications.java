@@ -15,7 +15,7 @@ import io.rulemaker.scheduler.request.Orderings;
 import java.util.List;
 import java.util.Map;
 
-/** Creates the notifications of instances for one task of their clone (AC-51 steps 3 to 6). */
+/** Creates the notify actions of a clone's instances for one task (AC-51 steps 3 to 6). */
 final class InstanceNotifications {
   private final Cluster cluster;
   private final Task task;

@@ -12,7 +12,9 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
 
-/** Creates the pseudo-actions that enclose a clone's notifications (AC-50). */
+/**
+ * Creates the pseudo-actions that mark the beginning and end of a clone's notifications (AC-50).
+ */
 final class NotificationEvents {
   private final Cluster cluster;
   private final Clone clone;
@@ -87,7 +89,9 @@ final class NotificationEvents {
     return new Set(before, beforeDone, post.after, post.afterDone);
   }
 
-  /** Creates only the post-notification events, which follow the action that completes a task. */
+  /**
+   * Creates only the post-notification pseudo-actions of a task, ordered after {@code completed}.
+   */
   static Set after(Cluster cluster, Resource resource, Task task, Action completed) {
     Action after = event(cluster, resource, "post", task, completed);
     Action afterDone = event(cluster, resource, "confirmed-post", task, completed);

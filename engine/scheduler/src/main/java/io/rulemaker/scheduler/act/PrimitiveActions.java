@@ -67,9 +67,9 @@ final class PrimitiveActions {
   }
 
   /**
-   * Requests a pending promotion again, so that dependents do not start before it completes.
-   * Otherwise no promotion would be scheduled, because a pending promotion already counts as the
-   * Promoted role. The node runs the repeated promotion after the pending one.
+   * Requests a pending promotion again, so that dependents do not start before it completes. The
+   * pending promotion already counts as the Promoted role, so the plan would otherwise contain no
+   * action to wait for. The node runs the two promotions in sequence.
    */
   private void repeatPendingPromotion() {
     if (resource.seen.pendingTask() == Task.PROMOTE

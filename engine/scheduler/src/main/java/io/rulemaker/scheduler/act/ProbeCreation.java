@@ -29,7 +29,7 @@ final class ProbeCreation {
     this.primitives = new PrimitiveProbes(cluster);
   }
 
-  /** Creates all probes, node by node, and in resource order on each node. */
+  /** Creates the probes for all nodes, one node at a time. */
   static void create(Cluster cluster) {
     ProbeCreation probes = new ProbeCreation(cluster);
     for (Node node : cluster.nodes) {
@@ -89,7 +89,7 @@ final class ProbeCreation {
     }
   }
 
-  /** Probes the parts of a bundle, and orders the probes relative to the other parts (BR-21). */
+  /** Probes a bundle's replicas and orders the probes relative to the container starts (BR-21). */
   private void probeReplicas(Bundle bundle, Node node) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {

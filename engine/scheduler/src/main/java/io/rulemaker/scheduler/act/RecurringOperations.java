@@ -20,9 +20,8 @@ import java.util.Set;
 /** Schedules, keeps or cancels the recurring operations of a primitive (AC-28 to AC-34). */
 final class RecurringOperations {
   /**
-   * Tasks that cannot recur: one-time operations and the cluster's internal actions. A configured
-   * operation named like an internal action would be executed as that action, and could shut a node
-   * down.
+   * Tasks that cannot recur: one-time operations and the cluster's internal actions. A recurring
+   * operation named {@code do_shutdown}, for example, would otherwise shut the node down.
    */
   private static final Set<Task> NON_RECURRING_TASKS =
       EnumSet.of(
@@ -75,8 +74,8 @@ final class RecurringOperations {
   }
 
   /**
-   * Returns whether an operation can recur. Operations that share a name and an interval are all
-   * ignored (AC-29).
+   * Returns whether a configured operation is a valid, enabled recurring operation. Duplicates,
+   * which have the same name and interval, are all invalid (AC-29).
    */
   private static boolean isValid(List<OperationDefinition> all, OperationDefinition operation) {
     if (operation.intervalMs() <= 0
@@ -144,8 +143,8 @@ final class RecurringOperations {
   }
 
   /**
-   * Returns the role-changing task that must wait until a monitor is cancelled, or null if there is
-   * none.
+   * Returns the promote, demote or stop task that must wait for a monitor's cancellation, or null
+   * if there is none.
    */
   private Task roleChangeTask() {
     return switch (resource.role()) {

@@ -9,11 +9,13 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.List;
 
-/** Phase 14: orders and routes actions on remote, guest and bundle nodes (BR-38 to BR-42). */
+/** Orders and routes actions on remote, guest and bundle nodes (phase 14, BR-38 to BR-42). */
 public final class RemoteConnections {
   private RemoteConnections() {}
 
-  /** Orders every action on a remote-type node relative to that node's connection (P8). */
+  /**
+   * Orders every action on a remote, guest or bundle node relative to that node's connection (P8).
+   */
   public static void order(Cluster cluster) {
     if (!cluster.hasRemoteNodes()) {
       return;
@@ -56,7 +58,7 @@ public final class RemoteConnections {
     return node != null && node.connection() != null;
   }
 
-  /** Returns whether an action is executed before its connection moves. */
+  /** Returns whether an action must run before the connection to its node moves to another host. */
   private static boolean runsBeforeConnectionMove(Action action) {
     Task task =
         action.is(Task.NOTIFY) ? Task.of(action.meta.get("notify_operation")) : action.task();

@@ -15,11 +15,10 @@ import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.util.List;
 
-/** Phase 13: creates the probes and the actions of every resource (P7). */
+/** Creates the probes and the actions of every resource (phase 13, P7). */
 public final class ResourceActions {
   private ResourceActions() {}
 
-  /** Creates all actions that the assignment requires. */
   public static void create(Cluster cluster) {
     if (cluster.options().startupProbes) {
       ProbeCreation.create(cluster);
@@ -32,7 +31,6 @@ public final class ResourceActions {
     }
   }
 
-  /** Creates the actions of a resource and its descendants. */
   private static void create(Cluster cluster, Resource resource) {
     if (resource instanceof Primitive primitive) {
       PrimitiveActions.create(cluster, primitive);

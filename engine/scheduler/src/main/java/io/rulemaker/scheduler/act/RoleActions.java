@@ -88,8 +88,8 @@ final class RoleActions {
   }
 
   /**
-   * Returns whether a resource that is active on multiple nodes keeps running on this node while
-   * its unexpected instances are stopped (AC-22).
+   * Returns whether this is the node on which a resource keeps running while {@code
+   * multiple-active=stop_unexpected} stops it on all other nodes (AC-22).
    */
   private boolean isExpected(Node node) {
     return resource.plan.hasUnexpectedStop()

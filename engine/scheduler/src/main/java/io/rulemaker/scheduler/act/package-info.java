@@ -1,2 +1,2 @@
-/** Creates the actions that an assignment requires (chapter 06, chapter 05 §6 and §9). */
+/** Creates the actions that bring resources to their assigned nodes (chapter 06, 05 §6 and §9). */
 package io.rulemaker.scheduler.act;

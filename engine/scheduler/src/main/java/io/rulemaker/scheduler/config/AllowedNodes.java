@@ -11,7 +11,9 @@ import io.rulemaker.scheduler.model.Resource;
 final class AllowedNodes {
   private static final int BUNDLE_INSTANCE_SCORE = 500;
 
-  /** The cached initial table; null after a possible change to the nodes or their base scores. */
+  /**
+   * The cached table of base scores that each resource starts with, or null if it must be rebuilt.
+   */
   private NodeTable initial;
 
   private AllowedNodes() {}
@@ -26,8 +28,8 @@ final class AllowedNodes {
   }
 
   /**
-   * Fills a resource's table with the known nodes, after its children have been read. Bundle nodes
-   * are excluded: only the instance created for a bundle node may run there.
+   * Initializes a resource's allowed-node table. Call after its children have been read. Bundle
+   * nodes are omitted, because each bundle node may run only its own replica's instance.
    */
   static void fill(Cluster cluster, Resource resource) {
     if (cluster.options().symmetric) {
@@ -78,7 +80,7 @@ final class AllowedNodes {
     }
   }
 
-  /** Bans a bundle's connection resource from remote-type nodes. */
+  /** Bans a bundle's connection resource from remote, guest and bundle nodes. */
   static void banFromRemoteNodes(Cluster cluster, Resource connection) {
     NodeTable table = connection.placement.allowed();
     for (Node node : cluster.nodes) {

@@ -16,7 +16,7 @@ public final class BundleAddress {
 
   private BundleAddress() {}
 
-  /** Returns whether the resource's parameters can be compared only after assignment. */
+  /** Returns whether the resource is a bundle connection whose address depends on assignment. */
   public static boolean isDeferred(Cluster cluster, Primitive resource) {
     return resource.config.remoteConnection()
         && resource.enclosingBundle() != null

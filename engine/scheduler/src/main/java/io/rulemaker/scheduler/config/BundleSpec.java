@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The containers, network and storage of a {@code <bundle>} (BR-1 to BR-4, BR-6). */
+/** The container, network and storage settings of a {@code <bundle>} (BR-1 to BR-4, BR-6). */
 final class BundleSpec {
   private static final Pattern ADDRESS =
       Pattern.compile(

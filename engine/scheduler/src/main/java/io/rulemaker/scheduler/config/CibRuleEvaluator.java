@@ -18,18 +18,19 @@ public final class CibRuleEvaluator {
   private CibRuleEvaluator() {}
 
   /**
-   * Returns whether a {@code <rule>} passes. As a side effect, requests a recheck at each time when
-   * the result may change.
+   * Returns whether a {@code <rule>} passes. Also requests a scheduler recheck for the time when a
+   * date condition may change the result.
    */
   public static boolean passes(Cluster cluster, Element rule, RuleInput input) {
     return rule(cluster, rule, input, 0);
   }
 
   /**
-   * Replaces {@code %0} to {@code %9} with submatches. A placeholder without a submatch becomes
-   * empty (CF-21).
+   * Replaces the placeholders {@code %0} to {@code %9} with regular expression groups. A
+   * placeholder for a missing group is removed (CF-21).
    *
-   * @param matches the submatches, starting with the whole match; null leaves the text unchanged
+   * @param matches the matched groups, starting with the whole match; null leaves the text
+   *     unchanged
    */
   public static String substitute(String text, List<String> matches) {
     if (text == null || matches == null || text.indexOf('%') < 0) {

@@ -143,8 +143,9 @@ final class CloneReader {
   }
 
   /**
-   * Applies the restrictions of the agent classes (CF-44). A member that cannot be promoted is
-   * dropped from its group. Returns false if the clone's primitive cannot be promoted.
+   * Checks that the agents support the clone's unique and promotable modes (CF-44). Drops group
+   * members that cannot be promoted. Returns false if a promotable clone's only child is a
+   * primitive that cannot be promoted.
    */
   private boolean applyAgentRestrictions() {
     List<String> unpromotable = new ArrayList<>();
@@ -220,10 +221,10 @@ final class CloneReader {
   }
 
   /**
-   * Propagates anonymity in a clone that was forced to be anonymous. All earlier instances become
-   * anonymous. In the newest instance, only primitives whose agents do not support unique instances
-   * become anonymous; the other members stay unique until the next instance is created. The history
-   * and display of such clones depend on this behavior.
+   * Marks instances as anonymous in a clone whose agents do not all support unique instances.
+   * Earlier instances are marked entirely. In {@code latest}, only primitives with such an agent
+   * are marked, and the others stay unique until the next instance is created. History matching and
+   * status output depend on this difference.
    */
   private static void propagateAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {

@@ -21,8 +21,8 @@ import java.util.OptionalLong;
 /** Evaluates a {@code <date_expression>} condition (CF-23). */
 final class DateCondition {
   /**
-   * The duration units in the order in which they are added to the start date. Months come before
-   * days, because otherwise the day of the month could be clipped.
+   * The duration units in the order in which they are added to the start date. The order matters at
+   * the end of a month: adding one month to January 31 gives the last day of February.
    */
   private static final List<ChronoUnit> DURATION_UNITS =
       List.of(

@@ -32,8 +32,8 @@ public final class DigestedParameters {
   }
 
   /**
-   * Returns whether the given {@code crm_feature_set}, which may be null, uses the old secure
-   * digest, which omits operation and fencer parameters.
+   * Returns whether a {@code crm_feature_set} is null or predates 3.16.0. The secure digests of
+   * those versions omit operation and fencer parameters.
    */
   public static boolean usesOldSecureDigest(String featureSet) {
     return featureSet == null || Versions.compare(featureSet, "3.16.0") < 0;

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The cluster-wide failure timeout: how long a node may be silent before the others consider it
- * lost. Dependent timeouts are derived from this value.
+ * The cluster-wide failure timeout: how long a node may be silent before the other nodes consider
+ * it lost. Heartbeat, witness and watchdog timings are derived from it.
  *
  * @param ms the timeout in ms, which is also the duration of the leader's lease
  */
@@ -14,13 +14,12 @@ public record FailureTimeout(long ms) {
   /** The cluster property that sets the timeout. */
   public static final String PROPERTY = "loss-detection";
 
-  /** The timeout used when none is configured. */
   public static final FailureTimeout DEFAULT = new FailureTimeout(1_000);
 
   /** The minimum timeout, in ms. With a shorter timeout, a busy host would be considered lost. */
   public static final long MIN_MS = 300;
 
-  /** The longest timeout, in ms. */
+  /** The maximum timeout, in ms. */
   public static final long MAX_MS = 600_000;
 
   /** The interval at which a node feeds its watchdog, in ms. */
@@ -30,9 +29,9 @@ public record FailureTimeout(long ms) {
   private static final long MIN_GRACE_MS = 3_000;
 
   /**
-   * The longest time that a healthy member can be without a quorate leader, in lease periods. The
-   * slowest election takes three witness lease periods: two voting rounds, plus the wait for the
-   * previous holder's witness lease to expire.
+   * The maximum time that a healthy member can be without a quorate leader, in leader lease
+   * periods. The slowest election takes three witness lease periods of two leader lease periods
+   * each: one for the previous leader's witness lease to expire, and two for voting.
    */
   private static final int ELECTION_LEASES = 6;
 
@@ -75,14 +74,19 @@ public record FailureTimeout(long ms) {
   }
 
   /**
-   * Returns how long to wait after fencing starts until the target's watchdog is guaranteed to have
-   * reset the target, in ms.
+   * Returns how long to wait, in ms, from the start of fencing until the target's watchdog is
+   * guaranteed to have reset it.
    *
-   * <p>The wait includes three lease periods. A deposed leader can assume that it has quorum for
-   * one period, and the target can trust that leader's last heartbeat for a second. Until it is
-   * reset, the target can also join another quorum, which the fencing leader may not notice for a
-   * third period. The device timeout counts twice, because a process that is paused or killed can
-   * feed the device once more just before it expires.
+   * <p>The wait includes three lease periods:
+   *
+   * <ol>
+   *   <li>A deposed leader can still assume that it has quorum.
+   *   <li>The target can still trust that leader's last heartbeat.
+   *   <li>The target can join another quorum before the fencing leader notices.
+   * </ol>
+   *
+   * <p>The device timeout counts twice, because a process that is paused or killed can feed the
+   * device once more just before it expires.
    *
    * @param deviceMs the timeout of the target's watchdog device
    */

@@ -7,7 +7,7 @@ import java.util.Map;
 final class ImplicitDefinitions {
   private ImplicitDefinitions() {}
 
-  /** A builder for an nvset block. */
+  /** A builder for a set of name-value pairs, such as {@code meta_attributes}. */
   static final class Block {
     final Element xml;
 

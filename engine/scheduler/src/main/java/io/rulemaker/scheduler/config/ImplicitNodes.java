@@ -26,7 +26,7 @@ final class ImplicitNodes {
   }
 
   /**
-   * Creates the nodes.
+   * Creates the remote and guest nodes that the resources define.
    *
    * @return the definitions of the implicit connections to guest nodes, to be read after all other
    *     resources

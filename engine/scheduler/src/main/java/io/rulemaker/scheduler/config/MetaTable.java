@@ -14,10 +14,10 @@ final class MetaTable {
   private MetaTable() {}
 
   /**
-   * Builds the table from these sources, in order of precedence: the XML attributes, the resource's
-   * own blocks, its ancestors' blocks (nearest first), the resource defaults, and the parent's
-   * effective values. A {@code #default} on an ancestor removes values set by nearer ancestors, but
-   * not the resource's own.
+   * Returns the effective meta-attributes, merged from these sources in order of precedence: the
+   * XML attributes, the resource's own blocks, its ancestors' blocks (nearest first), the resource
+   * defaults, and the parent's effective values. The value {@code #default} on an ancestor removes
+   * values set by nearer ancestors, but not those set on the resource itself.
    *
    * @param number the instance number; null outside clones
    */

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Merges nvset blocks (CF-16 to CF-19). */
+/** Merges blocks of name-value pairs, such as {@code meta_attributes} (CF-16 to CF-19). */
 public final class NvSets {
   private NvSets() {}
 
@@ -49,8 +49,8 @@ public final class NvSets {
   }
 
   /**
-   * Returns the blocks in order of precedence: {@code first}, then by descending score, with ties
-   * going to the block later in the document (CF-17).
+   * Returns the blocks in order of precedence: the block whose ID is {@code first}, then the others
+   * by descending score. On equal scores, the later block in the document wins (CF-17).
    */
   private static List<Block> inOrder(Cluster cluster, Element owner, String tag, String first) {
     List<Block> blocks = new ArrayList<>(2);

@@ -117,8 +117,8 @@ public final class OperationSettings {
   }
 
   /**
-   * Returns the highest role allowed after a failure. The failed role may be excluded, so that the
-   * failure does not recur immediately (CF-57).
+   * Returns the highest role that a resource may have after a failure, such as Unpromoted after a
+   * failed promotion (CF-57).
    */
   private static Role roleAfterFailure(Primitive resource, String task, OnFail onFail) {
     boolean staysDown =

@@ -26,9 +26,9 @@ public final class ResourceReader {
   }
 
   /**
-   * Creates a removed top-level primitive from a history entry, registers it unless a configured
-   * resource has the same ID, and appends it to the resource list (ST-21). The caller is
-   * responsible for banning the resource and for creating the node of a connection.
+   * Creates and registers a top-level primitive for a history entry whose resource is no longer
+   * configured (ST-21). A configured resource with the same ID keeps precedence in lookups. The
+   * caller must ban the primitive and, if it is a connection, create its remote node.
    *
    * @return the primitive, or null if the entry specifies no agent
    */

@@ -26,13 +26,13 @@ public record RuleInput(
     Long intervalMs,
     List<String> matches) {
 
-  /** Returns an input without any data, so that a rule can use only the time. */
+  /** Creates an empty input, for rules that can depend only on the time. */
   public static RuleInput none() {
     return new RuleInput(null, null, null, AgentName.NONE, null, null, null);
   }
 
   /**
-   * Returns an input that holds only a node's attributes, or an empty input if the node is null.
+   * Creates an input that holds only a node's attributes, or an empty input if the node is null.
    */
   static RuleInput of(Node node) {
     return node == null

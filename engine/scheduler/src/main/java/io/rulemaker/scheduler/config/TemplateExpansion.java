@@ -12,7 +12,6 @@ import java.util.Set;
 final class TemplateExpansion {
   private TemplateExpansion() {}
 
-  /** Registers a template, even if no resource uses it (CF-60). */
   static void register(Cluster cluster, Element template) {
     if (template.id() != null) {
       cluster.templates.computeIfAbsent(template.id(), id -> new ArrayList<>());
@@ -83,8 +82,9 @@ final class TemplateExpansion {
   }
 
   /**
-   * Returns the override key of an operation: its name and role. The interval is ignored (chapter
-   * 01, trap 6), and Started, Unpromoted and no role are equivalent.
+   * Returns the key on which a resource's operation overrides a template's: the name and role. The
+   * interval is ignored (chapter 01, trap 6). Started, Unpromoted and an absent role are
+   * equivalent.
    */
   private static String key(Cluster cluster, Element written) {
     Element op = cluster.document.resolve(written);

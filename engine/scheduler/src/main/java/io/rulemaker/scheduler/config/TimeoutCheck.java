@@ -50,7 +50,7 @@ public final class TimeoutCheck {
     return check.problems;
   }
 
-  /** Returns only the errors of {@link #problems}, each as one line with its remedy. */
+  /** Returns the errors found by {@link #problems}, each formatted as one line with its remedy. */
   public static List<String> errors(Element cib, long minMs) {
     return problems(cib, minMs).stream()
         .filter(problem -> problem.severity() == Severity.ERROR)

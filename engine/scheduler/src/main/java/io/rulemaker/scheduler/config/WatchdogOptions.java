@@ -33,7 +33,6 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
     return isEnabled() && !inMaintenance() && !noQuorumPolicyIs("ignore");
   }
 
-  /** Returns whether the whole cluster is in maintenance mode. */
   public boolean inMaintenance() {
     return Booleans.isTrue(properties.apply("maintenance-mode"));
   }

@@ -19,7 +19,6 @@ import java.util.List;
 public final class OrderConstraints {
   private OrderConstraints() {}
 
-  /** Reads one {@code <rsc_order>}. */
   public static void read(Cluster cluster, Element constraint) {
     List<Element> sets = constraint.children("resource_set");
     String first = constraint.get("first");
@@ -87,8 +86,8 @@ public final class OrderConstraints {
   }
 
   /**
-   * Returns how many instances of {@code first} must be runnable, or 0 if the resource is ordered
-   * as a whole (CL-41).
+   * Returns how many instances of the clone {@code first} must be runnable to satisfy the
+   * constraint, or 0 if there is no minimum (CL-41).
    */
   private static int minimum(Element constraint, Resource first) {
     if (!(first instanceof Clone clone)) {

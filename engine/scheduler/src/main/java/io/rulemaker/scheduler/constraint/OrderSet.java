@@ -29,7 +29,7 @@ record OrderSet(
     boolean requireAll,
     OrderingSemantics semantics) {
 
-  /** Stores the orderings inside this set (OG-8). */
+  /** Stores the orderings between the members of this set (OG-8). */
   void storeInternalOrderings(Cluster cluster) {
     if (semantics.serializes()) {
       storeSerialized(cluster);

@@ -13,7 +13,8 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 
 /**
- * The semantics that the policies derive from a configured ordering (OG-4 to OG-6).
+ * The strictness and symmetry of an ordering constraint, as determined by the policies (OG-4 to
+ * OG-6).
  *
  * @param symmetric whether the inverse actions are ordered too
  */
@@ -59,7 +60,6 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
     };
   }
 
-  /** Returns whether the ordering only serializes its actions. */
   boolean serializes() {
     return strictness == Strictness.SERIALIZE;
   }

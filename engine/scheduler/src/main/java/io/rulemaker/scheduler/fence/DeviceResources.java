@@ -38,7 +38,7 @@ public final class DeviceResources {
     return all(cluster).stream().filter(DeviceResources::isEnabled).toList();
   }
 
-  /** Returns whether the target-role of a device is not Stopped. */
+  /** Returns true unless the device's target-role is Stopped. */
   public static boolean isEnabled(Primitive device) {
     return device.config.requestedRole() != Role.STOPPED;
   }
@@ -71,8 +71,8 @@ public final class DeviceResources {
   }
 
   /**
-   * Returns whether a node may use a device. It may not if a location constraint gives the device,
-   * its group or its clone a negative score there.
+   * Returns whether a node may use a device. Returns false if a location constraint gives the
+   * device, its group or its clone a negative score on that node.
    */
   public static boolean isUsableBy(Cluster cluster, Primitive device, String node) {
     Element constraints = cluster.document.configuration("constraints");

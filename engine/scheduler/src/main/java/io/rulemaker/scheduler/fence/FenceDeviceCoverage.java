@@ -21,7 +21,7 @@ public final class FenceDeviceCoverage {
       "create a fence device with 'rulemaker stonith create ID AGENT …', or use"
           + " watchdog fencing (docs/how-to/fencing.md)";
 
-  /** Agents that report success only in special situations, never for a node that lost power. */
+  /** Agents that cannot fence a node by themselves, such as those that only detect a crash dump. */
   private static final Set<String> AUXILIARY_AGENTS =
       Set.of("fence_kdump", "fence_heuristics_ping", "external/kdumpcheck");
 
@@ -121,8 +121,8 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns the remedy needed before the devices can jointly fence a node, or empty if they already
-   * can.
+   * Returns the configuration change needed for these devices to fence a node together, or empty if
+   * no change is needed.
    */
   private Optional<String> obstacle(List<Primitive> together, Node node) {
     for (Primitive device : together) {
@@ -170,9 +170,9 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns a remedy if the device maps the fencing action or {@code off} to an action that does
-   * not fence. {@code off} is checked because a reboot falls back to it within a level or if the
-   * agent cannot reboot.
+   * Returns a remedy if the device replaces the configured fencing action or {@code off} with an
+   * action that does not fence. {@code off} is always checked, because a reboot uses it within a
+   * fencing level and when the agent cannot reboot.
    */
   private Optional<String> findNonFencingAction(Primitive device) {
     for (String requested : List.of(cluster.options().fencingAction, "off")) {

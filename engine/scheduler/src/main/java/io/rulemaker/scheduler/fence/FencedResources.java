@@ -71,7 +71,7 @@ final class FencedResources {
   private void orderStarts(AffectedResource affected, Action fencing) {
     Node target = fencing.node();
     for (Action action : affected.actions) {
-      // An action that requires fencing always waits, so skip the costly node lookups.
+      // Skip the costly node lookups if the action requires fencing: it waits in any case.
       boolean always = needs(action) == ActionPrerequisite.FENCING;
       NeedyAction situation =
           new NeedyAction(
@@ -81,8 +81,7 @@ final class FencedResources {
               !always && isUnknownOn(affected.resource, target));
       WaitForFencing wait = cluster.policies.askOne(Phase.FENCE, situation, WaitForFencing.class);
       if (wait != null) {
-        // GUEST_OK keeps this link, so that a guest's launcher starts only after the guest is
-        // fenced.
+        // GUEST_OK keeps this link even if it makes a launcher wait for its guest's fencing.
         int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);
         Orderings.link(fencing, action, kinds);
       }
@@ -90,9 +89,9 @@ final class FencedResources {
   }
 
   /**
-   * Returns whether a resource's state on a node is unknown. The state of an anonymous instance
-   * counts as known if its clone's state is known (F-18). This does not apply to group members: a
-   * probe of one member does not show whether another is running.
+   * Returns whether a resource's state on a node is unknown. The state of an anonymous clone
+   * instance counts as known if its clone's state is known (F-18). Members of a cloned group are
+   * excluded from this shortcut, because probing one member reveals nothing about the others.
    */
   private static boolean isUnknownOn(Primitive resource, Node node) {
     if (resource.seen.knownOn(node)) {

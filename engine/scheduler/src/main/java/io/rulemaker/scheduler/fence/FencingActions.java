@@ -13,11 +13,11 @@ import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 import io.rulemaker.scheduler.request.Orderings;
 
-/** Phase 15: creates the fencing and shutdown actions (F-16 to F-22, N-1, AC-49). */
+/** Creates the fencing and shutdown actions (phase 15, F-16 to F-22, N-1, AC-49). */
 public final class FencingActions {
   private FencingActions() {}
 
-  /** Schedules fencing and shutdown of all nodes, in node order. */
+  /** Schedules fencing or shutdown for each node that needs it. */
   public static void schedule(Cluster cluster) {
     FencedResources resources = new FencedResources(cluster);
     NodeShutdown shutdown = new NodeShutdown(cluster);

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 
 /** The fencing levels of a cluster (L-31). Immutable. */
 public final class FencingTopology {
-  /** A topology without levels. */
   public static final FencingTopology NONE = new FencingTopology();
 
   private final List<FencingLevel> levels = new ArrayList<>();

@@ -24,7 +24,9 @@ final class AffectedNodes {
     };
   }
 
-  /** Returns the fenced node and every guest on it; empty for unfencing. */
+  /**
+   * Returns the ids of the fenced node and of the guest nodes that it hosts; empty for unfencing.
+   */
   private static List<String> fenced(Action action) {
     String operation = action.meta.get("stonith_action");
     if (!"off".equals(operation) && !"reboot".equals(operation)) {
@@ -40,7 +42,7 @@ final class AffectedNodes {
     return downed;
   }
 
-  /** Returns the remote node whose connection stops; empty if the connection only migrates. */
+  /** Returns the id of the remote node that a stop disconnects; empty if there is none. */
   private static List<String> disconnected(Action action) {
     boolean disconnects =
         !action.pseudo()

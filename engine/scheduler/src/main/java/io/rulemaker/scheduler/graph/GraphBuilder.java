@@ -29,7 +29,6 @@ public final class GraphBuilder {
     this.records = new ActionRecords(cluster);
   }
 
-  /** Builds the graph. */
   public static TransitionGraph build(Cluster cluster) {
     List<Synapse> synapses = new ArrayList<>();
     TransitionGraph.Options options = build(cluster, synapses::add).options();

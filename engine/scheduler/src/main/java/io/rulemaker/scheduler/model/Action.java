@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** An operation to execute, or an anchor for orderings (chapter 06 §2). */
+/** A planned operation, or a pseudo-action that exists only to be ordered (chapter 06 §2). */
 public final class Action {
   /**
-   * The number of output links at which they are indexed. One fencing action may precede every
-   * other action.
+   * The number of output links at which an index is built to avoid linear scans. A fencing action
+   * can have a link to every other action.
    */
   private static final int OUTPUT_INDEX_THRESHOLD = 16;
 
@@ -49,7 +49,8 @@ public final class Action {
   public final CopyOnWriteSortedMap meta = new CopyOnWriteSortedMap();
 
   /**
-   * The links to predecessors, oldest first. The rules of chapter 07 traverse this list in reverse.
+   * The links to this action's predecessors, oldest first. Flag propagation traverses this list in
+   * reverse (chapter 07).
    */
   public final List<Link> inputs = new ArrayList<>();
 
@@ -119,7 +120,10 @@ public final class Action {
     node = node == null ? where : node;
   }
 
-  /** Returns whether the action must be executed. An optional action only anchors orderings. */
+  /**
+   * Returns whether the action must be executed. An optional action exists only so that orderings
+   * can refer to it.
+   */
   public boolean required() {
     return required;
   }
@@ -149,7 +153,6 @@ public final class Action {
     runnable = false;
   }
 
-  /** Returns whether this is a pseudo-action, which executes nothing. */
   public boolean pseudo() {
     return pseudo;
   }
@@ -163,7 +166,6 @@ public final class Action {
     runnable = true;
   }
 
-  /** Turns this pseudo-action into a real action that is executed. */
   public void makeReal() {
     pseudo = false;
   }
@@ -218,8 +220,8 @@ public final class Action {
   }
 
   /**
-   * Returns the action's prerequisite. Only starts and promotions have a prerequisite, because no
-   * other task can make a resource active on multiple nodes (CF-58).
+   * Returns whether the action requires quorum, fencing or nothing. Only starts and promotions have
+   * a prerequisite, because no other task can make a resource active on multiple nodes (CF-58).
    */
   public ActionPrerequisite needs() {
     boolean up = task == Task.START || task == Task.PROMOTE;
@@ -248,7 +250,7 @@ public final class Action {
     return parameters == null ? Map.of() : parameters;
   }
 
-  /** Evaluates the parameters, unless they have already been evaluated. */
+  /** Sets the parameters from {@code evaluation}, unless they are already set. */
   public void evaluate(Supplier<Map<String, String>> evaluation) {
     parameters = parameters == null ? evaluation.get() : parameters;
   }
@@ -257,7 +259,6 @@ public final class Action {
     return task == wanted;
   }
 
-  /** Returns whether the action belongs to a group, clone or bundle. */
   public boolean isCollective() {
     return resource != null && resource.isCollective();
   }

@@ -19,10 +19,10 @@ public final class Clone extends Resource {
    * The limits and modes of a clone.
    *
    * @param child the definition from which instances are created, with templates merged in
-   * @param ordered whether its instances start sequentially
-   * @param interleave whether its instances wait only for other clones' instances on the same node
-   * @param forcedAnonymous whether it requests unique instances but its agents do not support them
-   *     (CF-44)
+   * @param ordered whether the instances start sequentially
+   * @param interleave whether each instance waits only for other clones' instances on the same node
+   * @param forcedAnonymous whether the clone is configured as unique but treated as anonymous,
+   *     because its agents do not support unique instances (CF-44)
    */
   public record Settings(
       Element child,
@@ -57,7 +57,6 @@ public final class Clone extends Resource {
         || parent instanceof Bundle && !instances.isEmpty() && instances.get(0).notifies();
   }
 
-  /** Sorts the instances by their number. */
   public void sortInstances() {
     instances.sort(Comparator.comparingInt(Resource::number));
   }

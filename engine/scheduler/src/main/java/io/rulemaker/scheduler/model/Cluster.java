@@ -26,7 +26,7 @@ public final class Cluster {
   /** The {@code <cib>} root element, upgraded to the current schema. */
   public final Element cib;
 
-  /** The sections of the CIB and the targets of its references. */
+  /** Looks up the sections of the CIB and resolves {@code id-ref} references. */
   public final CibDocument document;
 
   /** The current time, in epoch seconds. */
@@ -55,7 +55,7 @@ public final class Cluster {
   /** The {@code migration-threshold} values set by user policies, by resource. */
   public final Map<Resource, Integer> policyThresholds = new HashMap<>();
 
-  /** Records the reasons for placement decisions, starting while the status is being read. */
+  /** Records the reasons for placement decisions, including bans found while reading the status. */
   public final PlacementRecorder placementRecorder;
 
   /** The nodes whose fencing is blocked by user policies. */
@@ -65,7 +65,7 @@ public final class Cluster {
 
   public final NodeList nodes = new NodeList();
 
-  /** Top-level resources in resource order (CF-2). */
+  /** The top-level resources, highest priority first (CF-2). */
   public final List<Resource> resources = new ArrayList<>();
 
   /** All resources by id, including clone instances and group members. */
@@ -90,19 +90,21 @@ public final class Cluster {
   /** The stored orderings, in creation order. */
   public final List<Ordering> orderings = Collections.unmodifiableList(orderingList);
 
-  /** All actions, oldest first. AC-2 lists them newest first, so phases read them in reverse. */
+  /**
+   * All actions, oldest first. Most phases iterate in reverse, because AC-2 specifies newest first.
+   */
   public final List<Action> actions = Collections.unmodifiableList(actionList);
 
-  /** Failed operations to be shown (ST-32). */
+  /** The failed operations to show in the cluster status (ST-32). */
   public final List<FailedOperationEntry> failedOperations = new ArrayList<>();
 
   /**
-   * The parameter checks that are deferred until after assignment (BR-10.6), in the order in which
-   * they were found.
+   * The checks for changed parameters that must wait until after assignment, oldest first
+   * (BR-10.6).
    */
   public final List<DeferredCheck> deferredChecks = new ArrayList<>();
 
-  /** Configuration errors and warnings found while reading, for the log and for verify. */
+  /** The configuration errors and warnings, which are logged and reported by {@code verify}. */
   public final List<Problem> problems = new ArrayList<>();
 
   private final Set<Problem> knownProblems = new HashSet<>();
@@ -160,7 +162,6 @@ public final class Cluster {
     fencingAvailable = true;
   }
 
-  /** Returns whether any resource requires unfencing. */
   public boolean unfencingInUse() {
     return unfencingInUse;
   }
@@ -187,9 +188,9 @@ public final class Cluster {
   }
 
   /**
-   * Resolves a resource name in a constraint (CL-13): the resource with that id or, failing that,
-   * the clone with an instance recorded under that name. Returns null if there is none. Call only
-   * after the history has been read.
+   * Resolves a resource name in a constraint (CL-13). Returns the resource with that id, or a clone
+   * whose instance has that name in the operation history, or null. Call only after the history has
+   * been read.
    */
   public Resource named(String id) {
     Resource exact = resource(id);
@@ -264,7 +265,10 @@ public final class Cluster {
     return policyThresholds.getOrDefault(resource, resource.config.migrationThreshold());
   }
 
-  /** Registers a time, in epoch seconds, at which the decision may change (CF-12). */
+  /**
+   * Requests another scheduler run at a time, in epoch seconds, when the decision may change
+   * (CF-12).
+   */
   public void requestRecheckAt(long epochSeconds) {
     if (epochSeconds > now) {
       recheckAt = Math.min(recheckAt, epochSeconds);
@@ -276,7 +280,6 @@ public final class Cluster {
     return recheckAt == Long.MAX_VALUE ? 0 : recheckAt;
   }
 
-  /** Returns whether the cluster has any remote, guest or bundle node. */
   public boolean hasRemoteNodes() {
     return nodes.stream().anyMatch(node -> node.remote);
   }
@@ -320,8 +323,8 @@ public final class Cluster {
   }
 
   /**
-   * Records an error: a configured value is overridden or ignored. Duplicates are recorded only
-   * once.
+   * Records a configuration error, which means that a configured value is replaced or ignored.
+   * Duplicates are recorded only once.
    *
    * @param where the affected element; null for the whole CIB
    */
@@ -329,7 +332,7 @@ public final class Cluster {
     problem(Severity.ERROR, where, message, remedy);
   }
 
-  /** Records a warning: a configured value is probably not what the user intended. */
+  /** Records a warning about a configured value that is probably not what the user intended. */
   public void warn(Element where, String message, String remedy) {
     problem(Severity.WARNING, where, message, remedy);
   }

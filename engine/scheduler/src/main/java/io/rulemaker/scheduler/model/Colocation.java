@@ -34,10 +34,10 @@ public record Colocation(
   }
 
   /**
-   * Returns whether the dependent's preferences influence {@code target}, which is the primary or
-   * one of its instances (PL-25). An inactive target can always be influenced, because it does not
-   * have to move. A healthy, running bundle container is never moved to satisfy its connection's
-   * preferences (BR-13).
+   * Returns whether the dependent's preferences influence the placement of {@code target}, which is
+   * the primary or one of its instances (PL-25). Always true for an inactive target, because
+   * placing it causes no move. Always false for a healthy, running bundle container if the
+   * dependent is its connection (BR-13).
    */
   public boolean influences(Resource target) {
     boolean isRunningContainer =

@@ -8,10 +8,12 @@ import java.util.List;
 public final class Group extends Resource {
   public final List<Primitive> members = new ArrayList<>();
 
-  /** Whether members start sequentially (deprecated meta-attribute {@code ordered}). */
+  /**
+   * Whether members start sequentially, as set by the deprecated {@code ordered} meta-attribute.
+   */
   public final boolean ordered;
 
-  /** Whether members run on the same node (deprecated meta-attribute {@code collocated}). */
+  /** Whether members run on the same node, per the deprecated {@code collocated} meta-attribute. */
   public final boolean colocated;
 
   public Group(String id, Resource parent, ResourceConfig config) {

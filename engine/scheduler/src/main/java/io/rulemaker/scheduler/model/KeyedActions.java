@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * a lookup by node must not scan them.
  */
 public final class KeyedActions {
-  /** The largest number of actions for which a linear scan is cheaper than an index lookup. */
+  /** The maximum number of actions that are searched linearly instead of through the index. */
   private static final int MAX_SCANNED = 8;
 
   public final String key;
@@ -117,9 +117,8 @@ public final class KeyedActions {
   }
 
   /**
-   * Returns the oldest action on a node, or null if there is none. An action without a node also
-   * matches and is then assigned to the node (AC-2); newer actions without a node are left
-   * unchanged.
+   * Returns the oldest action that is on the given node or has no node yet, or null if there is
+   * none. Assigns the returned action to the node (AC-2).
    */
   public Action adoptOldest(Node node) {
     for (Action action : candidates(node)) {
@@ -141,7 +140,10 @@ public final class KeyedActions {
     return null;
   }
 
-  /** Returns a superset of the actions that match a node, oldest first. */
+  /**
+   * Returns the actions that may be on a node, oldest first. The caller must still check each
+   * action's node.
+   */
   private List<Action> candidates(Node node) {
     if (all.size() <= MAX_SCANNED || !updateIndex()) {
       return all;

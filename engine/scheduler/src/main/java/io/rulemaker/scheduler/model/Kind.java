@@ -29,8 +29,7 @@ public final class Kind {
   public static final int BLOCK = 1 << 4;
 
   /**
-   * Couples a stop ({@code first}) to a later action, so that a resource that must restart or
-   * cannot start is stopped (OG-32).
+   * {@code first}, a stop, becomes required if its resource must restart or cannot start (OG-32).
    */
   public static final int RESTART = 1 << 5;
 
@@ -46,12 +45,12 @@ public final class Kind {
   /** The ordering is ignored if the two actions are assigned to different nodes. */
   public static final int SAME_NODE = 1 << 9;
 
-  /** Like FORCE, but applies only to actions on the same node as {@code first}. */
+  /** Like {@link #FORCE}, but applies only to actions on the same node as {@code first}. */
   public static final int FORCE_SAME_NODE = 1 << 10;
 
   /**
-   * The ordering applies only if {@code first} is on the node of {@code then} or, for a migration,
-   * on the target node.
+   * The ordering applies only if {@code first} runs on the node where {@code then} needs capacity:
+   * the target node of a migration, otherwise the node of {@code then}.
    */
   public static final int LOAD = 1 << 11;
 
@@ -66,10 +65,13 @@ public final class Kind {
   /** {@code first} is runnable only if {@code then} is runnable and migratable. */
   public static final int MIG_GATE = 1 << 14;
 
-  /** An unrunnable {@code first} clears the pseudo and migratable flags of {@code then}. */
+  /**
+   * If {@code first} is unrunnable, {@code then} becomes a real action that is not part of a
+   * migration.
+   */
   public static final int ELSE_REAL = 1 << 15;
 
-  /** Like BLOCK, but ignored if {@code first} is unrunnable and its resource is active. */
+  /** Like {@link #BLOCK}, but ignored if {@code first} is unrunnable and its resource is active. */
   public static final int REMOTE_PROBE = 1 << 16;
 
   /** If {@code then} is required, {@code first} is included in the graph. */
@@ -81,7 +83,7 @@ public final class Kind {
   /** If {@code then} is required, {@code first} becomes optional. */
   public static final int CANCEL_FIRST = 1 << 19;
 
-  /** The ordering is exempt from the guest inversion check (OG-35). */
+  /** The ordering is kept even if it makes a launcher wait for its own guest node (OG-35). */
   public static final int GUEST_OK = 1 << 20;
 
   private Kind() {}

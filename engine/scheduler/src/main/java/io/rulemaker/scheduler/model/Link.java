@@ -1,9 +1,9 @@
 package io.rulemaker.scheduler.model;
 
 /**
- * One end of a link between two actions (OG-1). The {@code first} action holds one copy among its
- * outputs and the {@code then} action holds another among its inputs, each with its own kinds.
- * Disabling a link sets the kinds of the input copy to {@link Kind#NONE}.
+ * One end of a link between two actions (OG-1). Each link is stored twice, with separate kinds: in
+ * the outputs of {@code first} and in the inputs of {@code then}. Disabling a link sets the kinds
+ * of the input copy to {@link Kind#NONE}.
  */
 public final class Link {
   /** The action at the other end. */
@@ -18,7 +18,6 @@ public final class Link {
     this.kinds = kinds;
   }
 
-  /** Returns the {@link Kind} flags at this end of the link. */
   public int kinds() {
     return kinds;
   }

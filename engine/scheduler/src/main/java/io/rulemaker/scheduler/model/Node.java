@@ -191,14 +191,14 @@ public final class Node {
   }
 
   /**
-   * Returns whether this is a remote-type node whose executor has not yet been notified of a
-   * maintenance mode change (M-7).
+   * Returns whether this is a remote, guest or bundle node whose executor has not yet been notified
+   * of a maintenance mode change (M-7).
    */
   public boolean maintenanceChanged() {
     return remote && maintenance != recordedMaintenance;
   }
 
-  /** Records the maintenance mode that was last reported to the executor of a remote-type node. */
+  /** Records the maintenance mode that was last reported to this remote node's executor. */
   public void recordMaintenance(boolean is) {
     recordedMaintenance = is;
   }
@@ -213,8 +213,8 @@ public final class Node {
   }
 
   /**
-   * Returns whether no status has been read for this node. Fencing of such a remote node can still
-   * be revoked.
+   * Returns whether no status has been read for this node. An unseen remote node may turn out not
+   * to need fencing.
    */
   public boolean unseen() {
     return unseen;
@@ -233,7 +233,7 @@ public final class Node {
     resetNeeded = is;
   }
 
-  /** Returns whether the status of this remote-type node records that it was fenced. */
+  /** Returns whether the status section records that this remote or guest node was fenced. */
   public boolean wasFenced() {
     return wasFenced;
   }

@@ -27,8 +27,8 @@ public final class Observation {
   public final List<Node> danglingSources = Collections.unmodifiableList(dangling);
 
   /**
-   * The expired results of recurring operations. Their restart digests are treated as changed, so
-   * that the operations are reissued (ST-47).
+   * The expired results of recurring operations. These operations are reissued as if their
+   * parameters had changed (ST-47).
    */
   public final List<Element> expiredResults = Collections.unmodifiableList(expired);
 
@@ -105,7 +105,6 @@ public final class Observation {
     return removed;
   }
 
-  /** Records that the resource is no longer configured. */
   public void remove() {
     removed = true;
   }

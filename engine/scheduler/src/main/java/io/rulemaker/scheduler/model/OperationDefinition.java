@@ -15,7 +15,6 @@ import io.rulemaker.cib.value.Task;
 public record OperationDefinition(
     Element xml, String name, long intervalMs, boolean enabled, String role) {
 
-  /** Returns whether this is an enabled recurring monitor. */
   public boolean isRecurringMonitor() {
     return enabled && intervalMs > 0 && Task.of(name) == Task.MONITOR;
   }

@@ -14,7 +14,6 @@ import java.util.function.BiConsumer;
  * without quorum depends on additional factors; see {@link Cluster#noQuorumPolicy}.
  */
 public final class Options {
-  /** The default values of all options. */
   public static final Options DEFAULT = new Options(Map.of(), (problem, remedy) -> {});
 
   /** All configured properties, by name as written. */
@@ -134,7 +133,6 @@ public final class Options {
     FENCE
   }
 
-  /** The values of {@code placement-strategy}. */
   public enum Placement {
     DEFAULT,
     UTILIZATION,

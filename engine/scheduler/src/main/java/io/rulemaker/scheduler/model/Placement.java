@@ -93,14 +93,14 @@ public final class Placement {
   }
 
   /**
-   * Returns the node that was originally assigned, even if an ordering later unassigned the
-   * resource (CL-40).
+   * Returns the node that placement chose, even if an ordering later cleared the assignment
+   * (CL-40).
    */
   public Node initiallyAssigned() {
     return unassignedFrom == null ? assigned : unassignedFrom;
   }
 
-  /** Records that an ordering has unassigned the resource from its node. */
+  /** Remembers the assigned node before an ordering clears the assignment. */
   public void markUnassigned() {
     unassignedFrom = assigned;
   }
@@ -136,8 +136,8 @@ public final class Placement {
   }
 
   /**
-   * Returns the source of a ban on promotion on all nodes, such as a ticket, or null if there is no
-   * ban (CL-33 step 3).
+   * Returns what bans the resource from promotion on all nodes, such as a ticket, or null if there
+   * is no such ban (CL-33 step 3).
    */
   public String promotionVeto() {
     return promotionVeto;

@@ -11,19 +11,19 @@ public interface PlacementRecorder {
    */
   PlacementRecorder NONE = new PlacementRecorder() {};
 
-  /** The criterion that ranked the chosen node above the next best (PL-39, PL-40). */
+  /** The criterion that ranked the chosen node above the runner-up (PL-39, PL-40). */
   enum Criterion {
     /** The chosen node was the only candidate. */
     ONLY_NODE,
-    /** The node has the higher score, or the other node is unavailable. */
+    /** The chosen node has a higher score than the runner-up, or the runner-up is unavailable. */
     SCORE,
-    /** The node has more spare capacity. */
+    /** The chosen node has more spare capacity than the runner-up. */
     SPARE_CAPACITY,
-    /** Fewer resources were assigned to the node. */
+    /** The chosen node has fewer assigned resources than the runner-up. */
     FEWER_RESOURCES,
-    /** The resource currently runs on the node. */
+    /** The resource already runs on the chosen node. */
     CURRENT_NODE,
-    /** The node's name sorts first. */
+    /** The chosen node's name sorts before the runner-up's. */
     NAME,
     /** The node was the preferred node, and no other node ranks higher. */
     PREFERRED,
@@ -43,7 +43,7 @@ public interface PlacementRecorder {
    */
   default void contributed(Resource resource, Node node, int score, String source) {}
 
-  /** Called when a score is overwritten, as for structural bans, exclusive discovery and limits. */
+  /** Called when a resource's score on a node is overwritten, for example by an instance limit. */
   default void replaced(Resource resource, Node node, int score, String source) {}
 
   /**
@@ -76,7 +76,7 @@ public interface PlacementRecorder {
    */
   default void trial(Resource instance, Node node) {}
 
-  /** Called when the tentative assignment is kept or undone. */
+  /** Called when the tentative assignment announced by {@link #trial} is kept or undone. */
   default void tentativePlacementEnded(Resource instance, boolean retained) {}
 
   /** Called when an instance is chosen or rejected for promotion (CL-35). */

@@ -93,7 +93,10 @@ public final class Plan {
     keyed.add(action);
   }
 
-  /** Returns whether only unexpected instances are stopped (AC-14). */
+  /**
+   * Returns whether a resource that is active on several nodes is stopped only on the nodes to
+   * which it is not assigned (AC-14).
+   */
   public boolean hasUnexpectedStop() {
     return stopsUnexpected;
   }

@@ -21,7 +21,6 @@ public final class Primitive extends Resource {
     return connectsTo;
   }
 
-  /** Makes this resource the connection to a node. */
   public void connectTo(Node node) {
     connectsTo = node;
     node.connection = this;

@@ -210,7 +210,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return all;
   }
 
-  /** Returns the number at the end of an instance's id: {@code X:3} or {@code X-docker-3}. */
+  /** Returns the number at the end of an instance's id, such as 3 for {@code X-docker-3}. */
   public int number() {
     return Integers.parse(id.substring(Math.max(id.lastIndexOf(':'), id.lastIndexOf('-')) + 1), 0);
   }
@@ -225,7 +225,6 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return config.migratable() && !seen.migrationRuledOut;
   }
 
-  /** Returns whether this is a collective resource: a group, clone or bundle. */
   public boolean isCollective() {
     return !(this instanceof Primitive);
   }

@@ -17,7 +17,6 @@ public enum Role {
     this.text = text;
   }
 
-  /** Returns the display name. */
   public String text() {
     return text;
   }
@@ -34,12 +33,10 @@ public enum Role {
     };
   }
 
-  /** Returns whether this role ranks above another. */
   public boolean above(Role other) {
     return compareTo(other) > 0;
   }
 
-  /** Returns whether this role ranks below another. */
   public boolean below(Role other) {
     return compareTo(other) < 0;
   }

@@ -26,10 +26,10 @@ final class ActionPairUpdater {
   }
 
   /**
-   * Applies one kind to a pair of actions.
+   * Applies one ordering kind to a pair of actions.
    *
    * @param resource the resource for which the kind is evaluated
-   * @param view the view of {@code first}
+   * @param view the effective flags of {@code first}; see {@link ActionViews}
    * @param kind one of the bits of {@link Kind}
    * @return a combination of {@link #FIRST} and {@link #THEN} that indicates whose flags changed
    */
@@ -49,7 +49,7 @@ final class ActionPairUpdater {
           coupleRestart(first, then);
         }
       }
-      default -> {} // the other kinds do not change flags
+      default -> {} // The other kinds do not change flags.
     }
     return (Changes.flags(first) == firstBefore ? 0 : FIRST)
         | (Changes.flags(then) == thenBefore ? 0 : THEN);
@@ -121,8 +121,8 @@ final class ActionPairUpdater {
   }
 
   /**
-   * Requires {@code first}, a stop, if {@code then} is required or is an unrunnable start of the
-   * same resource (OG-32).
+   * Marks the stop {@code first} as required if {@code then} is required or is an unrunnable start
+   * of the same resource (OG-32).
    */
   private void coupleRestart(Action first, Action then) {
     boolean cannotRun =

@@ -68,8 +68,7 @@ public final class ActionViews {
   }
 
   /**
-   * Returns the view of an instance's action as its clone sees it on a node. A null node matches
-   * all nodes.
+   * Returns the effective flags of an instance's action on a node; a null node matches all nodes.
    */
   int instanceView(Action action, Node node) {
     if (action.resource instanceof Group group) {
@@ -240,8 +239,8 @@ public final class ActionViews {
     }
 
     /**
-     * Returns whether some group instance has nothing to stop or demote on a node. Such a group
-     * counts as runnable there, since members without the action do not block a stop or demotion.
+     * Returns whether any instance of a cloned group has nothing to stop or demote on a node. The
+     * clone's stop or demotion then counts as runnable on that node.
      */
     boolean hasInstanceWithNothingToStop(Node node) {
       return groupsDeactivate && groups > on(node).size();

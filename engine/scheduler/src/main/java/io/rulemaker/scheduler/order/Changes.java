@@ -23,12 +23,12 @@ final class Changes {
   /** The time of the last change to an action of each collective or its descendants. */
   private final Map<Resource, Integer> subtreeChangedAt = new IdentityHashMap<>();
 
-  /** Returns the current logical time, counted in changes. */
+  /** Returns the logical time, which is the number of changes so far. */
   int now() {
     return clock;
   }
 
-  /** Returns when the flags of an action, or anything that its view depends on, last changed. */
+  /** Returns the logical time of the last change that can affect an action's effective flags. */
   int last(Action action) {
     if (action.isCollective()) {
       return Math.max(subtreeChangedAt.getOrDefault(action.resource, 0), globalChangeAt);

@@ -46,7 +46,7 @@ final class Collectives {
     return found;
   }
 
-  /** Returns whether two actions belong to collectives whose instances are paired (OG-29). */
+  /** Returns whether two actions belong to interleaved clones or bundles (OG-29). */
   static boolean isInterleaved(Action first, Action then) {
     if (first.resource == then.resource || !hasInstances(first) || !hasInstances(then)) {
       return false;
@@ -55,12 +55,10 @@ final class Collectives {
     return interleaves(down ? first.resource : then.resource);
   }
 
-  /** Returns whether an action belongs to a clone or bundle. */
   static boolean hasInstances(Action action) {
     return action.resource != null && action.resource.hasInstances();
   }
 
-  /** Returns whether a resource is a clone or bundle with {@code interleave} enabled. */
   static boolean interleaves(Resource resource) {
     if (resource instanceof Clone clone) {
       return clone.settings.interleave();

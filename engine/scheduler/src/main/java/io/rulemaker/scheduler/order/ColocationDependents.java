@@ -9,7 +9,7 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ColocationLists;
 import java.util.List;
 
-/** Blocks the mandatory colocation dependents of a resource that cannot run (OG-19, CL-27). */
+/** Blocks resources that must be colocated with a resource that cannot run (OG-19, CL-27). */
 final class ColocationDependents {
   private final Propagation propagation;
   private final Changes changes;
@@ -19,7 +19,9 @@ final class ColocationDependents {
     this.changes = changes;
   }
 
-  /** Blocks the mandatory dependents of an action if it is an unrunnable start or promotion. */
+  /**
+   * Blocks the resource's mandatory dependents if the action is an unrunnable start or promotion.
+   */
   void blockColocatedDependents(Action action) {
     if (action.runnable()
         || action.resource == null
@@ -27,7 +29,7 @@ final class ColocationDependents {
       return;
     }
     Resource top = action.resource.rootIncludingBundle();
-    // A group's list includes its members' colocations, because all members share a node.
+    // A group's colocations include those of its members, because all members share a node.
     List<Colocation> colocations = ColocationLists.primaryColocations(top);
     if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
       return;

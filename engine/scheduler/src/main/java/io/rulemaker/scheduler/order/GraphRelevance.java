@@ -83,7 +83,7 @@ final class GraphRelevance {
 
   /**
    * Returns whether {@code first} is the stop of a failed, unmanaged resource and {@code then}
-   * belongs to a clone instance. Such a stop does not block the clone.
+   * belongs to a clone instance. The instance does not wait for such a stop.
    */
   private static boolean isAbandonedStop(Action first, Action then) {
     Resource stopped = first.resource;

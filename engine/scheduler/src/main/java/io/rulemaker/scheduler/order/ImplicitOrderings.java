@@ -27,10 +27,10 @@ import io.rulemaker.scheduler.request.Unfencing;
 import java.util.List;
 
 /**
- * Phase 10 (B of chapter 07): adds the orderings implied by resource structure, in resource order.
- * A collective's start precedes the starts of its children, and its {@code running} event follows
- * those starts, so an action that waits for the collective waits for all its children. The sequence
- * in which orderings are stored affects the result (OG-18) and follows the specification.
+ * Adds the orderings implied by resource structure (phase 10; phase B of chapter 07). A
+ * collective's start precedes the starts of its children, and its {@code running} event follows
+ * those starts, so an action that waits for the collective waits for all its children. Do not
+ * rearrange the calls: the sequence in which orderings are stored affects the result (OG-18).
  */
 public final class ImplicitOrderings {
   private final Cluster cluster;
@@ -39,7 +39,6 @@ public final class ImplicitOrderings {
     this.cluster = cluster;
   }
 
-  /** Adds all implicit orderings, colocations and bans (OG-13 to OG-16). */
   public static void add(Cluster cluster) {
     ImplicitOrderings orderings = new ImplicitOrderings(cluster);
     cluster.resources.forEach(orderings::addAll);
@@ -82,8 +81,9 @@ public final class ImplicitOrderings {
   }
 
   /**
-   * Orders a launched resource to start after its launcher and stop before it. On a guest node, it
-   * is ordered relative to the connection instead (OG-13.6, BR-28, BR-29).
+   * Orders a launched resource to start after its launcher and to stop before it. Resources inside
+   * a guest node are skipped, because they are ordered relative to the guest's connection (OG-13.6,
+   * BR-28, BR-29).
    */
   private void addLaunched(Primitive x, Resource launcher) {
     if (x.config.remoteConnection()) {
@@ -188,8 +188,8 @@ public final class ImplicitOrderings {
   }
 
   /**
-   * Orders promotions after all demotions and stops, because two promoted instances would both
-   * accept writes.
+   * Orders promotions after all demotions and stops, so that the old and the new promoted instance
+   * never accept writes at the same time.
    *
    * @param c a promotable clone, or a bundle that contains one
    */

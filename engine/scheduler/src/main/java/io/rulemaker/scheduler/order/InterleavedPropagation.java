@@ -24,7 +24,7 @@ final class InterleavedPropagation {
   /** A cache of partner instances, cleared whenever an instance is unassigned. */
   private final Map<Pairing, Resource> partners = new HashMap<>();
 
-  /** Identifies the partner of an instance in a collective, by current or by assigned node. */
+  /** The cache key for an instance's partner, the other collective's instance on the same node. */
   private record Pairing(Resource instance, Resource collective, PairingBasis basis) {}
 
   InterleavedPropagation(
@@ -62,7 +62,7 @@ final class InterleavedPropagation {
     return partners.get(pairing);
   }
 
-  /** Unassigns an instance that requires a partner instance on its node but has no partner. */
+  /** Unassigns an instance that has no partner on its node, if the ordering requires a partner. */
   private int propagateWithoutPartner(Resource instance, boolean current, int kind) {
     if (current || (kind != Kind.BLOCK && kind != Kind.FORCE)) {
       return 0;

@@ -8,7 +8,7 @@ import io.rulemaker.scheduler.model.Link;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Disables links that would invert a guest's dependencies or form a cycle (OG-35, OG-36). */
+/** Disables links that make a launcher wait for its own guest or form a cycle (OG-35, OG-36). */
 final class InvalidLinks {
   private final int[] visited;
   private int visit;

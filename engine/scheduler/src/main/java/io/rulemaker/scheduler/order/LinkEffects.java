@@ -9,7 +9,9 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Applies a link by applying each of its kinds in a fixed order (OG-26). */
+/**
+ * Updates the flags of two linked actions by applying the link's kinds in a fixed order (OG-26).
+ */
 final class LinkEffects {
   /** The kinds that have no effect on flags when neither action belongs to a collective. */
   private static final int NO_EFFECT_KINDS =
@@ -36,11 +38,11 @@ final class LinkEffects {
   }
 
   /**
-   * Applies a link.
+   * Updates the flags of the two actions of a link.
    *
-   * @param link the input copy held by {@code then}
-   * @param firstNode the node of {@code first}, used for the view of {@code then}
-   * @param thenNode the node of {@code then}, used for the view of {@code first}
+   * @param link the link, from the inputs of {@code then}
+   * @param firstNode the node of {@code first}, used for the effective flags of {@code then}
+   * @param thenNode the node of {@code then}, used for the effective flags of {@code first}
    * @return whose flags changed, as for {@link ActionPairUpdater#apply}
    */
   int apply(Link link, Action then, Node firstNode, Node thenNode) {

@@ -11,7 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Applies one kind of a link to a resource and its descendants (OG-27). */
+/** Applies one ordering kind to the actions of a resource and its descendants (OG-27). */
 final class LinkPropagation {
   private final Propagation propagation;
   private final ActionViews views;
@@ -32,11 +32,12 @@ final class LinkPropagation {
   }
 
   /**
-   * Applies one link kind to a pair of actions.
+   * Applies one ordering kind to a pair of actions.
    *
-   * @param resource the resource that determines how far the effect reaches
-   * @param node restricts the actions of a collective's children to this node; null for any node
-   * @param view the view of {@code first}
+   * @param resource if this is a collective, the kind is also applied to the child actions of
+   *     {@code then}
+   * @param node restricts the child actions to this node; null for any node
+   * @param view the effective flags of {@code first}
    * @param kind one bit of {@link Kind}
    * @return whose flags changed, as for {@link ActionPairUpdater#apply}
    */
@@ -91,7 +92,9 @@ final class LinkPropagation {
     return changed;
   }
 
-  /** Returns the children's actions for the same task on a node. A null node matches all nodes. */
+  /**
+   * Returns the child actions of a collective's action on a node. A null node matches all nodes.
+   */
   private List<Action> childActions(Action action, Node node) {
     List<? extends Resource> parts = action.resource == null ? List.of() : action.resource.parts();
     boolean isCompletion = Tasks.atomic(action.task()) != action.task();

@@ -3,13 +3,12 @@ package io.rulemaker.scheduler.order;
 import io.rulemaker.scheduler.model.Cluster;
 
 /**
- * Phase 16 (D to H of chapter 07): turns stored orderings into links and propagates flags until
- * they are stable.
+ * Turns stored orderings into links and propagates action flags until they are stable (phase 16;
+ * phases D to H of chapter 07).
  */
 public final class OrderingFixpoint {
   private OrderingFixpoint() {}
 
-  /** Applies all orderings. */
   public static void apply(Cluster cluster) {
     StoredOrderings.apply(cluster);
     Propagation propagation = new Propagation(cluster);

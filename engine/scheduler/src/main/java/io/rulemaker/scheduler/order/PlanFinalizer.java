@@ -30,7 +30,6 @@ public final class PlanFinalizer {
     this.views = new ActionViews(cluster);
   }
 
-  /** Finalizes a plan after all orderings have been applied. */
   public static void apply(Cluster cluster) {
     PlanFinalizer finalizer = new PlanFinalizer(cluster);
     cluster.resources.forEach(finalizer::notifyInstances);
@@ -44,7 +43,7 @@ public final class PlanFinalizer {
     } else if (resource instanceof Clone clone) {
       List<Action> own = clone.plan.actions;
       for (int i = own.size() - 1; i >= 0; i--) {
-        views.of(own.get(i), null); // Computing the view updates the action's flags.
+        views.of(own.get(i), null); // Called only to update the action's flags.
       }
       Notifications.createForInstances(cluster, clone);
     }

@@ -36,7 +36,7 @@ final class Propagation {
     dependents = new ColocationDependents(this, changes);
   }
 
-  /** Phase E: blocks the colocation dependents of unrunnable starts and promotions (OG-19). */
+  /** Blocks the colocation dependents of unrunnable starts and promotions (phase E, OG-19). */
   void blockDependents(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       blockColocatedDependents(actions.get(i));
@@ -44,7 +44,7 @@ final class Propagation {
     }
   }
 
-  /** Phase G: updates every action once, newest first (OG-22). */
+  /** Updates the flags of every action, newest first (phase G, OG-22). */
   void updateAll(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       update(actions.get(i));
@@ -100,8 +100,8 @@ final class Propagation {
   private boolean countInputs(Action then) {
     int before = Changes.flags(then);
     if (count(then)) {
-      // Count again: the first pass may have replaced links from starts with links from their
-      // completion events.
+      // Count again, because the first pass may have redirected links from a collective's start to
+      // its completion event.
       count(then);
     }
     if (Changes.flags(then) == before) {

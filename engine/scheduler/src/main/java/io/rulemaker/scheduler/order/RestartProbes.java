@@ -20,10 +20,10 @@ import java.util.List;
  * Orders a resource's probes before the stops of the resources that would have to restart if a
  * probe finds it active (OG-20.2).
  *
- * <p>These links affect only execution order, so they are added after flag propagation, and only
- * for stops and demotions that will actually happen. Otherwise a long chain of orderings would get
- * a link from every probe to every later resource. The search uses the links and assignments as
- * they were before propagation.
+ * <p>These links do not change flags, so they are added after flag propagation, and only for stops
+ * and demotions that will run. This avoids a link from every probe to every later resource in a
+ * long chain of orderings. The affected resources are found using the links and assignments from
+ * before propagation.
  */
 final class RestartProbes {
   private final Cluster cluster;
@@ -55,7 +55,9 @@ final class RestartProbes {
     }
   }
 
-  /** Returns the actions that lead to the start or promotion of a restarting resource. */
+  /**
+   * Returns the ids of the actions that lead to the start or promotion of a restarting resource.
+   */
   private BitSet findActionsLeadingToRestart() {
     BitSet leading = new BitSet();
     for (Action action : cluster.actions) {
@@ -92,7 +94,7 @@ final class RestartProbes {
     }
   }
 
-  /** Returns the stops and demotions of the resources that restart after a probe's successor. */
+  /** Returns the stops and demotions of the restarting resources ordered after {@code start}. */
   private List<Action> findDeactivationsAfter(Action probe, Action start) {
     List<Action> downs = new ArrayList<>();
     visit++;

@@ -22,7 +22,6 @@ final class StoredOrderings {
 
   private StoredOrderings() {}
 
-  /** Applies all stored orderings. */
   static void apply(Cluster cluster) {
     cluster.orderings.forEach(ordering -> apply(cluster, ordering));
   }

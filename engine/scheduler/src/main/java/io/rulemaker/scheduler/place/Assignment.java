@@ -10,7 +10,7 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Phase 12: assigns every resource to a node (PL-20, PL-21; chapters 03 to 05). */
+/** Assigns every resource to a node (phase 12, PL-20, PL-21; chapters 03 to 05). */
 public final class Assignment {
   private Assignment() {}
 

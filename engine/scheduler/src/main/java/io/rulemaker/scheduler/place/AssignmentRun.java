@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One assignment pass: holds the shared state and dispatches each resource by its type. */
+/** Holds the state of one assignment pass, and selects the algorithm for each resource type. */
 final class AssignmentRun implements AutoCloseable {
   final Cluster cluster;
   final ScoreListener scores;
@@ -58,7 +58,6 @@ final class AssignmentRun implements AutoCloseable {
     }
   }
 
-  /** Returns whether placement reasons are being recorded. */
   boolean recording() {
     return recorder != PlacementRecorder.NONE;
   }
@@ -89,10 +88,11 @@ final class AssignmentRun implements AutoCloseable {
    * Assigns a resource after assigning its dependencies. Does nothing if the resource is already
    * assigned, except for bundles (BR-12).
    *
-   * @param prefer the node to choose unless another one is better; null for no preference
-   * @param last false for a tentative assignment, which has no effect if it fails
-   * @return the node of a primitive or the first node of a group; null if no node was assigned, for
-   *     clones and bundles, and in a dependency loop
+   * @param prefer the node to choose unless another node scores higher; null for no preference
+   * @param last true for a final assignment; false for a tentative one, which has no effect if it
+   *     fails
+   * @return the node of a primitive or of a group's first assigned member; null if no node was
+   *     assigned, if the resource is a clone or bundle, or if there is a dependency loop
    */
   Node assign(Resource resource, Node prefer, boolean last) {
     if (planned == null || resource.parent != null) {

@@ -19,10 +19,11 @@ final class BestMatch {
   private BestMatch() {}
 
   /**
-   * Returns the source's best score for each node; -INFINITY if no available node matches.
+   * Returns a function that maps a node to the best score of {@code source} among the available
+   * nodes with the same colocation attribute value, or to -INFINITY if there is no such node.
    *
-   * @param target the resource whose table receives the scores; node attribute values are resolved
-   *     from its point of view
+   * @param target the resource that receives the scores; determines whether a guest node's own
+   *     attributes or its host's are used
    */
   static ToIntFunction<Node> of(
       AssignmentRun run, Resource target, Resource source, Colocation by) {
@@ -36,9 +37,9 @@ final class BestMatch {
   }
 
   /**
-   * Returns the source's score table. Group members after the first do not inherit the group's
-   * location scores (PL-12), so those scores are added here if the member is itself the dependent
-   * of an explicit colocation.
+   * Returns the score table of {@code source}. If {@code source} is a group member other than the
+   * first and the dependent of an explicit colocation, the result includes the group's location
+   * scores, which only the first member inherits (PL-12).
    */
   private static NodeTable tableOf(AssignmentRun run, Resource source, Colocation by) {
     NodeTable table = source.placement.allowed();

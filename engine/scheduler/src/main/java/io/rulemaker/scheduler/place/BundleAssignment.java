@@ -60,8 +60,8 @@ final class BundleAssignment {
   }
 
   /**
-   * If the container runs on a remote node, colocates the replica's connection with that node's
-   * connection, through which the container is reached.
+   * If the container runs on a remote node, colocates the replica's connection with the remote
+   * node's connection, because the container is reached through the remote node.
    */
   private void followHostConnection(Bundle.Replica replica) {
     Node host = replica.container().placement.assigned();
@@ -75,8 +75,8 @@ final class BundleAssignment {
   }
 
   /**
-   * Restricts the inner instance to its own bundle node. The score there becomes INFINITY unless
-   * the instance has reached its failure limit on that node.
+   * Bans a replica's inner instance from every node except its own bundle node, where it gets a
+   * score of INFINITY unless it has reached its migration threshold.
    */
   private void restrictToBundleNode(Primitive instance, Node own) {
     NodeTable table = instance.placement.allowed();

@@ -31,7 +31,6 @@ final class Capacity {
     return Integer.signum(points);
   }
 
-  /** Returns whether the node has enough remaining capacity for the given utilization. */
   static boolean hasRoom(Node node, Map<String, Integer> need) {
     for (Map.Entry<String, Integer> needed : need.entrySet()) {
       if (needed.getValue() > node.remaining.getOrDefault(needed.getKey(), 0)) {

@@ -15,10 +15,9 @@ final class ColocationConstraints {
   private final ConstraintIdResolver names;
   private final PlaceFacts facts;
 
-  /** The constraint being read. */
   private Element constraint;
 
-  /** The node attribute that the constraint compares; sets always compare node names. */
+  /** The node attribute that the current constraint compares; the node name for resource sets. */
   private String attribute;
 
   ColocationConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
@@ -38,7 +37,6 @@ final class ColocationConstraints {
   private record ColocationSet(
       List<Resource> members, RoleFilter role, boolean sequential, boolean reversed, int score) {}
 
-  /** Reads one constraint. */
   void read(Element element) {
     constraint = element;
     attribute = NodeAttributeResolver.NAME;
@@ -74,9 +72,9 @@ final class ColocationConstraints {
   }
 
   /**
-   * Converts one side of a constraint to a set, which is needed if either side is a template or tag
-   * (PL-24). Members of a template or tag are resolved individually, so an invalid member, such as
-   * the child of a clone, does not affect the others.
+   * Converts one side of a constraint that names a template or tag to a resource set (PL-24). A
+   * member that cannot be resolved, such as the child of a clone, is skipped without affecting the
+   * other members.
    */
   private ColocationSet asSet(String id, String role, int score) {
     return new ColocationSet(
@@ -139,8 +137,8 @@ final class ColocationConstraints {
   }
 
   /**
-   * Adds the colocations between two sets. A sequential set is represented by its first member as
-   * the dependent and by its last member as the primary.
+   * Colocates the members of one set with those of the next. If a set is sequential, only its first
+   * member is used as a dependent, and only its last member as a primary.
    */
   private void addBetweenSets(ColocationSet dependents, ColocationSet primaries, int score) {
     for (Resource dependent : dependents.sequential() ? first(dependents) : dependents.members()) {

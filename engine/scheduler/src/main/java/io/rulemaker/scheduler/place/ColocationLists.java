@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * Maintains the sorted colocation lists of resources (PL-27) and computes the effective lists used
  * for assignment. A group's first member inherits the colocations in which the group is the
- * dependent, and its last member those in which the group is the primary (PL-28).
+ * dependent. Its last member inherits the colocations in which the group is the primary (PL-28).
  */
 public final class ColocationLists {
   /** Orders resources by priority, then by resource type, then by id (PL-27). */
@@ -155,8 +155,8 @@ public final class ColocationLists {
     }
 
     /**
-     * Adds the colocations that a group inherits from its parent and the explicit colocations of
-     * its members other than {@code except}.
+     * Adds the colocations that a group inherits from its parent, plus the explicit colocations of
+     * every member other than {@code except}.
      */
     private void addFromGroup(Group group, Resource except) {
       addFromParent(group);
@@ -190,8 +190,8 @@ public final class ColocationLists {
     }
 
     /**
-     * Adds a bundle's colocations to its inner clone, to which they apply only during role
-     * selection (BR-15).
+     * Adds a bundle's colocations for its promotable inner clone. They apply only after {@code
+     * instance} is assigned, so they affect only role selection (BR-15).
      */
     private void addFromBundle(Clone inner, Resource instance) {
       if (inner.parent instanceof Bundle bundle
@@ -202,10 +202,9 @@ public final class ColocationLists {
     }
 
     /**
-     * Adds a list of colocations to the result. Adding k colocations to a non-empty result inserts
-     * the first of them k times and none of the others. This reproduces a quirk of Pacemaker
-     * (PL-29), which determines the weight of a group's dependents relative to those of its last
-     * member.
+     * Adds a list of colocations to the result. If the result is not empty, a list of k colocations
+     * adds k copies of its first element instead. This deliberate quirk matches Pacemaker (PL-29),
+     * and affects how a group's dependents are weighted against the dependents of its last member.
      */
     private void addAll(List<Colocation> list) {
       if (list.isEmpty()) {

@@ -18,9 +18,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Phase 8: node health (PL-9) and the {@code <constraints>} section (PL-7, PL-8, §5, T-2, OG-4).
- * Converts the configuration and status to facts, then applies the conclusions of the built-in
- * rules and user policies in CIB order.
+ * Applies node health (PL-9) and the {@code <constraints>} section (phase 8, PL-7, PL-8, §5, T-2,
+ * OG-4). Converts the configuration and status to facts, then applies the conclusions of the
+ * built-in rules and user policies in CIB order.
  */
 public final class Constraints {
   private static final Comparator<LocationScore> LOCATIONS =

@@ -10,11 +10,11 @@ final class GroupAssignment {
   private GroupAssignment() {}
 
   /**
-   * Assigns a group.
+   * Assigns the members of a group to nodes.
    *
-   * @return the node of its first assigned member, or null if no member was assigned. Always null
-   *     for a group that is not colocated: if such a group is a clone instance, it does not count
-   *     toward any node's instance limit, so any number of such instances can share a node.
+   * @return the node of the first assigned member, or null if no member was assigned. Always null
+   *     for a group with {@code collocated=false}, so clone instances of such a group do not count
+   *     toward the per-node instance limit.
    */
   static Node assign(AssignmentRun run, Group group, Node prefer, boolean last) {
     if (group.parent != null && !run.assigning.contains(group.parent)) {

@@ -59,7 +59,7 @@ public final class ImplicitColocations {
       // The colocation is optional because the replica's container may run on a remote node.
       colocate(launcher, primitive, BUNDLE_CONNECTION);
     } else {
-      // Keep the launcher off remote-type nodes: a nested guest node could not be fenced.
+      // Keep the launcher off remote and guest nodes: a nested guest could not be fenced.
       ban(launcher, ImplicitColocations::isConnected);
       colocate(launcher, primitive, Score.INFINITY);
     }
@@ -71,8 +71,8 @@ public final class ImplicitColocations {
   }
 
   /**
-   * Returns whether the node is a remote-type node with a connection resource. A stale node entry
-   * has no connection.
+   * Returns whether the node is a remote, guest or bundle node with a connection resource. Returns
+   * false for a leftover node entry whose connection was deleted.
    */
   private static boolean isConnected(Node node) {
     return node.remote && node.connection() != null;

@@ -62,7 +62,7 @@ final class InstanceColocation {
     }
   }
 
-  /** Applies a colocation using only the instance that is paired with the dependent. */
+  /** Colocates the dependent with the clone instance or bundle container that it is paired with. */
   private void applyPaired(Primitive dependent, Resource collective, Colocation by) {
     Resource pair =
         InstancePairing.instance(run.cluster, dependent, collective, PairingBasis.ASSIGNED);
@@ -74,9 +74,9 @@ final class InstanceColocation {
   }
 
   /**
-   * Applies a colocation with a role of the clone, after roles have been chosen (CL-25). Only
-   * instances in that role count. A mandatory colocation restricts the dependent to the nodes of
-   * those instances, regardless of {@code node-attribute}.
+   * Colocates the dependent with the clone instances that have the required role, after roles have
+   * been chosen (CL-25). A mandatory colocation restricts the dependent to the nodes of those
+   * instances, regardless of {@code node-attribute}.
    */
   private void applyRole(Primitive dependent, Clone clone, Colocation by) {
     boolean mandatory = by.score() >= Score.INFINITY;

@@ -18,19 +18,20 @@ public final class InstancePairing {
     CURRENT,
     /** The node to which the resource is currently assigned. */
     ASSIGNED,
-    /** The node to which the resource was assigned before any ordering unassigned it (CL-40). */
+    /** The node that placement chose, even if an ordering later cleared the assignment (CL-40). */
     INITIALLY_ASSIGNED
   }
 
   private InstancePairing() {}
 
   /**
-   * Returns the clone instance or bundle container that pairs with a resource (CL-26). This is the
-   * instance on the resource's node or, if the resource has no node yet, on the resource's best
-   * node that has an instance, even if the resource is banned from it. Ties are broken by node
-   * name, not by the resource's current node.
+   * Returns the clone instance or bundle container that is paired with a resource (CL-26).
    *
-   * @param by selects which nodes are compared
+   * <p>If the resource has a node, the result is the instance on that node. Otherwise the
+   * resource's nodes, including banned nodes, are searched from best to worst for an instance. Ties
+   * are broken by node name, not by the resource's current node.
+   *
+   * @param by selects whether current or assigned nodes are compared
    * @return the instance, or null if none is compatible
    */
   public static Resource instance(
@@ -86,16 +87,18 @@ public final class InstancePairing {
     return active.size() == 1 ? active.get(0) : null;
   }
 
-  /** When pairing with a bundle, maps a bundle node to the host of its container. */
+  /**
+   * Returns the host of a bundle node's container if {@code collective} is a bundle; otherwise
+   * returns the node itself.
+   */
   private static Node hostOf(Node node, Resource collective, PairingBasis by) {
     boolean inContainer = collective instanceof Bundle && node.isBundleNode();
     return inContainer ? node(node.connection().launcher(), by) : node;
   }
 
   /**
-   * Unassigns a resource after assignment (OG-30, CL-40): clears its node, sets its next role to
-   * Stopped, makes its stops required, and makes its starts and its recurring operations
-   * unrunnable, except recurring operations that expect the resource to be stopped.
+   * Clears a resource's assignment and plans to stop it (OG-30, CL-40). Its stops become required.
+   * Its starts, and the recurring operations that expect it to be running, become unrunnable.
    *
    * @return whether any of its primitives was assigned
    */

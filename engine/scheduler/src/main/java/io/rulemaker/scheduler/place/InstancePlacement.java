@@ -36,7 +36,6 @@ final class InstancePlacement {
     this.maxPerNode = collective.maxInstancesPerNode();
   }
 
-  /** Places all instances that are not assigned yet. */
   void placeAll() {
     collective.placement.allowed().resetCounts();
     int optimum = optimumPerNode();
@@ -107,7 +106,7 @@ final class InstancePlacement {
       }
       saved.forEach((part, table) -> part.placement.allow(table.copy()));
       if (chosen == null) {
-        // Release only the instance. Its group members stay decided and are not retried (CL-21).
+        // Release the instance but not its group members, so that they are not retried (CL-21).
         instance.placement.release();
         return false;
       }

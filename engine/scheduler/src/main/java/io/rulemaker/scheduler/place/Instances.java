@@ -33,8 +33,8 @@ public final class Instances {
   }
 
   /**
-   * Like {@link #onlyAssigned}, but uses the assignments made before any ordering unassigned a
-   * resource (CL-40).
+   * Like {@link #onlyAssigned}, but uses the initial assignments, which ordering constraints may
+   * later clear (CL-40).
    */
   static Node onlyInitiallyAssigned(Resource resource) {
     return only(resource, Placement::initiallyAssigned);
@@ -59,7 +59,6 @@ public final class Instances {
             && group.members.stream().anyMatch(Resource::isBlocked));
   }
 
-  /** Returns whether the resource or any of its members has failed. */
   static boolean isFailed(Resource resource) {
     return resource.hasFailed() || members(resource).stream().anyMatch(Resource::hasFailed);
   }

@@ -126,7 +126,7 @@ final class LocationConstraints {
         score.ifPresent(value -> scores.put(node.name, value));
       }
     }
-    // An exclusive constraint excludes all other nodes even if it matches no node (PL-7).
+    // Keep an exclusive constraint that matches no node, because it bans all nodes (PL-7).
     if (!scores.isEmpty() || probes(constraint) == ProbeMode.EXCLUSIVE) {
       add(constraint, resource, scores, rule.get("role"));
     }

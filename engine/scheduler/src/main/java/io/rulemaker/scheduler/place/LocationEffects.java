@@ -13,7 +13,7 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Applies location preferences to the tables of a resource and its descendants (PL-11, PL-12). */
+/** Applies location preferences to the scores of a resource and its descendants (PL-11, PL-12). */
 final class LocationEffects {
   private final PlacementRecorder recorder;
 
@@ -21,7 +21,6 @@ final class LocationEffects {
     this.recorder = recorder;
   }
 
-  /** Applies a location preference to its resource. */
   void apply(LocationPreference location) {
     apply(location.resource(), location);
   }
@@ -43,9 +42,9 @@ final class LocationEffects {
   }
 
   /**
-   * Applies a location preference to a group's members. In a colocated group, members after the
-   * first get a score of 0, which allows the nodes and sets the probe mode. Those members follow
-   * the first member through their colocations.
+   * Applies a location preference to a group's members. In a colocated group, only the first member
+   * gets the scores, because the other members follow it. The other members get a score of 0 on the
+   * same nodes, which allows them to run there and sets their probe mode.
    */
   private void applyToMembers(Group group, LocationPreference location) {
     LocationPreference forOthers = group.colocated ? withoutScores(location) : location;

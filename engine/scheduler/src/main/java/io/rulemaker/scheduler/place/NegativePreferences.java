@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Prevents finite negative scores from user policies from acting as bans. Such a score only marks a
- * node as less preferred, but the scheduler treats any negative total as a ban (PL-20). A policy
- * that penalizes failures could thus ban a service from every node. To avoid this, the resource's
- * largest penalty is added to every node that would be allowed without the penalties, which
- * preserves the ranking.
+ * Prevents finite negative scores from user policies from acting as bans. A policy uses such a
+ * penalty to mark a node as less preferred, but the scheduler treats any negative total as a ban
+ * (PL-20), so penalties could ban a service from every node. To avoid this, the score of every node
+ * that would be allowed without the penalties is raised by the size of the resource's largest
+ * penalty. The ranking of the nodes is unchanged.
  */
 final class NegativePreferences {
   private static final String SOURCE = "offset so that policy penalties do not ban the node";

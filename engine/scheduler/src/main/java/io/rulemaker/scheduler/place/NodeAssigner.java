@@ -23,7 +23,7 @@ final class NodeAssigner {
   }
 
   /**
-   * Assigns a primitive to no node.
+   * Records that no node was chosen for a primitive, so that it will be stopped.
    *
    * @param last false for a tentative assignment, which must not change the next role or any action
    */

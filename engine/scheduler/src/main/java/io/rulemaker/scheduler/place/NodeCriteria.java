@@ -16,8 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Phase 9: applies locations, shutdown locks, stickiness, failure bans and exclusive discovery to
- * node scores (PL-10).
+ * Applies locations, shutdown locks, stickiness, failure bans and exclusive discovery to node
+ * scores (phase 9, PL-10).
  */
 public final class NodeCriteria {
   private static final Comparator<Stickiness> BY_STICKINESS =
@@ -32,7 +32,6 @@ public final class NodeCriteria {
 
   private NodeCriteria() {}
 
-  /** Applies all node criteria to the score tables of all resources. */
   public static void apply(Cluster cluster) {
     applyLocations(cluster);
     ShutdownLocking.apply(cluster);
@@ -55,9 +54,8 @@ public final class NodeCriteria {
   }
 
   /**
-   * Applies stickiness. In an opt-in cluster only location constraints can enable a node, not
-   * stickiness. Resources that are unmanaged at this point are skipped, because they stay in place
-   * anyway.
+   * Adds a resource's stickiness to its score on a node. In an opt-in cluster, skips a node that no
+   * location constraint allows. Also skips unmanaged resources, which never move.
    */
   private static void applyStickiness(
       Cluster cluster, ConclusionApplier applier, Stickiness stickiness) {
@@ -97,9 +95,9 @@ public final class NodeCriteria {
   }
 
   /**
-   * Bans a resource with exclusive discovery from all nodes that are not marked exclusive (PL-16).
-   * Children are visited only if the parent itself is restricted, so exclusive discovery on a group
-   * member alone has no effect here.
+   * Bans a resource with exclusive discovery, and its descendants, from all nodes that are not
+   * marked exclusive (PL-16). A group member is not banned if only the member, and not its group,
+   * uses exclusive discovery.
    */
   private static void restrictExclusive(Cluster cluster, Resource resource) {
     if (!resource.hasExclusiveDiscovery()) {

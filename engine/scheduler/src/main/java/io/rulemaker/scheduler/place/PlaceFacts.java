@@ -40,8 +40,8 @@ final class PlaceFacts {
   }
 
   /**
-   * Returns all facts for the placement phase. If its built-in rules are unmodified, only the facts
-   * that they need are included.
+   * Returns the facts for the placement rules. Unless the operator has changed those rules, omits
+   * the facts that the built-in rules do not use.
    */
   static List<Object> all(Cluster cluster) {
     List<Object> facts = constraints(cluster);
@@ -113,14 +113,14 @@ final class PlaceFacts {
         case "rsc_location" -> locations.read(element);
         case "rsc_colocation" -> colocations.read(element);
         case "rsc_ticket" -> tickets.read(element);
-        default -> {} // ordering constraints do not affect placement
+        default -> {} // Ordering constraints do not affect placement.
       }
     }
   }
 
   /**
-   * Adds the shutdown lock facts: resources that are locked or active on a node that is shutting
-   * down, their recorded locks, and the nodes that are shutting down.
+   * Adds the facts for shutdown locks: the nodes that are shutting down, the resources active on
+   * those nodes, and the locks that are already recorded.
    */
   private void addShutdownLocks() {
     for (Primitive primitive : cluster.primitives()) {

@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 
 /**
  * Applies user policy constraints that depend on where other resources run, such as "at most two in
- * a rack". These policies see assigned resources on their planned nodes and all others on their
- * current nodes. Each constraint is applied just before its resource is assigned. Applying all
- * constraints at once would invalidate the placement that they were derived from, and resources
- * would move on every scheduler run.
+ * a rack". These policies see assigned resources on their planned nodes and unassigned resources on
+ * their current nodes. Each constraint is applied just before its resource is assigned. If all
+ * constraints were applied up front, they would describe an outdated placement, and resources would
+ * move on every scheduler run.
  */
 public final class PlacementDependentConstraints implements AutoCloseable {
   private static final Set<Class<?>> PLACING =

@@ -14,12 +14,13 @@ import java.util.function.ToIntFunction;
 
 /**
  * Merges the node scores of colocated resources into a table (PL-35 to PL-38), so that each
- * resource takes the preferences of its direct and transitive dependents into account. The
- * recursion stops only at resources on the current path, so every path through the colocation graph
- * counts, and a densely connected graph has exponentially many paths. A merge that exceeds its step
- * budget is restarted with a limit on path length, so that close dependents still count.
+ * resource takes the preferences of its direct and transitive dependents into account.
  *
- * <p>Factors are 32-bit floats, rounded after each operation, because placement can depend on the
+ * <p>A merge follows every loop-free path through the colocation graph, and a dense graph has
+ * exponentially many paths. A merge that exceeds its step budget is therefore restarted with a
+ * limit on path length, so that the nearest dependents still count.
+ *
+ * <p>Weights are 32-bit floats, rounded after each operation, because placement can depend on the
  * last digit.
  */
 final class PreferenceMerge {
@@ -98,7 +99,7 @@ final class PreferenceMerge {
     }
   }
 
-  /** Merges the preferences of one dependent into the table of its primary (PL-35). */
+  /** Merges the preferences of one dependent into the score table of its primary (PL-35). */
   static void addDependent(
       AssignmentRun run, Resource primary, Colocation by, boolean positiveOnly) {
     if (by.influences(by.primary())) {
@@ -196,7 +197,10 @@ final class PreferenceMerge {
     return work;
   }
 
-  /** Adds to each node the source's best score among the nodes with the same attribute value. */
+  /**
+   * Adds to each node's score the best score that {@code source} has on any node with the same
+   * attribute value, weighted by {@code factor}.
+   */
   private void add(Resource source, NodeTable work, Colocation by, float factor) {
     ToIntFunction<Node> match = BestMatch.of(run, target, source, by);
     for (Node node : work) {
@@ -226,9 +230,9 @@ final class PreferenceMerge {
   }
 
   /**
-   * Returns whether a negative score of an anti-colocated dependent may attract the primary to that
-   * node. This requires that the score outweighs the primary's stickiness and that the dependent
-   * has only one usable node left (PL-38.1).
+   * Returns whether an anti-colocated dependent's negative score on a node may attract the primary
+   * to that node. The score must outweigh the primary's stickiness, and the dependent must have
+   * exactly one usable node (PL-38.1).
    */
   private static boolean canInvertNegativeScore(Colocation by, int best) {
     NodeTable table = by.dependent().placement.allowed();
@@ -238,8 +242,8 @@ final class PreferenceMerge {
   }
 
   /**
-   * Multiplies a score by a factor and rounds the result. If a non-zero score rounds to 0, returns
-   * 1 or -1 according to the sign of the factor, not of the product.
+   * Multiplies a score by a factor and rounds the result. A non-zero score that would round to 0
+   * yields the sign of the factor (1 or -1) instead.
    */
   private static int scaled(float factor, int best) {
     float product = factor * best;

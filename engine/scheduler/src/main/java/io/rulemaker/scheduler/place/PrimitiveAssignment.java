@@ -50,8 +50,8 @@ final class PrimitiveAssignment {
   }
 
   /**
-   * Applies a resource's colocations: mandatory before optional and, within each class, those with
-   * its primaries before those with its dependents.
+   * Applies a resource's mandatory colocations and then its optional colocations. Each pass handles
+   * the resource's primaries before its dependents.
    */
   private void applyColocations(Primitive resource) {
     List<Colocation> dependentColocations = ColocationLists.dependentColocations(resource);
@@ -128,8 +128,8 @@ final class PrimitiveAssignment {
       NodeAssigner.assignToNoNode(resource, last);
       run.recorder.chosen(resource, null, null, Criterion.NOT_WANTED);
     } else {
-      // Use the node's base score. An unmanaged resource ignores its own bans, so they must not be
-      // passed on to its dependents.
+      // Use the node's base score. An unmanaged resource ignores its own bans, so those bans must
+      // not affect its dependents.
       NodeAssigner.place(resource, current, current.baseScore());
       run.scores.utilization(resource, current);
       run.recorder.chosen(resource, current, null, Criterion.UNMANAGED);

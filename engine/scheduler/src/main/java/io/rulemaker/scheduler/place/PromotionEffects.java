@@ -34,9 +34,9 @@ final class PromotionEffects {
   }
 
   /**
-   * Applies a colocation of the promoted role with a role of a promotable clone (CL-32). Nodes are
-   * compared directly: a bundled instance is on its bundle node, not on the host, so a bundle is
-   * never promoted because of a clone.
+   * Applies a colocation between the dependent's Promoted role and a role of a promotable clone
+   * (CL-32). An instance inside a bundle counts as running on its bundle node rather than on the
+   * host, so it never shares a node with the clone's instances.
    */
   void applyClone(Primitive dependent, Clone clone, Colocation by) {
     if (clone.instances.stream().anyMatch(instance -> satisfies(dependent, instance, by))) {

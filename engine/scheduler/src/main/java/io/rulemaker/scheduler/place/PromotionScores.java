@@ -43,8 +43,9 @@ final class PromotionScores {
   }
 
   /**
-   * Adds promotion scores to the instances' node scores and raises their priority, so that the best
-   * candidates are assigned first (CL-29). The tables of group members are not updated.
+   * Adds each instance's promotion scores to its node scores and raises its priority, so that the
+   * best promotion candidates are assigned first (CL-29). For a cloned group, the members' scores
+   * are not changed.
    */
   void addToInstances() {
     for (Resource instance : clone.instances) {

@@ -28,7 +28,6 @@ final class ResourceFacts {
     this.failedOn = FailCounts.nodes(cluster);
   }
 
-  /** Returns the fact that describes a resource's configuration. */
   static ConfiguredResource configured(Cluster cluster, Resource resource) {
     return new ConfiguredResource(
         resource.id,
@@ -67,7 +66,7 @@ final class ResourceFacts {
     return !Actions.withTask(primitive, Task.CLEAR_FAILCOUNT, node).isEmpty();
   }
 
-  /** Converts the role of an active resource to its fact representation. */
+  /** Converts the role of an active resource to the role type used in rule facts. */
   static ResourceRole role(Role role) {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;

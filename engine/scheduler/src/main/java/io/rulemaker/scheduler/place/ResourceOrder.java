@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Re-sorts the top-level resources for utilization-based placement (PL-20). If capacity runs out,
- * the resources later in the order are displaced.
+ * Sorts the top-level resources into assignment order for utilization-based placement (PL-20). If
+ * capacity runs out, the last resources get no node.
  */
 final class ResourceOrder {
   private final Map<Resource, NodeTable> merged = new HashMap<>();

@@ -34,7 +34,6 @@ final class RoleSelection {
     this.promotion = promotion;
   }
 
-  /** Sets the next role of every instance. */
   void choose() {
     clone.instances.forEach(this::setPriority);
     addPriorities();

@@ -12,7 +12,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.ShutdownLocks;
 import java.util.Comparator;
 
-/** Applies and releases the locks that tie resources to a node that shut down (K-2 to K-4). */
+/** Applies and releases shutdown locks (K-2 to K-4); see {@link Lock}. */
 final class ShutdownLocking {
   private final Cluster cluster;
   private final ConclusionApplier applier;
@@ -50,7 +50,7 @@ final class ShutdownLocking {
     }
     Lock recorded = resource.seen.lock();
     if (home.unclean() && (recorded == null || home != recorded.node())) {
-      return; // The node is now being fenced because of a lost ticket.
+      return; // Do not lock a resource to a node that must be fenced.
     }
     resource.placement.lock(new Lock(home, lock.since()));
     long limitSeconds = Durations.toSeconds(cluster.options().shutdownLockLimitMs);

@@ -23,7 +23,6 @@ final class TicketConstraints {
     this.facts = facts;
   }
 
-  /** Reads one constraint. */
   void read(Element constraint) {
     List<Element> sets = constraint.children("resource_set");
     if (sets.isEmpty()) {

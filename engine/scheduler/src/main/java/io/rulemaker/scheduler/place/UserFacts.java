@@ -35,7 +35,7 @@ import java.util.Map;
 
 /** Converts the state of a cluster to the facts that user policies match. */
 public final class UserFacts {
-  /** The fact types that are collected only if a rule matches them. */
+  /** The fact types that are collected only if a user rule refers to them. */
   private static final List<Class<? extends Record>> CONSTRAINTS =
       List.of(
           LocationConstraint.class,
@@ -70,8 +70,8 @@ public final class UserFacts {
   }
 
   /**
-   * Returns the facts of a cluster whose status has not been read yet. The status facts come from a
-   * separate read without user policies.
+   * Returns the facts, including status facts, of a cluster whose status has not been read yet. The
+   * status is read into a separate working set, with user policies disabled.
    */
   public static List<Object> withPredictedStatus(Cluster cluster) {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
@@ -117,7 +117,6 @@ public final class UserFacts {
     facts.addAll(tickets(cluster));
   }
 
-  /** Returns the state of all known tickets. */
   public static List<TicketState> tickets(Cluster cluster) {
     return cluster.tickets.values().stream()
         .map(ticket -> new TicketState(ticket.id(), ticket.granted(), ticket.standby()))
@@ -135,7 +134,6 @@ public final class UserFacts {
     }
   }
 
-  /** Returns the fact that describes a node's state. */
   static ClusterNode node(Node node) {
     return new ClusterNode(
         node.name,

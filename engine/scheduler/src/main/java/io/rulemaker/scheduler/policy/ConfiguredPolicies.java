@@ -49,15 +49,14 @@ public final class ConfiguredPolicies {
     return all(section, POLICY);
   }
 
-  /** Returns the shadow policies of a CIB. */
   public static List<PolicySource> shadows(Element cib) {
     Element configuration = cib == null ? null : cib.child("configuration");
     return all(configuration == null ? null : configuration.child(SECTION), SHADOW);
   }
 
   /**
-   * Returns the shadow policies, plus each active policy that has no shadow policy with the same
-   * name.
+   * Returns the policies that would be active if each shadow policy were activated, replacing any
+   * active policy with the same name.
    */
   public static List<PolicySource> promoted(List<PolicySource> active, List<PolicySource> shadows) {
     List<PolicySource> all = new ArrayList<>(shadows);
@@ -76,7 +75,6 @@ public final class ConfiguredPolicies {
         .toList();
   }
 
-  /** Builds the configuration section that contains the given policies. */
   public static Element section(List<PolicySource> policies) {
     Element configuration = new Element("configuration");
     policies.forEach(policy -> put(configuration, policy));
@@ -84,10 +82,11 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Returns the policies section of a new configuration if it needs validation.
+   * Returns the policies section of a new configuration if the policies changed and so need
+   * validation. Unchanged policies are not validated again, so that a policy that a newer Rulemaker
+   * version rejects cannot block unrelated changes.
    *
-   * @param former the configuration being replaced. Unchanged policies are not validated again, so
-   *     they cannot block other changes if a newer Rulemaker version rejects them.
+   * @param former the configuration being replaced
    * @return the section, or null if it has no policies or they are unchanged
    */
   public static Element changed(Element former, Element configuration) {
@@ -179,7 +178,8 @@ public final class ConfiguredPolicies {
 
   /**
    * Copies the policies and integrations sections from the former configuration if the new
-   * configuration omits them, because crmsh text and CIBs from other programs cannot express them.
+   * configuration omits them. This preserves them when importing crmsh text or a CIB from another
+   * program, neither of which can contain these sections.
    *
    * @param former the configuration being replaced
    */

@@ -38,7 +38,7 @@ public final class UserPolicyRun {
     this.conclusions = rules.derive(facts);
   }
 
-  /** Applies the conclusions that change how the status is read. */
+  /** Applies the user policies' quorum, failure and capacity settings before the status is read. */
   public static void afterConfiguration(Cluster cluster) {
     if (cluster.policies.user().isEmpty()) {
       return;
@@ -56,7 +56,8 @@ public final class UserPolicyRun {
   }
 
   /**
-   * Applies the conclusions about fencing and stores the remaining conclusions for later phases.
+   * Runs the user policies after the status is read. Applies their fencing conclusions and stores
+   * the other conclusions for later phases.
    */
   public static void afterStatus(Cluster cluster) {
     if (cluster.policies.user().isEmpty()) {

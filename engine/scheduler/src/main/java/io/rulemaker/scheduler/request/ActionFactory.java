@@ -35,10 +35,10 @@ public final class ActionFactory {
   }
 
   /**
-   * Requests an action (AC-2). Reuses the oldest matching action or creates one, then updates
-   * whether it is required (AC-4), its parameters (AC-13) and whether it is runnable (AC-5).
+   * Finds the oldest matching action or creates a new action (AC-2). Then updates the action's
+   * required flag (AC-4), parameters (AC-13) and runnable flag (AC-5).
    *
-   * @param operation the name of its task
+   * @param operation the name of the task
    * @param node null if the action has no node
    */
   public static Action request(
@@ -55,7 +55,7 @@ public final class ActionFactory {
   /** Requests a non-recurring action for a resource. */
   public static Action request(
       Cluster cluster, Resource resource, Task task, Node node, boolean optional) {
-    // Reuse the existing key: probing a resource on every node would rebuild it many times.
+    // Reuse the existing key to avoid building the same string for a probe on every node.
     KeyedActions keyed = resource.plan.oneTime(task);
     return keyed == null
         ? request(

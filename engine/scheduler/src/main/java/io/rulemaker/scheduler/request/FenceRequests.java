@@ -18,11 +18,11 @@ public final class FenceRequests {
   private FenceRequests() {}
 
   /**
-   * Marks a node for fencing (ST-10, F-8). The node becomes unclean and an optional fencing
-   * operation records the reason; for a guest node, its launcher is marked as failed instead. A
-   * cluster node that is already unclean keeps its existing reason, even if it has none.
+   * Marks a node for fencing (ST-10, F-8). The node becomes unclean, and an optional fencing
+   * operation records the reason. For a guest node, the launcher is marked as failed instead. Does
+   * nothing for a cluster node that is already unclean.
    *
-   * @param priorityDelay whether the reason is eligible for {@code priority-fencing-delay} (F-24)
+   * @param priorityDelay whether {@code priority-fencing-delay} may apply (F-24)
    */
   public static void request(Cluster cluster, Node node, String reason, boolean priorityDelay) {
     Primitive connection = node.connection();
@@ -56,12 +56,11 @@ public final class FenceRequests {
   }
 
   /**
-   * Finds or creates a fencing operation (F-14). The first recorded reason is kept.
+   * Finds or creates a fencing operation (F-14). The first recorded reason is kept. The operation
+   * becomes required if the node can be fenced and either {@code optional} is false or the
+   * parameters of an unfencing device have changed.
    *
    * @param operation {@code on}, {@code off} or {@code reboot}; null for the configured action
-   * @param optional false to make the operation required. The operation also becomes required if
-   *     the parameters of an unfencing device have changed. It never becomes required if the node
-   *     cannot be fenced.
    */
   public static Action operation(
       Cluster cluster,

@@ -7,11 +7,14 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 
-/** Unfencing of nodes (F-26 to F-30). */
+/** Creates unfencing operations and orders resource actions relative to them (F-26 to F-30). */
 public final class Unfencing {
   private Unfencing() {}
 
-  /** Adds a primitive's optional {@code on} operations and their orderings (F-28.1, OG-13.4). */
+  /**
+   * Adds an optional unfencing operation, with its orderings, for each allowed node of a primitive
+   * that requires unfencing (F-28.1, OG-13.4).
+   */
   public static void addImplicit(Cluster cluster, Primitive resource) {
     if (!resource.config.needsUnfencing() || resource.config.fenceDevice()) {
       return;
@@ -49,9 +52,9 @@ public final class Unfencing {
   }
 
   /**
-   * Requires unfencing if a changed resource is a fence device. If {@code node} cannot be unfenced
-   * now, every node on which the device may run is unfenced instead. Devices never run on guest or
-   * remote nodes (F-28, F-29).
+   * Requires unfencing of a node after a fence device's definition has changed. If {@code node}
+   * cannot be unfenced now, unfences every node on which the device may run instead. Does nothing
+   * for other resources (F-28, F-29).
    *
    * @param node the node on which the device's history differs from its configuration
    */
@@ -71,8 +74,7 @@ public final class Unfencing {
   }
 
   /**
-   * Requires a node to be unfenced. Does nothing if the node is not {@linkplain #isReady ready},
-   * even if a device will run there.
+   * Requires a node to be unfenced. Does nothing if the node is not {@linkplain #isReady ready}.
    */
   private static void require(Cluster cluster, Node node, String reason) {
     if (isReady(node)) {

@@ -1,2 +1,2 @@
-/** Requests that any scheduler phase can make: actions, orderings and fencing. */
+/** Helpers that any scheduler phase can use to request actions, orderings and fencing. */
 package io.rulemaker.scheduler.request;

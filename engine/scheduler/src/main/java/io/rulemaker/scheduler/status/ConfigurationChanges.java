@@ -21,8 +21,8 @@ import java.util.Set;
 /** Compares the operation history with the configuration (AC-24 to AC-27, F-29). */
 public final class ConfigurationChanges {
   /**
-   * The attribute that marks a promote or demote entry if the resource was started with an agent or
-   * parameters that differ from the current configuration. Only Rulemaker writes this attribute.
+   * The attribute that marks a promote or demote history entry of a resource that was started with
+   * an outdated agent or outdated parameters. Only Rulemaker writes this attribute.
    */
   public static final String STARTED_WITH_OLD_DEFINITION = "started-otherwise";
 
@@ -55,7 +55,7 @@ public final class ConfigurationChanges {
     }
   }
 
-  /** Checks the bundle connections whose address depends on the assignment (BR-10.6). */
+  /** Checks bundle connections for changed parameters once their addresses are known (BR-10.6). */
   public static void checkDeferred(Cluster cluster) {
     DefinitionCheck definitions = new DefinitionCheck(cluster);
     for (DeferredCheck check : List.copyOf(cluster.deferredChecks)) {

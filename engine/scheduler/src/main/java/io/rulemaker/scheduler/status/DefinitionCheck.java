@@ -14,7 +14,7 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
 
-/** Compares a recorded operation with its definition and responds to a change (AC-25). */
+/** Requests a restart, reload or cancellation if an operation's definition changed (AC-25). */
 final class DefinitionCheck {
   private static final String REASON = "resource definition change";
 
@@ -42,9 +42,9 @@ final class DefinitionCheck {
   }
 
   /**
-   * Responds to a definition change (AC-25). A reload is preferred over a restart. A difference
-   * only in private parameters, which the designated controller cannot see, must not cause a
-   * restart.
+   * Requests the actions that a changed definition requires, preferring a reload to a restart
+   * (AC-25). Ignores changes that affect only private parameters, whose values may be hidden from
+   * the scheduler.
    *
    * @return whether the recorded operation no longer matches the configuration
    */

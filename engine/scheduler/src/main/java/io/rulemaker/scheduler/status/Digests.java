@@ -59,7 +59,7 @@ public final class Digests {
     this.cluster = cluster;
   }
 
-  /** Returns the instance for this scheduler run. */
+  /** Returns the digest cache of the current scheduler run. */
   public static Digests of(Cluster cluster) {
     return cluster.part(Digests.class, Digests::new);
   }
@@ -90,8 +90,8 @@ public final class Digests {
 
   /**
    * Returns the restart digest of an entry, or null if it has none. For an expired failure, returns
-   * a digest that never matches, so that the operation is reissued (ST-47). This has no effect if
-   * an earlier entry of the same operation was cached without a restart digest.
+   * a digest that never matches, so that the operation is reissued (ST-47). The mismatch goes
+   * undetected if the cached digests came from an earlier entry that had no restart digest.
    */
   private static String recordedRestartDigest(Primitive resource, OperationEntry entry) {
     if (entry.xml().has("op-digest") && resource.seen.expiredResults.contains(entry.xml())) {

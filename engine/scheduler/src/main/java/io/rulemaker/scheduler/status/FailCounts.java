@@ -58,7 +58,6 @@ public final class FailCounts {
         && cluster.now > failures.lastFailure() + timeoutSeconds;
   }
 
-  /** Returns the nodes that have recorded failures. */
   public static List<Node> nodes(Cluster cluster) {
     return cluster.nodes.stream().filter(node -> !node.failures().isEmpty()).toList();
   }

@@ -31,7 +31,7 @@ final class FailureReactions {
     }
     Node remote = resource.connectsTo();
     if (remote != null && resource.hasFailed() && remote.unclean()) {
-      // The connection will not recover by itself, so the fencing must not be revoked.
+      // The connection will not recover by itself, so the remote node must be fenced.
       remote.unseen(false);
     }
   }

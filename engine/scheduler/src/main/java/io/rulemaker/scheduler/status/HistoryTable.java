@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The resource histories of one node in CIB order, stored as parallel arrays. The arrays answer the
- * queries that every scheduler run makes for every history, without accessing the CIB, which is far
- * too large for a CPU cache. In a large cluster most histories consist of a single probe that found
- * the resource stopped, and need no other data.
+ * The resource histories of one node, in CIB order. Each history's resource id, agent and idle flag
+ * are copied into parallel arrays, so that a scheduler run can scan them without touching the much
+ * larger CIB. Most histories in a large cluster are idle: they hold only a probe that found the
+ * resource stopped, so they are never parsed further.
  */
 final class HistoryTable {
 
@@ -97,12 +97,12 @@ final class HistoryTable {
     return size;
   }
 
-  /** Returns the interned number of a history's resource id. */
+  /** Returns the interned resource id of the history at an index. */
   int name(int at) {
     return names[at];
   }
 
-  /** Returns the interned number of a history's agent. */
+  /** Returns the interned agent of the history at an index. */
   int agent(int at) {
     return agents[at];
   }

@@ -12,11 +12,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Batches histories that consist of a single probe that found the resource stopped. In a large
- * cluster nearly all histories, on the order of a million, are of this kind, and all such histories
- * of one resource are equivalent. They are therefore grouped by resource, and normally only the
- * first is replayed. A batch is applied before any later history of the same resource is read,
- * because the resulting state depends on the order.
+ * Batches idle histories, which consist of a single probe that found the resource stopped. A large
+ * cluster has about a million of them. All idle histories of one resource are equivalent, so
+ * normally only the first of each batch is replayed. A batch is applied before any other history of
+ * the same resource is read, because the resulting state depends on the order.
  */
 final class IdleProbes {
   /**
@@ -31,7 +30,11 @@ final class IdleProbes {
   /** The batches, indexed by interned resource id. */
   private Batch[] batches = {};
 
-  /** Creates empty batches. {@code replay} replays one history in full. */
+  /**
+   * Creates an instance with no batches.
+   *
+   * @param replay replays the idle history of a resource on a node
+   */
   IdleProbes(Cluster cluster, BiConsumer<Primitive, Node> replay) {
     this.cluster = cluster;
     this.replay = replay;
@@ -79,7 +82,6 @@ final class IdleProbes {
         : null;
   }
 
-  /** Applies the batched histories of one resource. */
   void apply(int name) {
     Batch batch = name < batches.length ? batches[name] : null;
     if (batch == null || batch.nodes.isEmpty()) {
@@ -100,7 +102,6 @@ final class IdleProbes {
     batch.nodes.clear();
   }
 
-  /** Applies all batched histories. */
   void applyAll() {
     for (int name = 0; name < batches.length; name++) {
       apply(name);

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maps each history of an anonymous clone to an instance (ST-19, CL-7). The specification scans all
- * instances for every node. This implementation instead indexes the located instances by node, and
- * finds the first instance without a location with a cursor that only advances, because locations
- * are never removed while histories are read.
+ * Maps each history of an anonymous clone to an instance (ST-19, CL-7). To avoid scanning all
+ * instances for every node, instances with a known location are indexed by node, and a cursor
+ * tracks the first instance without a location. The cursor never moves back, because locations are
+ * only added while histories are read.
  */
 final class InstanceChooser {
   private final Cluster cluster;
@@ -35,7 +35,10 @@ final class InstanceChooser {
     this.cluster = cluster;
   }
 
-  /** Returns the named primitive of the instance that represents the clone on a node. */
+  /**
+   * Chooses the clone instance that a node's history belongs to, and returns that instance's
+   * primitive with the given name.
+   */
   Primitive choose(Clone clone, String name, Node node) {
     Locations known = locations.computeIfAbsent(clone, c -> new Locations());
     Primitive chosen = null;
@@ -64,9 +67,10 @@ final class InstanceChooser {
   }
 
   /**
-   * Returns whether the chosen instance may be used on the node. An instance that does not require
-   * fencing is not used on an offline or unclean node, because another node may need its instance
-   * number. Guest nodes and clones with one instance per node are exempt.
+   * Returns whether a node's history may be mapped to the chosen instance. Returns false for an
+   * offline or unclean node if the instance does not require fencing, because the instance may be
+   * needed on another node. Guest nodes, and clones with as many instances as there are nodes, are
+   * exempt from this check.
    */
   private boolean mayUse(Primitive chosen, Clone clone, Node node) {
     return chosen.config.needsFencing()

@@ -34,8 +34,8 @@ public final class LastKnownLocations {
   }
 
   /**
-   * Returns the lost node on which a resource last ran; null if that node is not lost, or the
-   * resource has since been stopped or never ran.
+   * Returns the lost node on which a resource was last running. Returns null if the resource never
+   * ran, was stopped, or last ran on a node that is not lost.
    */
   public Node findLostHost(Primitive resource) {
     if (changes == null && cluster.nodes.stream().noneMatch(LastKnownLocations::lost)) {

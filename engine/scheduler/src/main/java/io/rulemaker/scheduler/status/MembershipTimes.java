@@ -35,7 +35,6 @@ record MembershipTimes(long memberSince, long onlineSince) {
     return text.equalsIgnoreCase("online") ? 1 : Integers.parse(text).orElse(0);
   }
 
-  /** Returns whether the node's membership is known. */
   boolean known() {
     return memberSince != UNKNOWN;
   }

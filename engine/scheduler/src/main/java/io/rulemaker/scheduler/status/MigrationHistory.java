@@ -28,8 +28,10 @@ final class MigrationHistory {
   /** The names of the source and target nodes of a migration. */
   private record Route(String source, String target) {
     /**
-     * Returns the route of a migration entry, or null if the route is incomplete or the node is not
-     * its source (for a departure) or target (for an arrival).
+     * Returns the route recorded in a migration entry, or null if the route is incomplete or does
+     * not match {@code node}.
+     *
+     * @param departure true if {@code node} must be the source, false if it must be the target
      */
     static Route of(OperationEntry entry, Node node, boolean departure) {
       String source = entry.xml().get("migrate_source");

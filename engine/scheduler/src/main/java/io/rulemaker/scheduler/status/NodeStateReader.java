@@ -38,7 +38,8 @@ final class NodeStateReader {
   }
 
   /**
-   * Reads a cluster node's state. For a remote-type node, reads only whether it was fenced (ST-12).
+   * Reads a cluster node's state. For a remote or guest node, reads only whether it was fenced
+   * (ST-12).
    */
   void read(Element state) {
     Node node = nodeOf(cluster, state);

@@ -122,7 +122,6 @@ record OperationEntry(
     return intervalMs > 0;
   }
 
-  /** Returns whether this is a probe, that is, a non-recurring monitor. */
   boolean probe() {
     return intervalMs == 0 && is(Task.MONITOR);
   }

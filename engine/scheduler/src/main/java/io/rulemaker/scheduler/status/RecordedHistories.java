@@ -15,8 +15,8 @@ import java.util.Map;
  */
 public final class RecordedHistories {
   /**
-   * The maximum number of interned names in excess of the number of histories. Names of deleted
-   * resources accumulate, so the name table is reset beyond this limit.
+   * The maximum number of interned names beyond one per history. The name table is reset when this
+   * limit is exceeded, because names of deleted resources accumulate.
    */
   private static final int MAX_INTERNED_NAMES = 100_000;
 
@@ -70,7 +70,6 @@ public final class RecordedHistories {
     return names.of(id);
   }
 
-  /** Returns the history id for an interned number. */
   String name(int number) {
     return names.value(number);
   }
@@ -80,7 +79,6 @@ public final class RecordedHistories {
     return agents.of(agent);
   }
 
-  /** Returns the agent for an interned number. */
   AgentName agent(int number) {
     return agents.value(number);
   }

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maps a history entry to the resources it may belong to, by id or history name, in reverse
- * configuration order (AC-24). All instances of an anonymous clone share one name, so instances
- * that cannot be affected are skipped on each node: those that are not active there, not removed,
- * and have an unchanged agent.
+ * Maps a history entry to the resources that it may belong to, by id or history name, in reverse
+ * configuration order (AC-24). All instances of an anonymous clone share one name. To save time,
+ * only the instances active on the node are returned, unless the agent changed or an instance was
+ * removed.
  */
 final class RecordedNames {
   private static final int UNKNOWN = -1;
@@ -26,8 +26,9 @@ final class RecordedNames {
   private final Map<String, List<Primitive>> activeByName = new HashMap<>();
 
   /**
-   * For each interned name, the interned agent of the only resource with that name, or AMBIGUOUS or
-   * UNKNOWN.
+   * Maps each interned name to the interned agent of the only resource with that name. Holds
+   * UNKNOWN until the name is looked up, and AMBIGUOUS unless exactly one configured resource
+   * matches.
    */
   private int[] agentOfOnlyMatch = {};
 

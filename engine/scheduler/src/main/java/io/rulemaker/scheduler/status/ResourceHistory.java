@@ -52,20 +52,18 @@ final class ResourceHistory {
     return role().above(Role.STOPPED);
   }
 
-  /** Escalates the reaction to at least the given severity. */
   void escalate(OnFail response) {
     if (response.compareTo(reaction) > 0) {
       reaction = response;
     }
   }
 
-  /** Discards the earlier failures in this history. */
   void discardFailures() {
     reaction = OnFail.IGNORE;
     resource.placement.setNextRole(Role.UNKNOWN);
   }
 
-  /** Returns the resource to ban: the whole clone if its instances are anonymous (ST-31). */
+  /** Returns the resource to ban after a failure: the whole clone if it is anonymous (ST-31). */
   Resource banTarget() {
     return resource.isUnique() ? resource : resource.top();
   }

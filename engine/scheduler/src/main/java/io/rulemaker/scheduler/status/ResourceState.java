@@ -97,8 +97,8 @@ final class ResourceState {
 
   private static void markInactive(Primitive resource, Node node) {
     if (resource.seen.historyName() != null && resource.seen.historyName().indexOf(':') >= 0) {
-      // Only old clusters recorded instance numbers. Keeping this history name would prevent the
-      // instance from being matched on other nodes.
+      // Only old clusters recorded instance numbers. Clear the history name so that the instance
+      // can still be matched on other nodes.
       resource.seen.setHistoryName(null);
     } else if (!resource.plan.actions.isEmpty()) {
       for (Action stop : Actions.withTask(resource, Task.STOP, node)) {

@@ -14,8 +14,8 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 
 /**
- * Shutdown locks, which make a resource wait for the return of the node that it was running on when
- * that node shut down (ST-56, K-2).
+ * Reads and releases shutdown locks, which keep a resource from starting elsewhere while its node
+ * is shut down (ST-56, K-2).
  */
 public final class ShutdownLocks {
   private ShutdownLocks() {}

@@ -19,7 +19,10 @@ public final class StatusReader {
     read(cluster);
   }
 
-  /** Reads tickets and node states first, because the operation histories depend on node states. */
+  /**
+   * Reads the status section: first tickets and node states, then the operation histories, which
+   * depend on the node states.
+   */
   public static void read(Cluster cluster) {
     Element status = cluster.document.section("status");
     NodeStateReader nodes = new NodeStateReader(cluster);

@@ -11,7 +11,6 @@ import java.util.List;
 public final class OperatorHints {
   private OperatorHints() {}
 
-  /** Returns the hints for the current state of a cluster. */
   public static List<String> of(Cluster cluster) {
     List<String> hints = new ArrayList<>();
     if (cluster.options().fencingEnabled
@@ -45,8 +44,8 @@ public final class OperatorHints {
   private static void addMultipleActiveHint(Primitive resource, List<String> hints) {
     boolean migrates =
         resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
-    // Skip leftover instances of a deleted clone. Also skip fence devices, because the leader may
-    // use a device before its previous host is fenced.
+    // Skip leftover instances of a deleted clone. Also skip fence devices, which may be in use on a
+    // new node before their previous node is fenced.
     if (resource.seen.activeOn.size() < 2
         || resource.seen.removed()
         || migrates

@@ -31,7 +31,6 @@ final class SummaryRows {
     this.role = current != null && resource.role() == Role.STOPPED ? Role.STARTED : resource.role();
   }
 
-  /** Passes the rows of a primitive to the consumer. */
   static void collect(Primitive resource, Consumer<TransitionSummary.Row> into) {
     SummaryRows rows = new SummaryRows(resource, into);
     if (!resource.isManaged() || (rows.current == null && rows.assigned == null)) {
@@ -59,10 +58,7 @@ final class SummaryRows {
     demote = Actions.oldest(resource, Task.DEMOTE, assigned);
   }
 
-  /**
-   * Emits the row for a resource whose role does not change, using the first matching case of the
-   * first table of SO-24.
-   */
+  /** Emits the row for a resource whose role does not change (SO-24, first table). */
   private void handleUnchangedRole() {
     Action migration = Actions.oldest(resource, Task.MIGRATE_FROM, assigned);
     if (migration != null && migration.runnable() && current != null) {
@@ -84,10 +80,7 @@ final class SummaryRows {
     }
   }
 
-  /**
-   * Emits the rows for a resource whose role changes, using the first matching case of the second
-   * table of SO-24.
-   */
+  /** Emits the rows for a resource whose role changes (SO-24, second table). */
   private void handleRoleChange() {
     Role next = resource.nextRole();
     if (stop != null && (next == Role.STOPPED || (start != null && !start.runnable()))) {

@@ -92,7 +92,6 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
     }
   }
 
-  /** Builds the summary from the planned actions. */
   public static TransitionSummary of(Cluster cluster) {
     List<Row> rows = new ArrayList<>();
     for (Resource resource : cluster.resources) {

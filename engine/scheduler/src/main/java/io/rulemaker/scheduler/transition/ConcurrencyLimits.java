@@ -46,7 +46,6 @@ public final class ConcurrencyLimits {
     return true;
   }
 
-  /** Releases the slot of an action. */
   void release(GraphAction action) {
     change(action, -1);
   }

@@ -55,7 +55,6 @@ public record GraphAction(
     return head.kind();
   }
 
-  /** Returns whether this is a pseudo-action, for which nothing is executed. */
   public boolean isPseudo() {
     return kind() == ActionHead.Kind.PSEUDO;
   }
@@ -128,7 +127,6 @@ public record GraphAction(
     return is(Task.DELETE) || is(Task.META_DATA);
   }
 
-  /** Returns whether this is a probe, that is, a non-recurring monitor. */
   public boolean isProbe() {
     return is(Task.MONITOR) && intervalMs() == 0;
   }

@@ -18,7 +18,6 @@ public final class GraphXml {
 
   private GraphXml() {}
 
-  /** Builds the {@code <transition_graph>} element. */
   public static Element write(TransitionGraph graph) {
     Options options = graph.options();
     Element root =

@@ -46,7 +46,6 @@ public record TransitionGraph(Options options, List<Synapse> synapses) {
     }
   }
 
-  /** Returns the actions in graph order. */
   public List<GraphAction> actions() {
     return synapses.stream().map(Synapse::action).toList();
   }

@@ -13,11 +13,12 @@ import java.util.function.Predicate;
 
 /**
  * The execution state of a transition (SO-27 to SO-30, L-13 to L-17): which actions may start,
- * which are in progress, and the outcome. It is independent of executors and history, and is shared
- * by the live cluster, replay and simulation.
+ * which are in progress, and the outcome. This class executes nothing itself, so the live cluster,
+ * replay and simulation all use it.
  *
- * <p>Actions are processed in passes, in graph order. An action whose last input is confirmed
- * starts in the same pass if it comes after the current action, and otherwise in the next pass.
+ * <p>Actions are processed in passes over the graph. When an action's last input completes, the
+ * action starts in the current pass if that pass has not reached it yet, and otherwise in the next
+ * pass.
  */
 public final class TransitionRun {
 
@@ -176,7 +177,6 @@ public final class TransitionRun {
     return unfinished.getOrDefault(node, 0) == 0;
   }
 
-  /** Marks an in-progress action as successful. */
   public void confirm(int action) {
     finish(remove(action), true);
   }
@@ -203,8 +203,8 @@ public final class TransitionRun {
       unfinished.merge(finished.action.node(), -1, Integer::sum);
     }
     for (Item waiting : waitingFor.getOrDefault(finished.action.id(), List.of())) {
-      // Completion events and their notifications also run after a failure, to report the failed
-      // members.
+      // Completion events and their notifications also run after a failure, so that clone instances
+      // learn about it.
       if ((succeeded || waiting.priority >= Score.INFINITY) && --waiting.unconfirmed == 0) {
         (waiting.position > position ? thisPass : nextPass).add(waiting);
       }
@@ -242,8 +242,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Returns the deadlocked actions in graph order: those that did not run although no action
-   * failed, because each waits for another of them. Call this after the transition has ended.
+   * Returns the actions that never ran because they wait for each other, in graph order. Call this
+   * after the transition has ended.
    */
   public List<GraphAction> deadlockedActions() {
     return stuck().stream().map(item -> item.action).toList();

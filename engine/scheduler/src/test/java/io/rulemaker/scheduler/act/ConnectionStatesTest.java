@@ -125,8 +125,8 @@ class ConnectionStatesTest {
   }
 
   /**
-   * Describes the orderings of an action: a predecessor followed by the ordering kinds, or the
-   * kinds followed by a successor.
+   * Describes the orderings created for an action. Each is shown as "PREDECESSOR KINDS" or "KINDS
+   * SUCCESSOR".
    */
   private String relations(String task) {
     String[] parts = task.split("_(?=\\d)");

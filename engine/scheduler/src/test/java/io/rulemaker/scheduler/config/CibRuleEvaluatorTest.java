@@ -63,7 +63,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void combinesConditionsWithAndOr() {
+  void combinesConditionsWithBooleanOperators() {
     String yes = expression("cpu", "defined", "");
     String no = expression("gpu", "defined", "");
     assertTrue(passes(yes + yes));

@@ -26,7 +26,7 @@ class CorpusReadingTest {
       Path.of(System.getProperty("rulemaker.cts", "../../../shared/cts-scheduler"), "xml");
 
   @Test
-  void readsUpgradesAndUnpacksEveryRecordedCluster() throws Exception {
+  void readsConfigurationOfEveryCibInCorpus() throws Exception {
     assumeTrue(
         Files.isDirectory(DIRECTORY),
         "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");

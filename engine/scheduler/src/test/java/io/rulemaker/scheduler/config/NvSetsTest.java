@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Tests the merging of nvset blocks (CF-16 to CF-19). */
+/** Tests the merging of name-value pair blocks (CF-16 to CF-19). */
 class NvSetsTest {
   private static String merged(String blocks, String first, String... initially) {
     return merged(cluster(blocks), first, initially);
@@ -43,7 +43,7 @@ class NvSetsTest {
   }
 
   @Test
-  void highestScoringBlockWinsUnlessAnotherIsGivenPrecedence() {
+  void highestScoringBlockWinsUnlessPreferredBlockIsSpecified() {
     String three =
         block("a", "score='5'", "s", "1")
             + block("b", "score='INFINITY'", "s", "2")

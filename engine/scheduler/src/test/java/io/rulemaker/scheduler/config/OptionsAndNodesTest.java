@@ -113,7 +113,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void keepsBuiltInAttributesAndStopsAtUnknownNodeType() {
+  void preservesBuiltInAttributesAndIgnoresNodesAfterUnknownNodeType() {
     Cluster cluster =
         cluster(
             "<nodes><node id='1' uname='a' score='-5'>"

@@ -283,7 +283,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void derivesRequiresFromAgentClassAndDefaults() {
+  void derivesStartPrerequisiteFromRequiresAttributeAndAgentClass() {
     Cluster cluster =
         cluster(
             options("stonith-enabled", "true")

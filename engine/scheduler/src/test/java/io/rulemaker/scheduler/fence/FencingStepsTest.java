@@ -34,7 +34,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void startsWithoutWaitingForFencingWhenRequiresIsNothing() {
+  void resourceThatRequiresNothingStartsWithoutWaitingForFencing() {
     assertSteps(
         """
         reboot b, start db on c
@@ -92,7 +92,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void unfencesNodeBeforeStartingResourceThatRequiresIt() {
+  void unfencesNodeBeforeStartingResourceThatRequiresUnfencing() {
     assertSteps(
         """
         on a, on b

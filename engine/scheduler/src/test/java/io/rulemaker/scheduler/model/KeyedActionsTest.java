@@ -37,7 +37,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void assignsActionWithoutNodeToFirstNodeLookedUp() {
+  void lookupByNodeAssignsUnassignedActionToThatNode() {
     for (int i = 0; i < 20; i++) {
       add(node(i));
     }
@@ -72,7 +72,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void iterationIgnoresNewlyAddedActions() {
+  void iterationSkipsActionsAddedWhileIterating() {
     add(node(0));
     for (Action action : actions.list()) {
       add(action.node());

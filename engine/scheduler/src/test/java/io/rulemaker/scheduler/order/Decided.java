@@ -91,7 +91,6 @@ public final class Decided {
     return xml.append("</meta_attributes></primitive>").toString();
   }
 
-  /** Returns the scheduler's decision. */
   public Decision decision() {
     return decision;
   }

@@ -61,7 +61,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void serializeOrderingMakesOneStartWaitForOther() {
+  void serializeOrderingRunsStartsSequentially() {
     Decided decided =
         Decided.of(
             primitive("A") + primitive("B"),
@@ -72,7 +72,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void setWithRequireAllFalseNeedsOnlyOneRunnableMember() {
+  void requireAllFalseNeedsOnlyOneRunnableSetMember() {
     String set =
         "<rsc_order id='o'><resource_set id='s' require-all='false' sequential='false'>"
             + "<resource_ref id='A'/><resource_ref id='C'/></resource_set>"
@@ -87,7 +87,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void setWithRequireAllFalseWaitsOnlyForGroupStartToBegin() {
+  void requireAllFalseDoesNotWaitForGroupToFinishStarting() {
     String set =
         "<rsc_order id='o'><resource_set id='s' require-all='false' sequential='false'>"
             + "<resource_ref id='g'/></resource_set>"

@@ -71,7 +71,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void usesFirstGroupMemberAsDependentAndLastAsPrimary() {
+  void usesFirstGroupMemberAsDependentAndLastMemberAsPrimary() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2", "m3"), primitive("X"), primitive("Y"))
@@ -100,7 +100,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void memberFollowingUnmanagedMemberInheritsMandatoryGroupColocations() {
+  void memberListedAfterUnmanagedMemberInheritsMandatoryGroupColocations() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(

@@ -68,7 +68,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void appliesStickinessOnlyToEnabledNodesInOptInCluster() {
+  void appliesStickinessOnlyToAllowedNodesInOptInCluster() {
     PlacementRun run =
         new PlacementRun(2)
             .option("symmetric-cluster", "false")

@@ -23,7 +23,7 @@ class PreferenceMergeTest {
   }
 
   @Test
-  void ignoresDependentThatWouldLeaveNoUsableNode() {
+  void primaryIgnoresDependentThatIsBannedFromAllNodes() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"))

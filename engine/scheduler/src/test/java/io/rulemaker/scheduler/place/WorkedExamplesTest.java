@@ -32,7 +32,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void weakColocationContributesOneInsteadOfRoundingToZero() {
+  void weakColocationAddsScoreOfOneInsteadOfRoundingToZero() {
     PlacementRun weak =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"))

@@ -93,7 +93,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void blockedFailureNeverExpires() {
+  void failureWithOnFailBlockNeverExpires() {
     Element a = observed.primitive("a");
     meta(a, "failure-timeout", "60s");
     operation(a, "monitor", "10s", "block");

@@ -58,7 +58,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void laterStartClearsFailure() {
+  void successfulRestartClearsFailure() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 10_000, 1);
     observed.record("n1", "a", "stop", 0, 0);
@@ -67,7 +67,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void banPersistsAfterLaterStart() {
+  void failureBanPersistsAfterSuccessfulStart() {
     operation(observed.primitive("a"), "monitor", "10s", "migrate");
     observed.record("n1", "a", "monitor", 10_000, 1);
     observed.record("n1", "a", "start", 0, 0);
@@ -173,7 +173,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void targetRoleLowersNextRole() {
+  void targetRoleStoppedSetsNextRoleToStopped() {
     meta(observed.primitive("a"), "target-role", "Stopped");
     observed.record("n1", "a", "start", 0, 0);
     assertEquals(Role.STOPPED, read("a").placement.nextRole());
@@ -191,7 +191,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void honorsRecordedShutdownLockUntilLimit() {
+  void honorsRecordedShutdownLockUntilItExpires() {
     observed.primitive("a");
     observed.option("shutdown-lock", "true").option("shutdown-lock-limit", "60s");
     observed.history("n2", "a").set("shutdown-lock", Long.toString(Observed.NOW - 60));

@@ -44,7 +44,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void marksSourceAsDanglingAfterSuccessfulMigrateFrom() {
+  void migrationSourceStillNeedsStopAfterSuccessfulMigrateFrom() {
     departure(0);
     arrival(0);
     Primitive a = read();
@@ -54,7 +54,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void hasNoDanglingSourceAfterStopOnSource() {
+  void migrationIsCompleteAfterStopOnSourceNode() {
     departure(0);
     arrival(0);
     observed.record("n1", "a", "stop", 0, 0);
@@ -75,7 +75,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void doesNotAssumeResourceIsActiveOnUnprobedTarget() {
+  void doesNotAssumeResourceIsActiveOnUnprobedMigrationTarget() {
     departure(0);
     Primitive a = read();
     assertNull(a.migrationSource());

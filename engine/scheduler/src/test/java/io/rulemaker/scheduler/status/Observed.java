@@ -82,7 +82,6 @@ final class Observed {
             .set("value", value));
   }
 
-  /** Adds a primitive and returns it. */
   Element primitive(String id) {
     return resources.add(dummy(id));
   }
@@ -94,7 +93,6 @@ final class Observed {
     return clone;
   }
 
-  /** Adds an element to the resources section. */
   Observed resource(Element resource) {
     resources.add(resource);
     return this;
@@ -108,14 +106,12 @@ final class Observed {
         .set("type", "Dummy");
   }
 
-  /** Sets a meta-attribute of a resource. */
   static Element meta(Element resource, String name, String value) {
     Element set = resource.getOrCreateChild("meta_attributes").set("id", resource.id() + "-meta");
     pair(set, name, value);
     return resource;
   }
 
-  /** Configures an operation. */
   static Element operation(Element resource, String name, String interval, String onFail) {
     resource
         .getOrCreateChild("operations")

@@ -132,7 +132,7 @@ class OperationMeaningTest {
     "promote_0, 0, RESTART_CONTAINER, PROMOTED, IGNORE",
     "demote_0, 0, DEMOTE, UNPROMOTED, IGNORE",
     "demote_0, 0, RESTART, UNPROMOTED, RESTART",
-    // A successful monitor clears only its own failure. The failed one is monitor_10000.
+    // A successful monitor clears only its own failure. Here, monitor_10000 has failed.
     "monitor_10000, 0, RESTART, STARTED, IGNORE",
     "monitor_20000, 0, RESTART, STARTED, RESTART",
     "asyncmon_0, 0, RESTART, STARTED, RESTART",
@@ -159,7 +159,7 @@ class OperationMeaningTest {
   }
 
   @Test
-  void remoteResetPersistsAfterSuccessWithReconnectInterval() {
+  void successfulStartDoesNotClearRemoteResetIfReconnectIntervalIsSet() {
     useReconnectingConnection();
     successSetsRoleAndMayClearFailure(
         "start_0", 0, OnFail.RESET_REMOTE, Role.STARTED, OnFail.RESET_REMOTE);

@@ -46,7 +46,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void treatsSecondInstanceOnNodeAsRemoved() {
+  void treatsSecondAnonymousInstanceOnSameNodeAsRemoved() {
     observed.cloneOf("a");
     observed.record("n1", "a:0", "start", 0, 0);
     observed.record("n1", "a:1", "start", 0, 0);
@@ -121,7 +121,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void removedResourceIsUnmanagedIfStoppingIsDisabled() {
+  void removedResourceIsUnmanagedIfStopRemovedResourcesIsFalse() {
     observed.record("n1", "old", "start", 0, 0);
     Cluster cluster = observed.option("stop-removed-resources", "false").read();
     assertFalse(cluster.resource("old").isManaged());

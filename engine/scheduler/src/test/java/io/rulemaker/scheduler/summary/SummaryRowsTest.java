@@ -24,9 +24,9 @@ class SummaryRowsTest {
   /**
    * Returns the summary rows for a resource on node1.
    *
-   * @param words the flags {@code moves}, {@code failed} and {@code reloads}, and the required
-   *     actions. An exclamation mark makes an action unrunnable. Each action has its own name as
-   *     its reason.
+   * @param words the space-separated flags ({@code moves}, {@code failed}, {@code reloads}) and
+   *     tasks of the required actions. A trailing exclamation mark makes an action unrunnable. The
+   *     reason of each action is its task name.
    */
   private String shown(Role now, Role next, String words) {
     List<String> given = List.of(words.split(" "));

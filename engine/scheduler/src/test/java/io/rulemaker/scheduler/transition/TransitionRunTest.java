@@ -93,8 +93,8 @@ class TransitionRunTest {
   }
 
   /**
-   * Regression test for a deadlock found by fault simulation. Pacemaker computes the same
-   * deadlocked graph.
+   * Regression test for a deadlock found by fault simulation. Pacemaker produces the same cyclic
+   * graph.
    */
   @Test
   void breaksDependencyCycleByRunningProbe() {
