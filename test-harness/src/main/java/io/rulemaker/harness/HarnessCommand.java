@@ -22,7 +22,7 @@ abstract class HarnessCommand {
     this.console = console;
   }
 
-  /** Prints a line immediately, because the commands run for minutes. */
+  /** Prints and flushes a line, so that long-running commands show their progress. */
   final void print(String line) {
     console.line(line);
     console.flush();
@@ -32,7 +32,7 @@ abstract class HarnessCommand {
     return passed ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  /** Returns the launcher script, which starts the processes of labs and benchmarks. */
+  /** Returns the path of the {@code ./rulemaker} script, used to start child processes. */
   static String launcher() throws CommandFailure {
     String launcher = System.getenv("RULEMAKER_LAUNCHER");
     if (launcher == null) {
@@ -68,8 +68,8 @@ abstract class HarnessCommand {
   }
 
   /**
-   * Builds the root image for guests. Uses the packages built in this checkout if {@code packages}
-   * is null.
+   * Builds the root image for User-Mode Linux guests from the Debian packages in the given
+   * directory, or from this checkout's packages if {@code packages} is null.
    */
   final Path guestImage(Path packages) throws CommandFailure {
     failIfPresent(GuestImage.unmetRequirement());

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tests the applications of a catalog in a dedicated lab. */
+/** Runs the lifecycle test of each application in a catalog, in a dedicated lab. */
 @Command(
     name = "applications",
     mixinStandardHelpOptions = true,

@@ -42,7 +42,6 @@ import picocli.CommandLine.Parameters;
     })
 final class LabBenchCommand extends HarnessCommand implements Callable<Integer> {
 
-  /** The available benchmarks. */
   enum BenchmarkKind {
     OUTAGE,
     FENCED_OUTAGE,
@@ -202,8 +201,8 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   }
 
   /**
-   * Injects the faults that require executors if {@code onExecutors} is true, or the other faults
-   * otherwise. Returns true if no safety violation occurred.
+   * Runs the safety benchmark with the executor faults if {@code onExecutors} is true, or with all
+   * other faults if it is false. Returns true if no safety violation occurred.
    */
   private boolean safety(List<LabHost> hosts, boolean onExecutors, Random random)
       throws CommandFailure {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tests storage clusters on guest kernels. */
+/** Tests the failover of storage clusters whose hosts run User-Mode Linux. */
 @Command(
     name = "failover",
     mixinStandardHelpOptions = true,

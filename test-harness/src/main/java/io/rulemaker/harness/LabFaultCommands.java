@@ -205,7 +205,7 @@ abstract class LabFaultCommands extends HarnessCommand {
     }
   }
 
-  /** Opens the lab that {@code --lab} names. */
+  /** Opens the lab selected by the {@code --lab} option. */
   final Lab open() throws LabException {
     return Lab.open(labName);
   }

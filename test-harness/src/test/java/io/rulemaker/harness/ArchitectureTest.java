@@ -51,24 +51,25 @@ class ArchitectureTest {
   /** The classes that may write files directly. */
   private static final Set<String> DIRECT_WRITERS =
       Set.of(
-          // These classes write durably themselves. PolicyStore is in the innermost module and
-          // commits whole directories.
+          // These classes implement durable writes themselves. PolicyStore cannot use DurableFile,
+          // because it is in the innermost module and commits whole directories.
           "DurableFile",
           "ArchiveWriter",
           "OutputFile",
           "PolicyStore",
-          // Devices, pipes, and files in /run that must not survive a reboot.
+          // These classes write to devices, pipes, or files in /run that must not survive a reboot.
           "AgentTools",
           "Console",
           "RunningAgents",
           "SbdGuard",
           "StartedFiles",
           "WatchdogStateFile",
-          // Logs and diagnostics, which must not compete with the configuration for the disk.
+          // These classes write logs and diagnostics, for which fsync would delay configuration
+          // writes.
           "AgentLog",
           "InputSeries",
           "RecordingWriter",
-          // Temporary and generated files.
+          // These classes write temporary or generated files.
           "Editor",
           "HostReport",
           "HostReports",
@@ -93,7 +94,7 @@ class ArchitectureTest {
     }
   }
 
-  /** Only the fixtures need a test, because the compiler enforces the other module boundaries. */
+  /** The compiler enforces the other module boundaries, so only the fixtures need a test. */
   @Test
   void productDoesNotUseTestFixtures() {
     noClasses()
@@ -109,10 +110,7 @@ class ArchitectureTest {
     slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(product);
   }
 
-  /**
-   * Each leader component depends only on the components created before it, never on the leader as
-   * a whole.
-   */
+  /** Each component of the leader may depend only on the components created before it. */
   @Test
   void leaderComponentsAreFreeOfCycles() {
     SliceAssignment classes =
@@ -145,7 +143,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void laterPhasesDoNotModifyPlacement() {
+  void schedulerPhasesAfterPlacementDoNotModifyPlacement() {
     noClasses()
         .that()
         .resideOutsideOfPackages(

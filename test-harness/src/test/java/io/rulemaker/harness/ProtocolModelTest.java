@@ -23,14 +23,14 @@ class ProtocolModelTest {
 
   @ParameterizedTest
   @MethodSource("quickChecks")
-  void quickCheckProducesExpectedResult(String name) throws IOException {
+  void quickModelCheckProducesExpectedResult(String name) throws IOException {
     verify(name);
   }
 
   @Tag("long")
   @ParameterizedTest
   @MethodSource("otherChecks")
-  void longCheckProducesExpectedResult(String name) throws IOException {
+  void longModelCheckProducesExpectedResult(String name) throws IOException {
     verify(name);
   }
 

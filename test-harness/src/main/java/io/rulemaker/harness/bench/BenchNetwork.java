@@ -76,12 +76,12 @@ final class BenchNetwork implements AutoCloseable {
     this.channels = channels;
   }
 
-  /** Adds a participant, which sees the other participants after the next {@link #publishView}. */
+  /** Adds a participant, which joins the cluster view at the next {@link #publishView}. */
   void attach(String name, Participant participant) {
     benchNodes.put(name, new BenchNode(name, participant));
   }
 
-  /** Opens the channels, several in parallel. */
+  /** Opens the channels of all participants, several at a time. */
   void open() throws InterruptedException, LinkException {
     ExecutorService opening = Executors.newFixedThreadPool(MAX_CONCURRENT_OPENS);
     try {
@@ -98,8 +98,8 @@ final class BenchNetwork implements AutoCloseable {
   }
 
   /**
-   * Sends a new view to all participants. Members are listed before executors, so they are the most
-   * senior.
+   * Sends the current membership view to all participants. Voting members are listed before
+   * executors, which gives them the highest seniority.
    */
   void publishView() {
     ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(benchNodes.keySet()));
@@ -129,7 +129,7 @@ final class BenchNetwork implements AutoCloseable {
         });
   }
 
-  /** Returns the state that a participant reports; empty if it rejects the query or times out. */
+  /** Queries a participant's state. Returns empty if the query is rejected or times out. */
   Optional<Reply.State> state(String name, long timeoutMs) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     ask(name, new Command.Query(), answer::complete);
@@ -255,7 +255,7 @@ final class BenchNetwork implements AutoCloseable {
         case MONITOR -> {
           return OperationResult.done(runs ? ExitCode.OK : ExitCode.NOT_RUNNING);
         }
-        default -> {} // other operations have no effect here
+        default -> {} // Other operations do not change the resource state.
       }
       return OperationResult.done(ExitCode.OK);
     }

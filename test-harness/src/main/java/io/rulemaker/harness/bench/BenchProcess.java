@@ -23,9 +23,7 @@ final class BenchProcess {
         .start();
   }
 
-  /**
-   * Blocks until the parent process exits and thereby closes standard input, then halts this JVM.
-   */
+  /** Halts this JVM once standard input is closed, which signals that the parent has exited. */
   static void haltWithParent() throws IOException {
     System.in.readAllBytes();
     Runtime.getRuntime().halt(0);

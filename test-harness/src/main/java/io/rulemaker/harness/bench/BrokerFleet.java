@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Runs executors in two child processes and the leader in this process, all connected to a real
- * Kafka broker. The executors that are designated to fail share one process, which is killed.
+ * Kafka broker. {@link #killSome} kills one child process to simulate a mass executor failure.
  */
 final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;

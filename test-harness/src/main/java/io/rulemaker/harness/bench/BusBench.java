@@ -66,11 +66,11 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
       ClusterKey.generate(key);
       for (String name : OTHERS) {
         children.add(startMember(bus, key, name, members));
-        TimeUnit.SECONDS.sleep(3); // stagger the starts so that the first member is the most senior
+        TimeUnit.SECONDS.sleep(3); // The delay makes the first member the most senior.
       }
       try (BenchNetwork self = BusMember.open(bus, key, SELF, members)) {
         awaitConverged(self);
-        send(self, events / 10, 1); // JIT warm-up
+        send(self, events / 10, 1); // Warm up the JIT compiler.
         printRow(title, self, 1);
         printRow(title, self, concurrency);
       }

@@ -26,8 +26,8 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
   private static final long POLL_INTERVAL_MS = 250;
 
   /**
-   * The benchmark size: the total number of executors, the number that fail, and the number on
-   * which each resource may run.
+   * The benchmark size: {@code executors} in total, of which {@code lost} are killed. Each resource
+   * may run on {@code places} executors, or on all executors if {@code places} is 0.
    */
   public record Size(int executors, int lost, int places) {}
 
@@ -39,7 +39,7 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
     return run(new ExecutorFleet.InProcess(new BenchNetwork(null), size.executors(), size.lost()));
   }
 
-  /** Like {@link #runInProcess}, but with a broker from the Kafka jars on the given class path. */
+  /** Like {@link #runInProcess}, but over a Kafka broker started from the given class path. */
   public boolean runOnBroker(String classPath)
       throws IOException, InterruptedException, LinkException {
     return run(new BrokerFleet(size.executors(), size.lost(), classPath));

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/**
- * The executors of a benchmark. The executors with the lowest indexes can be killed all at once.
- */
+/** The executors of a benchmark, some of which can be killed to simulate a mass failure. */
 interface ExecutorFleet extends AutoCloseable {
 
   /** Returns the network to which the leader must be attached before {@link #start}. */
@@ -21,10 +19,10 @@ interface ExecutorFleet extends AutoCloseable {
   /** Starts the executors. */
   void start() throws IOException, InterruptedException, LinkException;
 
-  /** Terminates the executors that are designated to fail. */
+  /** Kills the configured number of executors at once, starting from index 0. */
   void killSome() throws InterruptedException;
 
-  /** Returns the child processes, keyed by role. */
+  /** Returns the running child processes, keyed by a description such as "broker". */
   Map<String, ProcessHandle> processes();
 
   @Override
@@ -35,12 +33,12 @@ interface ExecutorFleet extends AutoCloseable {
     return IntStream.range(from, to).mapToObj(ExecutorCluster::name).toList();
   }
 
-  /** Creates an executor whose isolation timeout is longer than the benchmark. */
+  /** Creates an executor that tolerates the loss of its leader for longer than the benchmark. */
   static ExecutorNode executor(String name, long leaseMs) {
     return new ExecutorNode(ExecutorBench.settings(name, leaseMs), 600_000, null);
   }
 
-  /** Runs {@code count} executors in this process, of which {@code lost} are designated to fail. */
+  /** Runs {@code count} executors in this process; {@link #killSome} removes {@code lost}. */
   record InProcess(BenchNetwork network, int count, int lost) implements ExecutorFleet {
     @Override
     public long leaseMs() {

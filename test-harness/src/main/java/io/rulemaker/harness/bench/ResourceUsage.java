@@ -6,9 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * Measures the time, CPU, memory and messages that a fleet has used since this object was created.
- */
+/** Measures a benchmark phase: the time, CPU, memory and messages used since construction. */
 final class ResourceUsage {
   private final ExecutorFleet fleet;
   private final Consumer<String> out;

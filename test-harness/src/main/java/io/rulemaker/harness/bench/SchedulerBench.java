@@ -41,15 +41,13 @@ import java.util.regex.Pattern;
 public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, Duration limit) {
   private static final long NOW = 1_700_000_000L;
 
-  /**
-   * The cluster size, in elements and probes, above which the graph is streamed instead of stored.
-   */
+  /** The number of CIB elements plus probes above which the transition graph is not stored. */
   private static final long STREAMING_THRESHOLD = 1_000_000;
 
   /** The CPU time allowed for JIT warm-up, in seconds. */
   private static final double WARM_UP_SECONDS = 10;
 
-  /** The stride that spreads the failures of successive runs over the nodes. */
+  /** The distance between the indexes of the resources that fail in consecutive runs. */
   private static final int FAILURE_STRIDE = 37;
 
   private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
@@ -87,7 +85,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
     }
   }
 
-  /** Returns ten typical user rules for the generated clusters. */
+  /** Returns a policy file with ten typical user rules for the generated clusters. */
   public static PolicySource sampleUserRules() {
     String name = "ten-rules.drl";
     try (InputStream in = SchedulerBench.class.getResourceAsStream(name)) {

@@ -32,8 +32,8 @@ public record Corpus(Path directory, List<CorpusCase> cases) {
   }
 
   /**
-   * Returns a tier 0 case for every input whose expected output files all exist. Omits inputs that
-   * have date rules but no recorded time, because only {@code cases.tsv} can supply the time.
+   * Discovers the cases of a corpus without {@code cases.tsv}: one tier 0 case per input that has
+   * all its expected output files. Skips inputs that have date rules but no execution date.
    */
   private static List<CorpusCase> discoveredCases(Path directory) throws IOException {
     List<CorpusCase> cases = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** Reports the results of a corpus run as tables, and as files for an independent checker. */
 public record CorpusReport(List<CaseResult> results) {
-  /** Returns the number of cases, errors and passes at each level, by tier and in total. */
+  /** Returns a table that counts cases, errors and passes per comparison level, for each tier. */
   public List<String> table() {
     Map<Integer, List<CaseResult>> byTier = new TreeMap<>();
     for (CaseResult result : results) {
@@ -58,7 +58,7 @@ public record CorpusReport(List<CaseResult> results) {
         .toList();
   }
 
-  /** Returns all differences of one case. */
+  /** Returns a report of one case's differences from the expected output, by level. */
   public static List<String> details(CaseResult result) {
     List<String> lines = new ArrayList<>();
     lines.add(result.corpusCase().name() + " (tier " + result.corpusCase().tier() + ")");
@@ -77,7 +77,7 @@ public record CorpusReport(List<CaseResult> results) {
 
   /**
    * Writes NAME.summary, NAME.exp and NAME.scores for every case, NAME.error for each case with an
-   * error, and levels.tsv with the levels that passed and failed.
+   * error, and levels.tsv, which lists the comparison levels that each case passed and failed.
    */
   public void write(Path directory) throws IOException {
     Files.createDirectories(directory);

@@ -2,7 +2,7 @@ package io.rulemaker.harness.corpus;
 
 import java.util.Locale;
 
-/** The comparison levels. Each level compares one part of a decision. */
+/** The parts of the scheduler's output that are compared separately with the expected output. */
 public enum Level {
   L1("transition summary, as a set"),
   L2("executed actions, as a multiset"),
@@ -24,7 +24,7 @@ public enum Level {
     return meaning;
   }
 
-  /** Returns the name as the corpus checker writes it, such as {@code L3c}. */
+  /** Returns the name of this level as shown in reports, such as {@code L3c}. */
   public String label() {
     return this == LX
         ? "LX"

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits a summary into its four sections, with whitespace collapsed. */
+/** Splits the text output of a simulation into its four sections, collapsing whitespace. */
 final class SummarySections {
   private static final Pattern TITLE =
       Pattern.compile(
@@ -33,7 +33,7 @@ final class SummarySections {
 
   private SummarySections() {}
 
-  /** Returns the lines of each section that the summary contains. */
+  /** Returns the lines of a summary, grouped by section. */
   static Map<Section, List<String>> of(String summary) {
     Map<Section, List<String>> sections = new EnumMap<>(Section.class);
     Section current = null;

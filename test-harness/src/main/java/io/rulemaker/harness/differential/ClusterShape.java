@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The properties of a cluster that explain known differences between the schedulers. */
+/** Answers questions about a CIB that help explain why the two schedulers disagree on it. */
 final class ClusterShape {
   private final LocalDecisionFacts own;
   private boolean inquorate;
@@ -132,7 +132,10 @@ final class ClusterShape {
     return capacities.values().stream().anyMatch(capacity -> !capacity.isEmpty());
   }
 
-  /** Returns whether two nodes have different capacities that compare as a tie. */
+  /**
+   * Returns whether two nodes have different capacities that tie, because each node is larger in
+   * the same number of utilization attributes.
+   */
   boolean hasCapacityTie() {
     List<Map<String, Integer>> all = new ArrayList<>(capacities.values());
     return all.stream()
@@ -155,7 +158,7 @@ final class ClusterShape {
     return own.retried().contains(id);
   }
 
-  /** Returns whether {@link #isRetried} holds for an instance of a clone or bundle. */
+  /** Returns whether {@link #isRetried} is true for any instance of the given clone or bundle. */
   boolean hasRetriedInstance(String id) {
     return isClone(id)
         ? resources.get(id).children().stream().map(Element::id).anyMatch(this::isRetried)
@@ -217,8 +220,7 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether a resource is a bundle, or part of a bundle, that is the primary of a
-   * colocation.
+   * Returns whether a resource is, or belongs to, a bundle that other resources are colocated with.
    */
   boolean isPartOfPrimaryBundle(String id) {
     return resources.values().stream()
@@ -296,8 +298,8 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether a resource is a group or group member, and that group or one of its members is
-   * the primary of a colocation.
+   * Returns whether a resource is a group or a group member, and another resource is colocated with
+   * that group or with any of its members.
    */
   boolean isGroupWithDependents(String id) {
     Element resource = resources.get(id);
@@ -340,8 +342,8 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether a resource, or any resource in {@link #withTransitiveDependents}, is a bundle
-   * or is pinned to one node.
+   * Returns whether a resource, or any resource returned by {@link #withTransitiveDependents}, is a
+   * bundle or can run on only one node.
    */
   boolean mayRunOnOneNodeOnly(String id) {
     return withTransitiveDependents(id).stream()
@@ -349,8 +351,8 @@ final class ClusterShape {
   }
 
   /**
-   * Returns a resource and, transitively, its children, its parent and the resources colocated with
-   * any of them.
+   * Returns the IDs of a resource and of all resources reachable from it through child, parent and
+   * colocation dependent relationships.
    */
   private Set<String> withTransitiveDependents(String id) {
     Set<String> found = new LinkedHashSet<>();

@@ -51,7 +51,7 @@ record Colocation(Element element) {
     return anyDependent(condition) || anyPrimary(condition);
   }
 
-  /** Returns the score of the constraint itself. */
+  /** Returns the constraint's own score, ignoring the scores of its resource sets. */
   int score() {
     return score(element);
   }

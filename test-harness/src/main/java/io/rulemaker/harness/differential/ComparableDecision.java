@@ -26,8 +26,8 @@ record ComparableDecision(List<String> actions, List<String> edges, List<String>
   }
 
   /**
-   * Returns the entries found only in this decision ({@code +}) or only in the other decision
-   * ({@code -}), one line per surplus occurrence, such as {@code action + rsc_op:db_start_0@node1}.
+   * Returns one line for each action, edge or score that occurs only in this decision ({@code +})
+   * or only in the other ({@code -}), such as {@code action + rsc_op:db_start_0@node1}.
    */
   List<String> differencesFrom(ComparableDecision other) {
     List<String> lines = new ArrayList<>();

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record Comparison(PeerScheduler peer, long now) {
 
-  /** Returns the differences, or an empty optional if the peer rejects the cluster. */
+  /** Returns the differing lines, or empty if {@code crm_simulate} rejects the cluster. */
   Optional<List<String>> of(Element cib) {
     try {
       if (!cib.has("execution-date")) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Runs this scheduler and the peer scheduler on the same clusters and reports every difference. */
+/** Runs Rulemaker and {@code crm_simulate} (the peer) on the same clusters and compares them. */
 public final class DifferentialRun {
   private static final int MAX_SHOWN_LINES = 12;
   private static final String MATCHES_RECORDING =
@@ -84,8 +84,8 @@ public final class DifferentialRun {
   }
 
   /**
-   * Compares the decisions for recorded clusters. A decision recorded by a later release of the
-   * peer is treated as correct.
+   * Compares the decisions for corpus files. A difference is accepted if Rulemaker matches the
+   * corpus's expected output, which comes from a later release than the installed peer.
    */
   public Result run(List<Path> files) throws IOException, CibException {
     for (Path file : files) {
@@ -99,10 +99,7 @@ public final class DifferentialRun {
     return file.getFileName().toString().replaceFirst("\\.xml$", "");
   }
 
-  /**
-   * Returns whether the corpus has a recorded decision for a file and Rulemaker makes the same
-   * decision.
-   */
+  /** Returns whether Rulemaker's decision for a corpus file matches its expected output. */
   private static boolean matchesRecording(Path file, Element cib) {
     Path graph = file.resolveSibling("../exp/" + nameOf(file) + ".exp");
     Path scores = file.resolveSibling("../scores/" + nameOf(file) + ".scores");

@@ -10,7 +10,7 @@ import io.rulemaker.cib.value.Score;
 import java.util.List;
 import java.util.regex.MatchResult;
 
-/** Known differences in how the instances of clones and bundles are placed and promoted. */
+/** Known differences from {@code crm_simulate} in placing and promoting clones and bundles. */
 final class InstanceDifferences {
   static final List<KnownDifference> ALL =
       List.of(
@@ -95,10 +95,9 @@ final class InstanceDifferences {
   private InstanceDifferences() {}
 
   /**
-   * Returns whether a difference line results from Rulemaker's repeated attempts to place an
-   * instance. The line must be either a score that the peer prints fewer times, or the cancellation
-   * of an unconfigured monitor (members of a cloned group keep state from an earlier attempt).
-   * Returns false if any other kind of difference is present.
+   * Returns whether a difference is a side effect of Rulemaker retrying an instance's placement. A
+   * retry prints extra score lines and, in a cloned group, may cancel an unconfigured monitor.
+   * Returns false if {@code all} contains any other kind of difference.
    */
   private static boolean isRepeatedPlacementAttempt(
       ClusterShape cluster, MatchResult line, List<String> all) {
@@ -146,7 +145,7 @@ final class InstanceDifferences {
         && (line.group().equals(banned) || (line.group(1).equals("+") && all.contains(banned)));
   }
 
-  /** Returns whether one scheduler merely prints a container's score fewer times than the other. */
+  /** Returns whether the schedulers differ only in how often they print a container's score. */
   private static boolean isRepeatedContainerScore(
       ClusterShape cluster, MatchResult line, List<String> all) {
     String opposite = "score " + (line.group(1).equals("+") ? "-" : "+") + " " + line.group(2);

@@ -11,14 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Explains why release 2.1.5 of the peer scheduler deviates from the specification, which describes
- * a later release. Some differences are recognized by the form of their lines. Others can affect
- * the entire decision and are recognized because they disappear when their cause is removed from
- * the CIB.
+ * A known deviation of {@code crm_simulate} 2.1.5 from the specification, which describes a later
+ * release. A deviation is recognized either by a pattern in the differing lines, or because the
+ * difference disappears when its cause is removed from the CIB.
  *
  * @param reason a short description that names the corpus case confirming the specified behavior,
  *     if there is one
- * @param unexplained returns the difference lines of a CIB that this reason does not explain
+ * @param unexplained returns the differing lines that this deviation does not explain
  * @param removeCause removes the cause from a CIB, and returns whether the CIB contained it
  */
 record KnownDifference(
@@ -26,14 +25,14 @@ record KnownDifference(
     BiFunction<Element, List<String>, List<String>> unexplained,
     Predicate<Element> removeCause) {
   /**
-   * Decides whether a known difference explains a line that matches its pattern. {@code all} holds
-   * all lines that are still unexplained.
+   * An additional check on a differing line that matches the pattern of a known difference. {@code
+   * all} contains every differing line that is still unexplained.
    */
   interface LineCondition {
     boolean holds(ClusterShape cluster, MatchResult line, List<String> all);
   }
 
-  /** Returns a difference that appears only in lines that match a pattern and a condition. */
+  /** Creates a known difference that explains each line matching a regex and a condition. */
   static KnownDifference inLines(String reason, String regex, LineCondition condition) {
     Pattern pattern = Pattern.compile(regex);
     return new KnownDifference(
@@ -51,7 +50,7 @@ record KnownDifference(
         cib -> false);
   }
 
-  /** Returns a difference that is caused by elements that match a tag pattern and a condition. */
+  /** Creates a known difference caused by CIB elements that match a tag regex and a condition. */
   static KnownDifference causedBy(
       String reason, String tags, BiPredicate<ClusterShape, Element> condition) {
     return curedBy(
@@ -66,7 +65,7 @@ record KnownDifference(
         });
   }
 
-  /** Returns a difference that is caused by the colocations that match a condition. */
+  /** Creates a known difference caused by the colocations that match a condition. */
   static KnownDifference causedByColocation(
       String reason, BiPredicate<ClusterShape, Colocation> condition) {
     return causedBy(
@@ -75,12 +74,11 @@ record KnownDifference(
         (cluster, element) -> condition.test(cluster, new Colocation(element)));
   }
 
-  /** Returns a difference that disappears after an edit of the CIB. */
+  /** Creates a known difference that disappears once {@code removeCause} has edited the CIB. */
   static KnownDifference curedBy(String reason, Predicate<Element> removeCause) {
     return new KnownDifference(reason, (cib, lines) -> lines, removeCause);
   }
 
-  /** Removes the cause of this difference from a CIB, and returns whether the CIB contained it. */
   boolean removeCauseFrom(Element cib) {
     return removeCause.test(cib);
   }

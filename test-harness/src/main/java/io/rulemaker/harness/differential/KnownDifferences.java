@@ -23,9 +23,7 @@ record KnownDifferences(Comparison comparison) {
           .flatMap(List::stream)
           .toList();
 
-  /**
-   * Returns the reasons for all differences of a cluster; empty if any difference is unexplained.
-   */
+  /** Returns the known reasons for a cluster's differences, or empty if any is unexplained. */
   Optional<Set<String>> reasons(Element cib, List<String> differences) {
     Set<String> reasons = new TreeSet<>();
     if (unexplained(cib, differences, reasons).isEmpty()) {

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Facts from this scheduler's decision that are needed to explain differences. The decision is
- * computed on first use; if scheduling fails, all results are empty.
+ * Facts about Rulemaker's decision that help explain differences from {@code crm_simulate}. The
+ * decision is computed on first use; if scheduling fails, all results are empty.
  */
 final class LocalDecisionFacts {
   private static final Pattern ATTEMPT =
@@ -53,7 +53,7 @@ final class LocalDecisionFacts {
       Cluster cluster = LocalSchedulerRunner.decide(cib, scores).cluster();
       return new Decided(cluster.nodes, cluster.resources, scores);
     } catch (CibException | RuntimeException e) {
-      return new Decided(List.of(), List.of(), List.of()); // Comparison reports the failure.
+      return new Decided(List.of(), List.of(), List.of()); // Comparison reports this error.
     }
   }
 

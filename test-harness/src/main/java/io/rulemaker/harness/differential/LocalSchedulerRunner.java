@@ -13,14 +13,14 @@ import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs Rulemaker's own scheduler for comparison with the peer. */
+/** Runs Rulemaker's scheduler so that its decision can be compared with {@code crm_simulate}. */
 final class LocalSchedulerRunner {
 
   private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn());
 
   private LocalSchedulerRunner() {}
 
-  /** Returns the decision for a CIB, computed as of its {@code execution-date}. */
+  /** Returns the decision for a CIB, using its {@code execution-date} as the current time. */
   static ComparableDecision decide(Element cib) throws CibException {
     List<String> lines = new ArrayList<>();
     Decision decision = decide(cib, lines);

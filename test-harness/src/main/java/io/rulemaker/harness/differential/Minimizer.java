@@ -5,17 +5,14 @@ import io.rulemaker.harness.generate.Elements;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * Shrinks a CIB by removing elements, in chunks of decreasing size, as long as a given property
- * still holds.
- */
+/** Shrinks a CIB by removing ever smaller chunks of elements while a predicate stays true. */
 final class Minimizer {
   private static final String SECTIONS =
       "cib|configuration|crm_config|nodes|resources|constraints|status|cluster_property_set";
 
   private Minimizer() {}
 
-  /** Returns the smallest reduction of {@code cib} found that still satisfies {@code property}. */
+  /** Returns the smallest subset of {@code cib} found for which {@code property} is true. */
   static Element minimize(Element cib, Predicate<Element> property) {
     Element best = cib;
     for (int chunk = removable(cib).size() / 2; chunk > 1; chunk /= 2) {
@@ -29,9 +26,7 @@ final class Minimizer {
     return best;
   }
 
-  /**
-   * Removes each run of {@code chunk} consecutive elements whose removal preserves the property.
-   */
+  /** Removes elements {@code chunk} at a time, keeping each removal that preserves the property. */
   private static Element withoutChunks(Element cib, int chunk, Predicate<Element> property) {
     Element best = cib;
     int parts = removable(best).size();

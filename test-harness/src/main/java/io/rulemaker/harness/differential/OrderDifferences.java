@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
-/** Known differences in ordering, probes and fencing. */
+/** Known differences from {@code crm_simulate} in ordering, probes and fencing. */
 final class OrderDifferences {
   static final List<KnownDifference> ALL =
       List.of(

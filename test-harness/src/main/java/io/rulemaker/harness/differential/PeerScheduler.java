@@ -92,7 +92,7 @@ record PeerScheduler(Path directory) {
         "validate-with=\"pacemaker-(3\\.10|4\\.[0-9]+)\"", "validate-with=\"pacemaker-3.9\"");
   }
 
-  /** Translates a score line from the wording of release 2.1.5 to this scheduler's wording. */
+  /** Translates a score line from the wording of {@code crm_simulate} 2.1.5 to Rulemaker's. */
   private static String fromPeerSyntax(String line) {
     return line.replace("pcmk__clone_allocate:", "pcmk__clone_assign:")
         .replace("pcmk__bundle_allocate:", "pcmk__bundle_assign:")

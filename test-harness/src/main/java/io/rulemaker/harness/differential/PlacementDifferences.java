@@ -6,7 +6,7 @@ import static io.rulemaker.harness.differential.KnownDifference.inLines;
 
 import java.util.List;
 
-/** Known differences in the placement of resources other than clones and bundles. */
+/** Known differences from {@code crm_simulate} in the placement of primitives and groups. */
 final class PlacementDifferences {
   static final List<KnownDifference> ALL =
       List.of(

@@ -9,7 +9,7 @@ import io.rulemaker.cib.Element;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Known differences in how the configuration and the operation history are interpreted. */
+/** Known differences from {@code crm_simulate} in reading the configuration and the history. */
 final class StatusDifferences {
   static final List<KnownDifference> ALL =
       List.of(
@@ -122,8 +122,7 @@ final class StatusDifferences {
   }
 
   /**
-   * Returns whether the resource's history contains a failure of the same task as the given
-   * operation.
+   * Returns whether the history of an operation's resource records a failure of the same action.
    */
   private static boolean hasFailed(Element operation) {
     String task = operation.get("operation", "");

@@ -76,7 +76,7 @@ final class CibBuilder {
     }
     if (block == null) {
       block = new Element(tag).set("id", id(tag));
-      // The schema requires nvset blocks to precede operations and members.
+      // The schema requires attribute blocks to precede operations and child resources.
       int at = 0;
       while (at < owner.children().size() && BLOCKS.contains(owner.children().get(at).name())) {
         at++;

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Searches element trees. */
 public final class Elements {
   private Elements() {}
 

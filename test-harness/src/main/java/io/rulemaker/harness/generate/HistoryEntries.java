@@ -3,7 +3,7 @@ package io.rulemaker.harness.generate;
 import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.RandomCluster.Primitive;
 
-/** Writes operation histories. */
+/** Adds operation history entries to a generated CIB. */
 final class HistoryEntries {
   /** The digest of an operation without parameters. */
   static final String EMPTY_PARAMETERS_DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
@@ -11,10 +11,10 @@ final class HistoryEntries {
   /** The digest of a recurring operation without parameters and with the default timeout. */
   static final String TIMEOUT_ONLY_DIGEST = "4811cef7f7f94e3a35a70be7916cb2fd";
 
-  /** The end of every transition key: the UUID of the controller. */
+  /** The controller UUID that ends every transition key. */
   static final String UUID = ":00000000-0000-0000-0000-000000000000";
 
-  /** One operation of a history. */
+  /** An operation to record: its action, interval in ms, and actual and expected exit codes. */
   record Operation(String task, int interval, int rc, int expected) {
     static Operation ok(String task) {
       return new Operation(task, 0, 0, 0);
@@ -45,7 +45,7 @@ final class HistoryEntries {
         : entry.set("class", "ocf").set("provider", RandomCluster.provider(resource.type()));
   }
 
-  /** Adds an operation to a history, replacing any earlier entry of the same kind. */
+  /** Adds an operation to a resource's history, replacing any earlier entry with the same ID. */
   Element add(Element entry, String node, Operation operation) {
     call++;
     String resource = entry.id();
@@ -77,8 +77,8 @@ final class HistoryEntries {
   }
 
   /**
-   * Returns whether a history entry belongs to an agent without parameters. Operation digests are
-   * known only for such agents.
+   * Returns whether a history entry belongs to a resource without parameters. This class can supply
+   * operation digests only for such resources.
    */
   private static boolean hasKnownParameters(Element entry) {
     String type = entry.get("type");

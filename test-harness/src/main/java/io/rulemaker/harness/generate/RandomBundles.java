@@ -7,7 +7,7 @@ import io.rulemaker.harness.generate.RandomCluster.ResourceReference;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Generates random bundles. The history of their implicit resources is generated separately. */
+/** Generates random bundles; {@link RandomHistory} generates their operation history. */
 final class RandomBundles {
   /**
    * A generated bundle.

@@ -78,8 +78,8 @@ final class RandomEdgeCases extends RandomPicker {
   }
 
   /**
-   * Changes the digests of a recorded start to simulate a change to reloadable, non-reloadable or
-   * private parameters.
+   * Changes the digests of a recorded start operation, as if the resource's parameters (reloadable,
+   * non-reloadable or private) had been edited since the start.
    */
   private void changeParameters(Element start) {
     start.set("op-digest", OTHER_DIGEST);

@@ -98,7 +98,7 @@ record RandomRules(RandomCluster draft) {
       default -> {
         Element spec =
             add(date.set("operation", "date_spec"), "date_spec", "id", draft.cib.id("spec"));
-        // Decisions are computed for a Tuesday in November 2023, 22:13 UTC.
+        // The date values are chosen around the decision time, Tuesday 2023-11-14 22:13 UTC.
         spec.set("hours", draft.pick("0-8", "9-23", "22"));
         draft.maybeSetAny(50, spec, "weekdays", "1-5", "6-7", "2");
       }

@@ -30,7 +30,7 @@ public final class ScaleClusters {
   }
 
   /**
-   * Records that the recurring monitor of a running resource found it stopped.
+   * Fails a resource's recurring monitor by recording a "not running" result.
    *
    * @param cib a CIB created by {@link #running}
    */
@@ -38,7 +38,7 @@ public final class ScaleClusters {
     setMonitorResult(cib, resource, 4, 7);
   }
 
-  /** Restores the successful monitor result that {@link #running} recorded for a resource. */
+  /** Undoes {@link #failMonitor} by recording a successful monitor result. */
   public static void passMonitor(Element cib, int resource) {
     setMonitorResult(cib, resource, 3, 0);
   }

@@ -28,7 +28,7 @@ public final class SmallClusters extends RandomPicker {
     return new SmallClusters(seed, false).build(nodes, fencing);
   }
 
-  /** Returns a cluster whose resources neither depend on one another nor move without a failure. */
+  /** Like {@link #cib}, but the resources are independent and have infinite stickiness. */
   public static Element independent(long seed, List<String> nodes, boolean fencing) {
     return new SmallClusters(seed, true).build(nodes, fencing);
   }
@@ -161,7 +161,7 @@ public final class SmallClusters extends RandomPicker {
     if (clone != null && percent(50)) {
       order(clone, pick(singles));
     }
-    // Use the first resource, which has no other colocation that could conflict.
+    // Pick the first resource as the dependent, because it is not yet colocated with another.
     String dependent = singles.get(0);
     if (promotable != null && percent(60)) {
       colocate(dependent, promotable, "INFINITY").set("with-rsc-role", "Promoted");

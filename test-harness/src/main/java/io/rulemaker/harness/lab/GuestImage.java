@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the root file system image for guests: Debian with the Rulemaker packages installed. */
+/** Builds the root image for User-Mode Linux guests: Debian with Rulemaker installed. */
 public final class GuestImage {
   /** The directory to which {@code ./package} writes the packages, relative to the checkout. */
   public static final String DEFAULT_PACKAGES = "target/packages";

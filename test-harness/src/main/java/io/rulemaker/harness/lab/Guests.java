@@ -11,13 +11,13 @@ import java.util.List;
  * namespaces of an ordinary lab host, so power and network faults work as for any other host.
  */
 public final class Guests {
-  /** An empty block device that is private to each guest. */
+  /** The path of the empty block device that each guest has to itself. */
   public static final String LOCAL_DISK = "/dev/ubdb";
 
   /** Two empty block devices that are attached to all guests. */
   public static final List<String> SHARED_DISKS = List.of("/dev/ubdc", "/dev/ubdd");
 
-  /** The address of a guest on its management link, in the network namespace of its host. */
+  /** The guest's IP address on the private link that connects it to its host's namespace. */
   public static final String MANAGEMENT_ADDRESS = "169.254.0.2";
 
   /**
@@ -92,8 +92,8 @@ public final class Guests {
   }
 
   /**
-   * Sends a signal to a guest's kernel process only. The guest's other processes are traced by that
-   * kernel and would handle the signal themselves.
+   * Sends a signal to a guest's kernel process only. The other processes are skipped because they
+   * run under the guest kernel's ptrace and would receive the signal inside the guest.
    */
   void signalKernel(String host, String signal) throws LabException {
     String pidFile = lab.hostDirectory(host).resolve("uml/" + host + "/pid").toString();

@@ -39,8 +39,8 @@ record HostProcesses(Path namespace) {
   }
 
   /**
-   * Resumes all processes of the host. Also resumes outside processes that were stopped because
-   * they wait for a process of the host.
+   * Resumes all processes of the host, as well as the processes outside the host (such as {@code
+   * nsenter}) that stopped when their child inside the host was frozen.
    */
   void thaw() throws LabException {
     signal("CONT", "ns/pid_for_children");

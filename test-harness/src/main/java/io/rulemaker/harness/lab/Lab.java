@@ -21,7 +21,7 @@ import java.util.List;
  * image, hosts run their own kernel and file system instead; see {@link Guests}.
  */
 public final class Lab implements AutoCloseable {
-  /** The host name that selects the client when running commands. */
+  /** The name to pass as the host in order to run a command on the client. */
   public static final String CLIENT = "client";
 
   private static final Path LABS_DIRECTORY = Path.of("/run/rulemaker-lab");
@@ -176,7 +176,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns whether a host is powered on and has booted, so that commands can run on it. */
   public boolean isOn(String host) throws LabException {
-    // Read the state files directly: this check is too frequent to run the power script.
+    // Read the state files directly, because running the power script on every call is too slow.
     Path directory = hostDirectory(plan.host(host).name());
     return Files.exists(directory.resolve("booted"))
         && HostProcesses.runningInit(directory).isPresent();
@@ -197,8 +197,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Disconnects or connects a cable of a powered-on host. Uses the power switch script to avoid
-   * racing with a boot of the host, which changes its cables.
+   * Plugs in or unplugs a network cable of a powered-on host. This goes through the power script to
+   * avoid a race with a concurrent boot, which also reconfigures the cables.
    */
   void setCablePlugged(String host, int link, boolean plugged) throws LabException {
     power(plugged ? "plug" : "unplug", host, String.valueOf(link));
@@ -289,14 +289,14 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Returns the path on this machine to a file of a host. The host must be powered on and must not
-   * be a guest.
+   * Returns the path through which this machine can access a file inside a host. The host must be
+   * powered on and must not be a User-Mode Linux guest.
    */
   public Path file(String host, String path) throws LabException {
     return Path.of("/proc/" + initPid(host) + "/root" + path);
   }
 
-  /** Returns the path on this machine to the local socket of a host's cluster service. */
+  /** Returns the path through which this machine can reach a host's cluster service socket. */
   public Path serviceSocket(String host) throws LabException {
     return plan.hasGuests()
         ? guests().serviceSocket(host)
@@ -308,12 +308,11 @@ public final class Lab implements AutoCloseable {
     return dir.resolve("hosts").resolve(host);
   }
 
-  /** Returns the path on this machine to a file that a host wrote. The host may be powered off. */
+  /** Returns the path of a file in a host's writable layer, readable even if the host is off. */
   Path disk(String host, String path) {
     return hostDirectory(host).resolve("disk/upper" + path);
   }
 
-  /** Returns the directory for the lab's own files. */
   Path directory() {
     return dir;
   }

@@ -85,7 +85,7 @@ public record LabFaults(Lab lab) {
   }
 
   private void installAgentWrapper(String host, String path) throws LabException {
-    // Move the real agent only once. Keep its full path, from which the agent derives its own name.
+    // Move the real agent only once. Keep its path, because agents derive their name from it.
     String script =
         "real=/var/lib/lab/agents$0; [ -e \"$real\" ] || { mkdir -p \"${real%/*}\" && mv \"$0\""
             + " \"$real\" && cp /var/lib/lab/faulty-agent \"$0\"; }";

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes the directory of a lab: its scripts and their data. */
+/** Writes the scripts and settings files into the directory of a lab. */
 final class LabFiles {
   private static final List<String> SCRIPTS =
       List.of(
@@ -113,8 +113,8 @@ final class LabFiles {
   }
 
   /**
-   * Returns the mount points, other than the root, that contain the program or its runtime. A host
-   * sees only the root file system and these mounts.
+   * Returns the mount points other than "/" that contain Rulemaker or its Java runtime. These must
+   * be mounted in each host, which otherwise sees only the root file system.
    */
   private static Set<String> otherFileSystems(List<String> program) throws IOException {
     Set<String> used = new TreeSet<>();

@@ -13,14 +13,13 @@ import java.util.function.Consumer;
 public final class LabIo {
   private LabIo() {}
 
-  /** A task without a result. */
   public interface Task {
     void run() throws Exception;
   }
 
   /**
-   * Runs a task and returns its result. A checked exception is rethrown with the message "cannot
-   * {@code what}: cause".
+   * Runs a task and returns its result. A checked exception is wrapped in a {@link LabException}
+   * whose message starts with "cannot " followed by {@code what}.
    */
   public static <T> T get(String what, Callable<T> task) throws LabException {
     try {
@@ -63,7 +62,7 @@ public final class LabIo {
           try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             output.lines().forEach(consumer);
           } catch (IOException | UncheckedIOException e) {
-            // Killing the process closes its output.
+            // The stream is closed when the process is killed, so this is not an error.
           }
         };
     DaemonThread.begin(reader, "output-of-" + process.pid());

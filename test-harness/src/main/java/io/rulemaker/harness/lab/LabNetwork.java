@@ -141,11 +141,11 @@ public final class LabNetwork {
     return LocalCommandRunner.attempt(command.toArray(String[]::new));
   }
 
-  /** Adds ({@code replace}) or removes ({@code delete}) the entry that drops packets to a host. */
+  /** Starts ({@code replace}) or stops ({@code delete}) dropping the packets to a host. */
   private void blackhole(String from, String to, int link, String change) throws LabException {
     LabHost target = plan.host(to);
     String namespace = plan.namespace(plan.host(from).name());
-    // A bridge drops a frame if its destination is on the port on which the frame arrived.
+    // For guests, map the target's MAC to the sender's own port, so the bridge drops the frames.
     String command =
         plan.hasGuests()
             ? "bridge -n %s fdb %s %s dev tap%d master static sticky"

@@ -48,7 +48,7 @@ public record LabPlan(
   public LabPlan {
     hosts = List.copyOf(hosts);
     program = List.copyOf(program);
-    // Disallow '-', because the names of a lab's components begin with "NAME-".
+    // Disallow '-': it separates the lab name from the host name in namespace names.
     if (!name.matches("[a-z0-9]{1,30}")) {
       throw new IllegalArgumentException(
           "invalid lab name '" + name + "': use lower-case letters and digits");
@@ -97,12 +97,12 @@ public record LabPlan(
         .toList();
   }
 
-  /** Returns the hosts whose services are voting members. */
+  /** Returns the hosts that are voting members. */
   public List<LabHost> members() {
     return hosts.stream().filter(host -> !host.executor()).toList();
   }
 
-  /** Returns the hosts whose services are executors. */
+  /** Returns the hosts that are non-voting executors. */
   public List<LabHost> executors() {
     return hosts.stream().filter(LabHost::executor).toList();
   }
@@ -158,7 +158,7 @@ public record LabPlan(
     return link == 0 ? "switch" : "switch" + link;
   }
 
-  /** Returns the interface of the switch to which a host is connected. */
+  /** Returns the name of the switch port to which a host is connected on the given link. */
   String port(LabHost host, int link) {
     return "port" + host.number() + (link == 0 ? "" : "-" + link);
   }

@@ -61,7 +61,10 @@ public final class LabRequirements {
     }
   }
 
-  /** Tries to create namespaces, because root in a container may lack the privilege. */
+  /**
+   * Tries to create namespaces and returns the error, if any. Even root may be unable to create
+   * namespaces inside a container.
+   */
   private static Optional<String> findNamespaceProblem() {
     String script =
         "mount -t tmpfs tmpfs /mnt && mkdir /mnt/u /mnt/w /mnt/m"

@@ -54,7 +54,7 @@ final class LabTeardown {
     Path file = directory.resolve("power-switch.pid");
     if (Files.exists(file)) {
       long pid = Long.parseLong(Files.readString(file).strip());
-      // The PID may have been reused by another process.
+      // Check the command line, because the PID may have been reused by another process.
       Path commandLine = Path.of("/proc/" + pid + "/cmdline");
       if (Files.exists(commandLine)
           && Files.readString(commandLine).contains(directory.toString())) {
@@ -76,8 +76,8 @@ final class LabTeardown {
         throw new LabException("process " + pid + " did not exit after SIGKILL");
       }
       LocalCommandRunner.attempt("kill", "-KILL", pid);
-      // Outside processes that wait for a process of a frozen host are stopped too. Resume them so
-      // that they can observe its exit.
+      // Freezing a host also stops the outside parents of its processes. Resume those parents so
+      // that they can reap their killed children.
       processes.thaw();
       Lab.pause(10);
     }

@@ -27,9 +27,7 @@ final class LocalCommandRunner {
       return text.strip().lines().reduce("", (first, second) -> second);
     }
 
-    /**
-     * Returns the output, or throws an error that begins with {@code what} if the program failed.
-     */
+    /** Returns the output. If the program failed, throws an error prefixed with {@code what}. */
     String outputOrThrow(String what) throws LabException {
       if (!succeeded()) {
         throw new LabException("%s exited with code %s: %s".formatted(what, exitCode, lastLine()));

@@ -36,7 +36,7 @@ final class ConvergenceChecker {
   private static final long POLL_INTERVAL_MS = 1_000;
   private static final long INTERVENTION_INTERVAL_MS = 20_000;
 
-  /** The time that a leader may take to act on a failure that expired during a transition. */
+  /** How long the leader may take to react if a failure-timeout expires during a transition. */
   private static final long RECHECK_DELAY_MS = 2_000;
 
   private final VirtualCluster cluster;
@@ -231,8 +231,8 @@ final class ConvergenceChecker {
   }
 
   /**
-   * Describes any failed stop that was not resolved by fencing and so remains until an operator
-   * cleans it up; null if there is none.
+   * Describes the failed stop operations that remain in the history, or returns null if there are
+   * none. Unless the node is fenced, a failed stop remains until an operator cleans it up.
    */
   private String findFailedStop() {
     List<String> failed =
@@ -339,11 +339,11 @@ final class ConvergenceChecker {
   }
 
   /**
-   * Describes unexpected pending actions, or returns null if there are none. The scheduler
-   * legitimately defers some actions to its next decision, because moving one resource can make it
-   * worthwhile to move another. To allow for this, the leader's last decision is simulated on a
-   * copy of the CIB, and the real state must require the same actions as the simulated state. The
-   * simulated state may also require restarts, because it keeps the history of deleted resources.
+   * Describes unexpected pending actions, or returns null if there are none. Some pending actions
+   * are legitimate, because moving one resource can make it worthwhile to move another in the next
+   * decision. This method therefore simulates the leader's last decision on a copy of the CIB, and
+   * expects the real and the simulated state to require the same actions. Extra restarts in the
+   * simulated state are ignored, because the simulation keeps the history of deleted resources.
    */
   private String findUnexplainedActions() {
     Reply.State state = leading();

@@ -38,7 +38,7 @@ final class DiskLossFaults {
     this.random = random;
   }
 
-  /** Takes a backup, and schedules disk losses within a period, in ms. */
+  /** In half of the runs, takes a backup and schedules disk losses within {@code withinMs}. */
   void plan(long withinMs) {
     if (cluster.machines().size() < 2 || !random.percent(50)) {
       return;
@@ -54,8 +54,8 @@ final class DiskLossFaults {
   }
 
   /**
-   * Commits a change while one member is off, and then wipes the victim's disk. The outdated member
-   * and the victim restart before the other members.
+   * Commits a change while one member is off, and then wipes the victim's disk. The member that
+   * missed the change and the victim then restart before the members that have the change.
    */
   private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();
@@ -76,8 +76,8 @@ final class DiskLossFaults {
 
   private void wipeDisk() {
     victim.powerOff("its disk fails");
-    // Destroy the disk only if another member has its changes. With two members or lowered expected
-    // votes, a change can be committed on a single disk.
+    // Wipe the disk only if another member's configuration is at least as recent. With two members
+    // or lowered expected votes, a committed change may exist on one disk only.
     if (others().stream().anyMatch(this::hasVictimsChanges)) {
       boolean wipe = random.percent(50);
       cluster.trace().log(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
@@ -104,9 +104,8 @@ final class DiskLossFaults {
   }
 
   /**
-   * Requests disaster recovery if the intact members may not form a quorum. Clusters of three or
-   * more members with fixed votes are excluded: in those clusters, the victim must catch up on its
-   * own.
+   * Requests disaster recovery if the cluster is stuck long after a disk loss. Does nothing in
+   * clusters of three or more members with fixed votes, which must recover unaided.
    */
   void recoverIfStuck() {
     boolean fixedMajority =

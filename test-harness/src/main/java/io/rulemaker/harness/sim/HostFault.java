@@ -68,15 +68,15 @@ final class HostFault {
   }
 
   /**
-   * Returns whether this fault justifies the fencing of {@code target} by the quorate leader {@code
-   * fencer}. A leader cannot determine which end of a broken path is at fault, nor distinguish a
-   * short outage of its own link from an outage of a follower's link.
+   * Returns whether this fault gives the leader {@code fencer} a valid reason to fence the healthy
+   * node {@code target}. This happens with a broken path or a flapping link, because the leader
+   * cannot tell which side of the connection is at fault.
    */
   boolean justifiesFencing(String target, String fencer) {
     return target.equals(peer) || (kind == Kind.FLAPPING_LINK && fencer.equals(machine.name()));
   }
 
-  /** Returns whether this fault is a broken path from the faulty host to a peer. */
+  /** Returns whether this fault is a broken path from {@code host} to {@code other}. */
   boolean breaksPath(String host, String other) {
     return host.equals(machine.name()) && other.equals(peer);
   }
@@ -98,8 +98,8 @@ final class HostFault {
         repairs.add(machine::start);
       }
       case SERVICE_PAUSED, HOST_FROZEN -> {
-        // With watchdog fencing, pause only the service. A software watchdog freezes with its host,
-        // which is a documented limitation.
+        // With watchdog fencing, pause only the service: freezing the whole host would also freeze
+        // its software watchdog, which is a documented limitation.
         machine.freeze(true, kind == Kind.HOST_FROZEN && !cluster.hasWatchdogs());
         repairs.add(() -> machine.freeze(false, true));
       }

@@ -129,7 +129,7 @@ public final class InputFuzzer {
     }
   }
 
-  /** Installs a random user policy. If it is rejected, each error must be a single line. */
+  /** Installs a random user policy, or checks that each of its compile errors is a single line. */
   private void installPolicy() {
     String text = policies.text();
     try {
@@ -149,7 +149,7 @@ public final class InputFuzzer {
     }
   }
 
-  /** Restarts a member with a stored CIB that is readable, but that no leader would write. */
+  /** Corrupts a member's stored CIB, leaving it well-formed, and restarts the member. */
   private void startWithFuzzedDisk(SimulatedMachine machine) {
     if (!machine.votes()) {
       return;
@@ -280,8 +280,8 @@ public final class InputFuzzer {
   }
 
   /**
-   * Returns whether a mutated action names a different leader or operation. A member would have to
-   * execute it, and the checker would then see two leaders.
+   * Returns whether fuzzing changed the leader, term or operation of an action. Such an action is
+   * not sent, because members would execute it and the safety checker would report two leaders.
    */
   private static boolean isForged(Message action, Message corrupted) {
     return action instanceof Effect.PerformOperation one

@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Simulates one fault in a small cluster repeatedly, once for each message interleaving up to a
- * bound. Messages are normally delivered instantly. After the fault, a bounded number of messages
- * between members are delayed, which also delays later messages between the same sender and
- * receiver. An interleaving is not explored further if every member receives the same sequence of
- * input types and senders as in an earlier interleaving.
+ * Simulates one fault in a small cluster repeatedly, with a different message order each time.
+ * Messages are normally delivered instantly. After the fault, up to {@code bound} messages are
+ * delayed, along with later messages between the same sender and receiver. The search skips the
+ * extensions of an interleaving if every member received the same sequence of input types and
+ * senders as in an earlier interleaving.
  */
 public final class InterleavingExplorer {
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the liveness guarantees against the resources that actually run, without querying any
- * member: no outage exceeds a bound, and no healthy member is fenced, reset or drained.
+ * Checks liveness by observing the actual resources, without querying any member: no outage may
+ * exceed a time limit, and no healthy member may be fenced, reset or have a resource stopped.
  */
 final class LivenessChecker implements Watcher {
   private static final long SAMPLE_INTERVAL_MS = 1_000;
@@ -48,7 +48,7 @@ final class LivenessChecker implements Watcher {
     resources.forEach(resource -> lastAvailableMs.put(resource, cluster.time().nowMs()));
   }
 
-  /** From now on, reports a violation if a core member is powered off or stops a resource. */
+  /** From now on, treats a power-off or resource stop on a healthy member as a violation. */
   void forbidDisruption() {
     forbidsDisruption = true;
   }
@@ -80,15 +80,15 @@ final class LivenessChecker implements Watcher {
     }
   }
 
-  /** Returns whether a host is not frozen and is connected to at least one core member. */
+  /** Returns whether a host is not frozen and is connected to at least one healthy member. */
   private boolean isReachable(String host) {
     return !cluster.machine(host).isFrozen()
         && core.stream().anyMatch(healthy -> cluster.network().areConnected(healthy.name(), host));
   }
 
   /**
-   * Allows disruption once a core member is excluded for a valid reason, because the remaining core
-   * members may lack quorum.
+   * Lifts {@link #forbidDisruption} once a network fault gives the leader a valid reason to drop or
+   * fence a healthy member, because the remaining healthy members may then lack quorum.
    */
   @Override
   public void sent(SimulatedService leader, Message message) {
@@ -121,7 +121,7 @@ final class LivenessChecker implements Watcher {
         && request.task().equals("start")
         && cluster.actualState().nodesOf(request.resource()).stream()
             .anyMatch(other -> !other.equals(node))) {
-      // Without fencing, recovery from multiple active instances stops all of them.
+      // This start creates a second active instance, and recovering from that stops both.
       forbidsDisruption = false;
     }
     if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {

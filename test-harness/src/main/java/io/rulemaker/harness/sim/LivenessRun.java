@@ -55,7 +55,7 @@ public final class LivenessRun {
         random.percent(10)
             ? Fencing.DISABLED
             : random.percent(50) ? Fencing.DEVICE : Fencing.WATCHDOG;
-    // One of two members cannot recover alone: it may have missed configuration changes.
+    // Skip recovery runs with two members: the survivor may have missed configuration changes.
     this.recovery = size > 2 && random.percent(40);
     this.timeout = RandomSettings.initialTimeout(random);
     Element cib = configuration(nodes);
@@ -154,9 +154,9 @@ public final class LivenessRun {
   }
 
   /**
-   * Returns the fault kinds that may be permanent in this run. In a two-member cluster, a network
-   * fault leaves both members with quorum and no defined core, so such faults are excluded unless
-   * they also disconnect the faulty member from a witness.
+   * Returns the fault kinds that may be permanent in this run. With two members, a network fault
+   * leaves both members quorate, so it is unclear which member is the healthy one. Such faults are
+   * therefore used only if they also disconnect the faulty member from a witness.
    */
   private List<Kind> permanentFaults(boolean slowCore) {
     boolean two = cluster.machines().size() == 2;
@@ -164,15 +164,15 @@ public final class LivenessRun {
         cluster.witness() == null ? Set.of() : Set.of(Kind.ISOLATED, Kind.FLAPPING_LINK);
     return Stream.of(Kind.values())
         .filter(kind -> !two || !kind.affectsNetwork() || decidedByWitness.contains(kind))
-        // With slow disks, these faults can interrupt every election before votes are stored.
+        // With slow disks, crash loops and network faults could interrupt every election.
         .filter(kind -> !slowCore || !(kind == Kind.CRASH_LOOP || kind.affectsNetwork()))
         .toList();
   }
 
   /**
-   * Returns the longest acceptable outage, in ms. The limit is the sum of 60 s (for a reboot, the
-   * startup wait for missing members, and agents), several slow elections, and two watchdog waits,
-   * because a new leader restarts the wait.
+   * Returns the longest acceptable outage, in ms. The limit allows 60 s for rebooting, startup and
+   * agents, 20 failure timeouts for elections, and two watchdog waits, because a new leader starts
+   * the wait again.
    */
   private long maxOutageMs() {
     long deviceMs =

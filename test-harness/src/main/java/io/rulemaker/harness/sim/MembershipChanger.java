@@ -30,7 +30,7 @@ final class MembershipChanger {
   private final RandomChoices random;
   private final List<String> pending = new ArrayList<>();
 
-  /** The machine being replaced, until its replacement exists. */
+  /** The powered-off machine that is being replaced, or null if there is none. */
   private SimulatedMachine broken;
 
   private int lastNodeNumber;
@@ -120,7 +120,7 @@ final class MembershipChanger {
               machine,
               () -> {
                 broken = null;
-                machine.setBroken(true); // the machine may have been repaired in the meantime
+                machine.setBroken(true); // finish() may have repaired the machine.
                 add(machine.name());
               });
         }
@@ -130,8 +130,8 @@ final class MembershipChanger {
 
   /**
    * Returns whether all other members have a configuration at least as recent as this machine's. In
-   * a two-node cluster, one member can commit changes while the other is known to be off, and those
-   * changes are lost if its disk is discarded (docs/reference/node.md).
+   * a two-node cluster, one member can commit changes while the other is off, and removing the
+   * committing member would lose those changes (docs/reference/node.md).
    */
   private boolean isSafeToRemove(SimulatedMachine machine) {
     MemberDocument own = machine.disk().durable();
@@ -146,8 +146,8 @@ final class MembershipChanger {
   }
 
   /**
-   * Returns whether the machine is the only remaining peer in another member's member list. That
-   * member could not find the cluster if the machine were removed.
+   * Returns whether some other member knows the address of no remaining peer except this machine.
+   * That member could not find the cluster if the machine were removed.
    */
   private boolean isOnlyContact(SimulatedMachine machine) {
     for (SimulatedMachine member : cluster.machines()) {

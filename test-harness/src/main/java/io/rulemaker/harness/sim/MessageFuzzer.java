@@ -56,7 +56,7 @@ final class MessageFuzzer {
   private final ObjectMapper json = new ObjectMapper();
   private final WireFormat wire = new WireFormat();
 
-  /** A field or element of a message. */
+  /** A position in a JSON message: an object field or an array element. */
   private record Slot(JsonNode parent, String field, int index) {
     void put(JsonNode value) {
       if (parent instanceof ObjectNode object) {

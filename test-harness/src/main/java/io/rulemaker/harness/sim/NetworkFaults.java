@@ -30,7 +30,7 @@ final class NetworkFaults {
     }
   }
 
-  /** Restarts the witness, possibly wiping its disk, slows it down, or disconnects a member. */
+  /** Injects a random witness fault: a restart, a disk wipe, high latency or a disconnection. */
   void injectWitnessFault() {
     SimulatedWitness witness = cluster.witness();
     SimulatedMachine machine = random.pick(cluster.machines());
@@ -58,7 +58,7 @@ final class NetworkFaults {
     }
   }
 
-  /** Simulates an outage of the switch, or of the brokers. */
+  /** Temporarily isolates all machines, to simulate an outage of the switch or the brokers. */
   void disconnectAll() {
     long forMs = random.skewedLow(200, 40_000);
     cluster.all().forEach(machine -> isolate(machine, forMs));
@@ -72,7 +72,7 @@ final class NetworkFaults {
     log("is partitioned into " + side + " and " + rest);
     long forMs = random.skewedLow(200, 40_000);
     if (cluster.network().usesBrokers()) {
-      // With brokers, isolate one side so that only the other side can reach them.
+      // Members communicate through the brokers, so also cut one side off from the brokers.
       side.forEach(name -> isolate(cluster.machine(name), forMs));
     }
     for (String one : side) {

@@ -17,9 +17,9 @@ record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
   private static final String WITNESS = "witness:";
 
   /**
-   * Returns whether the members in a leader's view form a quorum under any configuration on their
-   * disks. The check is lenient because only the members know which configuration is committed and
-   * whether {@code wait_for_all} applies.
+   * Returns whether the members that a leader sees form a quorum under any of their stored
+   * configurations. The check is lenient because the oracle cannot tell which configuration is
+   * committed or whether {@code wait_for_all} applies.
    */
   static boolean hasQuorum(SimulatedService leader) {
     VirtualCluster cluster = leader.machine().cluster();
@@ -69,14 +69,14 @@ record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
         : leader.sees(voter);
   }
 
-  /** Returns the voters in name order; all members if the attribute is not set. */
+  /** Parses an attribute that lists voters, in name order. Defaults to all members if null. */
   private static Set<String> voters(String attribute, Set<String> members) {
     Set<String> voters = new TreeSet<>(attribute == null ? members : words(attribute));
     voters.removeIf(name -> !members.contains(name) && !name.startsWith(WITNESS));
     return voters;
   }
 
-  /** Extracts the names from entries such as {@code n1#0=host:7800}. */
+  /** Extracts the node names from member list entries such as {@code n1#0=host:7800}. */
   private static Set<String> memberNames(List<String> entries) {
     return entries.stream()
         .filter(entry -> entry.contains("#"))

@@ -121,7 +121,7 @@ final class RandomFaults {
     machine.stepClock(byMs);
   }
 
-  /** Makes fence agents exit long after they have switched the power. */
+  /** Temporarily delays the fence agents' confirmation until long after the power is switched. */
   private void confirmFencingLate() {
     log("fencing", "confirms late");
     cluster.fencer().setConfirmDelay(random.between(1_000, 30_000));
@@ -226,9 +226,9 @@ final class RandomFaults {
   }
 
   /**
-   * Injects the following faults within a few seconds: one machine joins while a second machine is
-   * isolated, the leader is killed and restarted, and the first machine is isolated while the
-   * second reconnects. The remaining members may then have no record of the join.
+   * Hides a join from the cluster. Machine A joins while machine B is isolated. The leader is then
+   * restarted, and A is isolated just as B reconnects, so the connected members may have no record
+   * that A joined.
    */
   private void joinDuringIsolation() {
     SimulatedMachine joins = random.pick(cluster.all());
@@ -285,9 +285,8 @@ final class RandomFaults {
 
   /**
    * Fails a resource and, at about the same time, partitions the leader from the other members.
-   * Executors either stay connected to all members or lose the leader shortly afterwards. Until the
-   * leader detects the partition, it dispatches actions to executors without the other members
-   * knowing.
+   * Until the leader detects the partition, it may dispatch actions to executors that the other
+   * members never learn about. Some executors are disconnected from the leader shortly afterwards.
    */
   private void failResourceAndPartitionLeader() {
     faults++;
@@ -309,10 +308,7 @@ final class RandomFaults {
     }
   }
 
-  /**
-   * Requests a graceful shutdown of a node and isolates it at about the time the request is
-   * granted.
-   */
+  /** Requests a graceful shutdown of a node, and isolates the node up to 3 s later. */
   private void shutDownAndIsolate() {
     SimulatedMachine machine = random.pick(cluster.all());
     operator.shutDown(machine);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Chooses cluster settings at random. */
 final class RandomSettings {
   private RandomSettings() {}
 
@@ -28,12 +27,12 @@ final class RandomSettings {
         votes, twoNode, waitForAll, tieBreaker, null, windowMs, downscale);
   }
 
-  /** Returns the failure timeout of a new cluster: usually the default. */
+  /** Returns a random initial failure timeout, which is the default 55% of the time. */
   static FailureTimeout initialTimeout(RandomChoices random) {
     return random.percent(55) ? FailureTimeout.DEFAULT : anyTimeout(random);
   }
 
-  /** Returns a failure timeout of up to ten seconds. */
+  /** Returns a random failure timeout between 0.5 and 10 seconds. */
   static FailureTimeout anyTimeout(RandomChoices random) {
     return new FailureTimeout(
         random.percent(15) ? random.between(5, 9) * 100L : random.between(1, 10) * 1_000L);

@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records a cluster, corrupts the recording and replays it. The replay must either complete or fail
- * with a one-line error about the file.
+ * Records a cluster's events, corrupts the recording and replays it. The replay must either
+ * complete or fail with a one-line error.
  */
 record RecordingFuzzer(
     VirtualCluster cluster,

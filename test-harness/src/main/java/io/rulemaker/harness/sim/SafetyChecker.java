@@ -35,9 +35,7 @@ class SafetyChecker implements Watcher {
       Set.of("start", "promote", "migrate_to", "migrate_from");
   private static final List<String> SELF_INITIATED_TASKS = List.of("stop", "demote");
 
-  /**
-   * The action id that marks actions initiated by an executor itself. No transition uses this id.
-   */
+  /** The action ID of actions that an executor initiates itself; leaders never use this ID. */
   private static final int LOCAL_ACTION_ID = 0;
 
   private final ActualState actualState;
@@ -49,8 +47,8 @@ class SafetyChecker implements Watcher {
   private final Map<String, Set<String>> mayRun = new TreeMap<>();
 
   /**
-   * For each primitive, the nodes on which a leader may consider it active. For a clone, nodes are
-   * only added, never removed.
+   * The nodes on which a leader may consider each primitive active, keyed by primitive ID. For
+   * cloned primitives, nodes are only added, never removed.
    */
   private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
 
@@ -89,22 +87,21 @@ class SafetyChecker implements Watcher {
   }
 
   /**
-   * Restricts the checks to leaders, terms and quorum. If the configuration is corrupted while
-   * resources run, the permitted number of instances is unknown.
+   * Disables all checks except those on leaders, terms and quorum. Used when the configuration is
+   * fuzzed, because the permitted number of resource instances is then unknown.
    */
   void restrictToLeaderChecks() {
     leadersOnly = true;
   }
 
-  /** Forgets the terms used so far, because all members were restored from a backup. */
+  /** Forgets all terms seen so far. Called after all members are restored from a backup. */
   void forgetTerms() {
     controllers.clear();
     newestTerm.clear();
   }
 
   /**
-   * Forgets the state that existed only on a lost disk: the node's own promises, and the terms that
-   * no other member promised.
+   * Forgets the terms that were recorded only on a node's lost disk, so that they may be reused.
    *
    * @param remembered the highest term on the disks of the other members
    */
@@ -185,7 +182,7 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
-      // A fence device or a connection may start elsewhere while its previous node is isolated.
+      // Keep the old nodes of connections and fence devices, which may still be active there.
       boolean connection = request.agent().toString().equals("ocf:pacemaker:remote");
       if (isSingleton(request) && !connection) {
         nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));
@@ -213,7 +210,7 @@ class SafetyChecker implements Watcher {
 
   private void checkSingleLeader(long term, TransitionKey key) {
     if (key == null) {
-      return; // an operator requested the action; the leader only forwarded it
+      return; // Actions requested by an operator have no transition key.
     }
     String before = controllers.putIfAbsent(term, key.controller());
     if (before == null) {
@@ -288,15 +285,15 @@ class SafetyChecker implements Watcher {
         && !request.meta().containsKey("clone_max");
   }
 
-  /** Forgets the newest term of a removed node, because its replacement has not voted yet. */
+  /** Forgets the newest term of a removed node, so that a replacement can reuse the name. */
   @Override
   public void retired(String node) {
     newestTerm.remove(node);
   }
 
   /**
-   * Records a power-off. The machine's resources have stopped, but the cluster must not assume so
-   * until fencing is confirmed.
+   * Records a power-off. The machine's resources have stopped, but the cluster must not start them
+   * elsewhere until fencing is confirmed.
    */
   @Override
   public void poweredOff(String node) {

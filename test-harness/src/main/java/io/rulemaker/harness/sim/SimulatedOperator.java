@@ -43,8 +43,8 @@ final class SimulatedOperator {
    */
   private record UnreplicatedChange(String run, String otherRun, Set<String> base) {
     /**
-     * Returns whether two changes were concurrent: neither change is based on the other, and no
-     * service restart separates them.
+     * Returns whether two changes were concurrent: neither was based on the other, and one was
+     * acknowledged while the service instance that acknowledged the other was running.
      */
     boolean isConcurrentWith(String marker, UnreplicatedChange other, String otherMarker) {
       return !base.contains(otherMarker)
@@ -53,7 +53,6 @@ final class SimulatedOperator {
     }
   }
 
-  /** Changes a configuration. */
   private interface Change {
     void make(ConfigurationEdit edit) throws EditException;
   }
@@ -69,12 +68,11 @@ final class SimulatedOperator {
   }
 
   /**
-   * Returns the acknowledged changes that a configuration lacks but must contain. In a two-node
-   * cluster without fencing, both members are quorate during a partition and change their own
-   * copies. When they reconnect, only one copy is kept (docs/reference/node.md), so one of two
-   * concurrent changes may be lost.
+   * Returns the markers of acknowledged changes that are missing from a configuration. Conflicting
+   * changes in a two-node cluster without fencing are exempt: both members accept changes during a
+   * partition, and only one side is kept afterwards (docs/reference/node.md).
    *
-   * @param markers all changes that the configuration contains
+   * @param markers the markers that the configuration contains
    */
   Set<String> lost(Set<String> markers) {
     Set<String> lost = new TreeSet<>(acknowledged);
@@ -207,7 +205,7 @@ final class SimulatedOperator {
         });
   }
 
-  /** Reverts all settings that keep resources from running. */
+  /** Brings all nodes out of standby and clears the constraints created by resource moves. */
   void reenableAllResources() {
     queryState(state -> change(state, "re-enable all resources", edit -> undo(state.cib(), edit)));
   }
@@ -276,7 +274,7 @@ final class SimulatedOperator {
               what + " as " + marker,
               Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
               (machine, reply) -> answered(marker, machine, reply));
-      // Even if the member crashes before it responds, the change may be stored and prevail later.
+      // Track the change now: the member may store it and then crash before responding.
       if (asked != null
           && asked.votes()
           && asked.disk().durable() != null
@@ -298,14 +296,14 @@ final class SimulatedOperator {
     }
   }
 
-  /** Returns whether both sides of a partition are quorate and can accept changes. */
+  /** Returns whether both members would stay quorate and accept changes during a partition. */
   private boolean mayDiverge() {
     return cluster.quorum().twoNode() && !cluster.fences();
   }
 
   /**
-   * Records a change if one member committed it alone. If the request went to an executor, finds
-   * the member that committed the change.
+   * Remembers an acknowledged change if only one member has stored it. If {@code asked} is an
+   * executor, the change is attributed to the member whose disk contains it.
    */
   private void trackIfUnreplicated(String marker, SimulatedMachine asked) {
     cluster.machines().stream()
@@ -317,7 +315,7 @@ final class SimulatedOperator {
 
   private void recordIfSoleWriter(String marker, SimulatedMachine writer) {
     for (SimulatedMachine other : cluster.machines()) {
-      // The response may arrive after the partition has healed.
+      // Also treat the change as unreplicated if the members are not yet reliably connected.
       if (other != writer && (!has(other, marker) || !cluster.isFullyConnected())) {
         String otherRun = other.serves() ? other.service().instance() : null;
         Set<String> base = CibQueries.markers(writer.disk().durable().cib());

@@ -20,7 +20,7 @@ public final class SimulationRun {
   /** The virtual time at which simulations start: 2026-01-01, in ms since the epoch. */
   static final long START_MS = 1_767_225_600_000L;
 
-  // Each aspect has its own random sequence, so that changing one aspect does not affect others.
+  // These salts give each feature its own random sequence, independent of the other features.
   private static final long WATCHDOG_SALT = 0x5eed;
   private static final long WITNESS_SALT = 0x317e55;
   private static final long DECISION_SALT = 0xdec1de;
@@ -91,7 +91,7 @@ public final class SimulationRun {
     }
     this.safety = SafetyChecker.watch(cluster);
     if (!watchdogs) {
-      attachExecutors(new RandomChoices(~seed)); // Executors do not support watchdog self-fencing.
+      attachExecutors(new RandomChoices(~seed)); // Executors cannot use a watchdog.
     }
     this.operator = new SimulatedOperator(cluster, random.split());
     this.randomFaults = new RandomFaults(cluster, operator, random.split());
@@ -142,7 +142,7 @@ public final class SimulationRun {
       awaitConvergence("after it was configured");
     }
     if (start.percent(10)) {
-      cluster.network().loses(start.between(1, 50)); // the message loss lasts until all faults end
+      cluster.network().loses(start.between(1, 50)); // Loss continues until randomFaults.end().
     }
     if (start.percent(15)) {
       cluster.network().setDuplicateRate(start.between(1, 100));
@@ -165,10 +165,9 @@ public final class SimulationRun {
   }
 
   /**
-   * Schedules membership changes in half of the runs, and possible disk losses in the others.
-   * Membership never changes if both members of a two-node cluster accept changes during a
-   * partition, or if no-quorum-policy is {@code ignore}, because an isolated member would then act
-   * without knowing about new members.
+   * Schedules either membership changes or disk losses. Membership changes are skipped if an
+   * isolated member could keep acting without knowing about new members: in a two-node cluster
+   * without fencing, or if no-quorum-policy is {@code ignore}.
    */
   private void changeMembers(RandomChoices random) {
     boolean bothAcceptChanges = cluster.quorum().twoNode() && !fencing;

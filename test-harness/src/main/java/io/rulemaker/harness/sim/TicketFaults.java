@@ -46,7 +46,7 @@ final class TicketFaults {
   /** Schedules ticket changes within a period, in ms. */
   void plan(long withinMs) {
     if (cluster.quorum().twoNode() && !cluster.fences()) {
-      return; // both members accept changes during a partition, so a change may be lost
+      return; // Both members accept changes during a partition, so a change could be lost.
     }
     for (int i = random.between(0, 2); i > 0; i--) {
       cluster.time().after(random.between(0, (int) withinMs / 2), this::changeTwice);
@@ -105,9 +105,9 @@ final class TicketFaults {
   }
 
   /**
-   * Checks the tickets that each member of a converged cluster reports. A grant may have expired if
-   * a member process has terminated since the grant was requested; no other change may ever be
-   * undone.
+   * Checks that each member of a converged cluster reports the last acknowledged ticket changes. A
+   * grant is exempt if a member process has exited since the request, because the grant may then
+   * have expired.
    *
    * @throws InvariantViolation if an acknowledged change was undone
    */

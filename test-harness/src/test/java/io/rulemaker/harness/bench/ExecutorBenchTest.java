@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ExecutorBenchTest {
   @ParameterizedTest
-  @ValueSource(ints = {0, 3}) // Each resource may run on all executors (0) or on only three (3).
+  @ValueSource(ints = {0, 3}) // 0 allows a resource on all executors; 3 on only three.
   void startsAllResourcesAndRecoversFromExecutorFailures(int places) throws Exception {
     List<String> reported = new ArrayList<>();
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);

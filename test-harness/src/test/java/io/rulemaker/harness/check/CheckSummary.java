@@ -19,7 +19,7 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Prints the summary that ends {@code ./check}: failed tests, skipped tests with their reasons, and
+ * Prints the final summary of {@code ./check}: failed tests, skipped tests with their reasons, and
  * coverage. The summary must also work when the build fails, so this class runs from source and
  * uses only the JDK.
  */

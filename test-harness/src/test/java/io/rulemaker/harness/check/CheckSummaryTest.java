@@ -109,7 +109,7 @@ class CheckSummaryTest {
   }
 
   @Test
-  void listsSkippedTestsOfFailedBuild() throws Exception {
+  void listsSkippedTestsEvenIfBuildFailed() throws Exception {
     report("rules", "ATest", NO_ROOT);
 
     assertFalse(passes(1, false));
@@ -126,7 +126,7 @@ class CheckSummaryTest {
   }
 
   @Test
-  void addsUpCoverageOfAllClasses() throws Exception {
+  void sumsCoverageOverAllClasses() throws Exception {
     write(
         "target/coverage/coverage.csv",
         """

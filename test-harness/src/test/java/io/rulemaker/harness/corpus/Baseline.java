@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The levels that previously passed for each case, used to detect regressions. */
+/** The comparison levels that each corpus case passed previously, used to detect regressions. */
 public final class Baseline {
   private final Map<String, List<String>> passed = new HashMap<>();
 
@@ -46,7 +46,7 @@ public final class Baseline {
     return lines;
   }
 
-  /** Writes the levels that pass now. */
+  /** Writes a new baseline file with the comparison levels that each case passes. */
   public static void write(Path file, List<CaseResult> results) throws IOException {
     Map<String, String> lines = new TreeMap<>();
     for (CaseResult result : results) {

@@ -63,7 +63,7 @@ class ExplainedClustersTest {
         }
       }
       if (unfenced) {
-        continue; // skip: simulated fencing succeeds even without a device for the node
+        continue; // Skip the case: simulated fencing succeeds even without a suitable device.
       }
       Map<String, Set<String>> reported = new TreeMap<>();
       for (Resource resource : explained.decision().cluster().resources) {
@@ -83,7 +83,8 @@ class ExplainedClustersTest {
       reported.forEach(
           (resource, nodes) -> {
             Set<String> runs = new TreeSet<>(simulated.places.getOrDefault(resource, Set.of()));
-            // Fencing a guest stops its resources, although their history remains.
+            // Ignore fenced guest nodes: their resources are stopped but still appear in the
+            // history.
             runs.removeAll(fencedGuests);
             nodes.removeAll(fencedGuests);
             if (!nodes.equals(runs)) {

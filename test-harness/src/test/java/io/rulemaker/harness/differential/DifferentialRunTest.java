@@ -17,7 +17,7 @@ class DifferentialRunTest {
   @TempDir Path directory;
 
   @Test
-  void matchesPeerOnRandomClustersExceptForKnownDifferences() throws Exception {
+  void matchesCrmSimulateOnRandomClustersExceptForKnownDifferences() throws Exception {
     assumeTrue(DifferentialRun.isPeerInstalled(), "crm_simulate is not installed");
     List<String> shown = new ArrayList<>();
     DifferentialRun run = new DifferentialRun(directory, shown::add, false, NOW);

@@ -24,7 +24,7 @@ class RandomClustersTest {
   }
 
   @Test
-  void coversAllFeatures() {
+  void generatedClustersCoverAllCibFeatures() {
     Set<String> missing =
         new TreeSet<>(
             Set.of(

@@ -26,7 +26,7 @@ final class HeldBoot implements AutoCloseable {
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /** Powers on a host and, once it has begun to boot, returns the still running power script. */
+  /** Runs the power script to boot a host. Returns the script's process once the boot has begun. */
   Process begin(String host) throws IOException, LabException, InterruptedException {
     String power = lab.directory().resolve("power").toString();
     Process process =

@@ -122,7 +122,7 @@ class LabTest {
       Process power = boot.begin("b");
       assertEquals("booting", lab.status("b"));
       assertFalse(lab.isOn("b"));
-      // The host's init process still sees this machine's file system.
+      // A command run now would see this machine's file system, so it must be rejected.
       assertThrows(LabException.class, () -> lab.run("b", "true"));
       assertEquals(0, lab.attempt("a", "fence_lab", "-o", "status", "-n", "b").exitCode());
       // Kill the power script, as a timeout would; the host keeps booting.
@@ -205,7 +205,7 @@ class LabTest {
         "until [ \"$(cat /tmp/now)\" != \"$0\" ]; do sleep 0.01; done",
         frozen.strip());
     assertNotEquals(frozen, lab.run("a", "cat", "/tmp/now"));
-    // A command started from outside the host is frozen too; it must not keep the host alive.
+    // Freezing also stops a command started from outside; the power-off must still terminate it.
     Process command = new ProcessBuilder(lab.inside("a", List.of("sleep", "1000"))).start();
     lab.run("a", "sh", "-c", "until pgrep -f '[s]leep 1000'; do sleep 0.01; done");
     lab.faults().freeze("a");

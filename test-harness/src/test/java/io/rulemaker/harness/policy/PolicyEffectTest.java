@@ -104,10 +104,7 @@ class PolicyEffectTest {
     assertNotEquals(0, changed, "omitting the policy changed no decision");
   }
 
-  /**
-   * Each copy changes the text of a rule but not its meaning, so that the copy counts as an
-   * override.
-   */
+  /** Each rule is copied with a cosmetic change, so that it counts as overriding the built-in. */
   @Test
   void copiedRulesProduceSameDecisionsAsBuiltInRules() throws CibException, PolicyException {
     List<PolicySource> copies = new ArrayList<>();
@@ -130,7 +127,7 @@ class PolicyEffectTest {
 
   /** User rules often score every node, including the nodes that bundles create. */
   @Test
-  void scoringAllNodesDoesNotPlaceUnrelatedResourcesOnBundleNodes()
+  void ruleThatScoresAllNodesDoesNotPlaceUnrelatedResourcesOnBundleNodes()
       throws CibException, PolicyException {
     String text =
         """

@@ -36,8 +36,7 @@ class SchedulerSessionTest {
   private static final long NOW = 1_700_000_000L;
 
   /**
-   * User rules that depend on the status, so that facts of each kind are added, changed and
-   * removed.
+   * User rules that match on the cluster status, so that status changes affect the rule session.
    */
   private static final String RULES =
       """
@@ -102,7 +101,7 @@ class SchedulerSessionTest {
     }
   }
 
-  /** Changes the status randomly, covering every way in which an element can be modified. */
+  /** Makes a random change to the status section: mutates an element or removes a child. */
   private static void change(Element status, Random random, CibMutator mutator) {
     if (random.nextInt(6) > 0) {
       mutator.change(status);
@@ -176,8 +175,8 @@ class SchedulerSessionTest {
   }
 
   /**
-   * Returns whether every element has exactly one parent. Revisions propagate to the parent only,
-   * so a change to a shared element would go unnoticed.
+   * Returns whether every element has exactly one parent. An element reports its changes to only
+   * one parent, so the session would miss changes to a shared element.
    */
   private static boolean isTree(Element element) {
     for (Element child : element.children()) {

@@ -129,7 +129,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void returningMemberLearnsCurrentMembership() {
+  void rejoiningMemberLearnsOfMembershipChangesMadeWhileItWasDown() {
     VirtualCluster cluster = start(THREE, false);
     cluster.machine("n3").setBroken(true);
     cluster.pass(10_000);
@@ -196,7 +196,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void startsResourcesWithoutFencingRemovedMemberThatRejoinedMinority() {
+  void startsResourcesEvenIfRemovedMemberHadRejoinedMinorityPartition() {
     VirtualCluster cluster = start(List.of("n1", "n2", "n3", "n4", "n5"), false);
     List<SimulatedMachine> minority = List.of(cluster.machine("n4"), cluster.machine("n5"));
     List<SimulatedMachine> majority = THREE.stream().map(cluster::machine).toList();
@@ -207,7 +207,7 @@ class MemberChangesTest {
     restart(cluster, minority);
 
     cluster.retire(cluster.machine("n4"));
-    cluster.setDecisionDuration(500); // lets the new leader store the list of active nodes first
+    cluster.setDecisionDuration(500); // Slow decisions let the leader store the active nodes first.
     restart(cluster, majority);
 
     assertEquals(1, cluster.actualState().nodesOf("p1").size());
@@ -249,7 +249,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void replacesBothMembersOfTwoNodeClusterInTurn() {
+  void replacesBothMembersOfTwoNodeClusterOneAtATime() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     for (String[] change : new String[][] {{"n3", "n1"}, {"n4", "n2"}}) {
       join(cluster, change[0]);
@@ -279,11 +279,11 @@ class MemberChangesTest {
     cluster.pass(10_000);
     assertTrue(state(cluster, "n1").quorate());
     assertEquals(Set.of("n1"), cluster.actualState().nodesOf("p1"));
-    remove(cluster, "n1", "n2"); // From now on the remaining member does not wait for a peer.
+    remove(cluster, "n1", "n2");
   }
 
   @Test
-  void rejectsInvalidRemovalWithOneLineError() {
+  void rejectsRemovalOfUnknownMemberOrMemberNeededForQuorum() {
     VirtualCluster cluster = start(THREE, false);
     assertEquals(
         "'n9' is not one of the members [n1, n2, n3]",

@@ -84,7 +84,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  void detectsActionsFromTwoLeadersOnExecutor() {
+  void detectsExecutorReceivingActionsFromTwoLeadersInOneTerm() {
     safety.ordered("x1-2", action("x1", 64, "one"));
     assertTwoLeaders("x1-2", action("x1", 64, "other"));
     assertTwoLeaders("x1-2", own("stop", "other"));
@@ -107,14 +107,13 @@ class SafetyCheckerTest {
   }
 
   @Test
-  void doesNotMistakeForeignActionsForExecutorInitiatedActions() {
+  void treatsStopAsSelfInitiatedOnlyIfIssuedByCurrentExecutorSession() {
     safety.ordered("x1-2", action("x1", 64, "one"));
-    assertTwoLeaders("x1-2", own("stop", "x2-2")); // the action comes from another node
-    assertTwoLeaders("x1-2", own("stop", "x1-1")); // the action comes from an earlier instance
-    assertTwoLeaders(
-        "x1-2~2", own("stop", "x1-2")); // the action predates the executor's new session
+    assertTwoLeaders("x1-2", own("stop", "x2-2")); // The action comes from another node.
+    assertTwoLeaders("x1-2", own("stop", "x1-1")); // The action comes from an earlier process.
+    assertTwoLeaders("x1-2~2", own("stop", "x1-2")); // The action is from an earlier session.
     assertTwoLeaders("x1-2", own("stop", "x1-2-3"));
-    assertTwoLeaders(null, own("stop", "x1-2")); // members never initiate actions themselves
+    assertTwoLeaders(null, own("stop", "x1-2")); // Members never initiate actions themselves.
     PerformOperation counted =
         new PerformOperation(new TransitionKey(4, 1, 0, "x1-2"), 64, "x1", request("x1", "stop"));
     assertTwoLeaders("x1-2", counted);

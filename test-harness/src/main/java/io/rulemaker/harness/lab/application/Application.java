@@ -86,8 +86,8 @@ public record Application(String name, String configuration, Descriptor descript
   }
 
   /**
-   * A parameter change. The new value also replaces the old value in the commands of the {@link
-   * Descriptor}.
+   * A change to a resource parameter. After the change, the test also replaces {@code from} with
+   * {@code to} in the commands of the {@link Descriptor}.
    */
   public record Change(String resource, String parameter, String from, String to) {}
 

@@ -25,12 +25,12 @@ done
   static Set<String> listArtifacts(Lab lab, String host) throws LabException {
     return lab.script(host, LIST_ARTIFACTS_SCRIPT)
         .lines()
-        // The service's own analysis process runs at idle priority and can linger on a busy CPU.
+        // Ignore Rulemaker's own analysis process, which can linger because of its idle priority.
         .filter(line -> !line.contains("io.rulemaker.admin.analysis.FailureSimulationProcess"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the keys of the commands that succeed on a host. */
+  /** Runs each command on a host, and returns the map keys of the commands that succeeded. */
   static Set<String> successes(Lab lab, String host, Map<String, String> commands)
       throws LabException {
     StringBuilder script = new StringBuilder();

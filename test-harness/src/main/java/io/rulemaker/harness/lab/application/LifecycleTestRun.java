@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class LifecycleTestRun {
   private static final long LIMIT_MS = 60_000;
 
-  /** How long the expected state must persist, in ms. */
+  /** How long the expected state must persist for a step to pass, in ms. */
   private static final long STABLE_PERIOD_MS = 1_000;
 
   private static final long POLL_INTERVAL_MS = 100;
@@ -111,7 +111,7 @@ final class LifecycleTestRun {
         problem = findProblem(step);
       }
       if (problem == null && mayFail) {
-        // A cleaned-up resource is probed again, and its dependents may start again.
+        // Clean up and check again: the cleanup triggers new probes, which may restart dependents.
         recoveredAtMs = now;
         mayFail = false;
         stack.cleanUp(lab, cluster.anyHost());
@@ -135,8 +135,8 @@ final class LifecycleTestRun {
   }
 
   /**
-   * Runs the repair command if the application is running again and the cluster is idle. Returns
-   * true if the command was run.
+   * If the application is running and the cluster is idle, runs the repair command on the host that
+   * is not running the application. Returns true if the command was run.
    */
   private boolean repair() throws LabException {
     String location = location();
@@ -191,8 +191,8 @@ final class LifecycleTestRun {
   }
 
   /**
-   * Returns the host on which the moved resource actually runs; for a group, the host that runs all
-   * its members.
+   * Returns the host that actually runs the resource named by {@code moves} (for a group, all its
+   * members). Returns an empty string if there is none; multiple hosts are joined with "+".
    */
   private String location() throws LabException {
     Set<String> required =
@@ -215,7 +215,7 @@ final class LifecycleTestRun {
     return String.join("+", hosts);
   }
 
-  /** Describes the current problem, such as an unresponsive host; null if there is none. */
+  /** Checks the expected state after a step. Returns the first problem found, or null. */
   private String findProblem(LifecycleStep step) {
     try {
       if (!cluster.areAllConverged()) {
@@ -267,7 +267,7 @@ final class LifecycleTestRun {
     return findReadinessProblem(status);
   }
 
-  /** Describes a node attribute that shows the application as not ready; null if there is none. */
+  /** Describes the first node attribute with an unexpected value, or returns null if all match. */
   private String findReadinessProblem(ReportedStatus status) {
     for (LabHost host : lab.plan().hosts()) {
       for (Map.Entry<String, String> wanted : descriptor.attributes().entrySet()) {

@@ -15,7 +15,7 @@ import java.util.Set;
  * cluster services. Checks that no action runs twice or on behalf of a superseded leader.
  */
 public final class ActionLog {
-  /** Actions that require quorum. At most one leader has quorum at any time. */
+  /** The actions that require quorum, and so can come from only one leader at a time. */
   private static final Set<String> NEEDS_QUORUM = Set.of("start", "promote", "migrate_to");
 
   private static final String NO_KEY = "-";
@@ -40,7 +40,7 @@ public final class ActionLog {
       long intervalMs,
       long term,
       String key) {
-    /** Reads a line of {@link io.rulemaker.harness.lab.LabFaults#agentCalls}. */
+    /** Parses a line returned by {@link io.rulemaker.harness.lab.LabFaults#agentCalls}. */
     static Call read(String host, String line) {
       String[] words = line.split(" ");
       return new Call(
@@ -94,7 +94,7 @@ public final class ActionLog {
     return new ActionLog(calls);
   }
 
-  /** Checks all calls in the order in which they began. */
+  /** Returns the duplicate and stale-leader actions, checking the calls in order of start time. */
   Findings findings() {
     List<String> duplicates = new ArrayList<>();
     List<String> stale = new ArrayList<>();

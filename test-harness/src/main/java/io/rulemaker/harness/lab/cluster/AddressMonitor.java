@@ -43,7 +43,7 @@ public final class AddressMonitor implements AutoCloseable {
     }
   }
 
-  /** Starts to watch an address on all hosts. */
+  /** Starts monitoring an IP address on all hosts. */
   public AddressMonitor(Lab lab, String address) throws LabException {
     this.lab = lab;
     this.address = address;
@@ -57,7 +57,7 @@ public final class AddressMonitor implements AutoCloseable {
   }
 
   private synchronized void watch(String host) throws LabException {
-    // Do not use Lab.inside: the monitor must not be one of the host's own processes.
+    // Run the monitor outside the host, so that freezing the host does not freeze the monitor.
     String namespace = lab.plan().namespace(host);
     ProcessBuilder monitor =
         new ProcessBuilder("ip", "-ts", "-n", namespace, "-o", "-4", "monitor", "address");
@@ -101,7 +101,7 @@ public final class AddressMonitor implements AutoCloseable {
         }
         Thread.sleep(POLL_MS);
       } catch (LabException e) {
-        // The host has been powered off again, which the next line of the power log records.
+        // The host was powered off again in the meantime; skip to the next power log line.
         powerLinesSeen++;
       } catch (InterruptedException e) {
         return;

@@ -19,7 +19,8 @@ public interface ClusterStack extends AutoCloseable {
   void configure(Lab lab, String host, String configuration) throws LabException;
 
   /**
-   * Returns whether a host sees a leader and all powered-on hosts, and no action is in progress.
+   * Returns whether the cluster is idle as seen by a host: it has a leader, all powered-on hosts
+   * have joined, and no action is in progress.
    *
    * @param on the hosts that are powered on
    */
@@ -56,7 +57,7 @@ public interface ClusterStack extends AutoCloseable {
    */
   void delete(Lab lab, String host, List<String> resources) throws LabException;
 
-  /** Writes a marker value into the configuration; returns whether the change was acknowledged. */
+  /** Stores a test marker in a cluster property. Returns true if the write was acknowledged. */
   boolean writeMarker(Lab lab, String host, String value) throws LabException;
 
   /**
@@ -82,10 +83,10 @@ public interface ClusterStack extends AutoCloseable {
   /** Returns the paths of the cluster service's log files on a host. */
   List<String> logs();
 
-  /** Terminates the processes that run outside the hosts. */
+  /** Terminates the helper processes that run outside the hosts, such as brokers or a witness. */
   @Override
   default void close() throws LabException {}
 
-  /** Returns the last marker value as seen by a host; empty if the host does not respond. */
+  /** Returns the value of {@link #writeMarker} that a host reports, or empty if unavailable. */
   Optional<String> readMarker(Lab lab, String host) throws LabException;
 }

@@ -7,9 +7,8 @@ import io.rulemaker.harness.lab.LabIo;
 import java.util.Random;
 
 /**
- * Changes the configuration continuously through commands on random hosts, and records the last
- * change that the cluster acknowledged. The values increase, so the final value reveals lost
- * changes.
+ * Continuously writes increasing marker values to the configuration through random hosts. If the
+ * final marker is lower than the last acknowledged value, a change was lost.
  */
 final class ConfigurationMarkerWriter implements AutoCloseable {
   private final Lab lab;

@@ -2,7 +2,7 @@ package io.rulemaker.harness.lab.cluster;
 
 import java.util.List;
 
-/** The durations of a number of runs. */
+/** Summary statistics for the durations of repeated benchmark runs. */
 public record DurationStatistics(List<Long> milliseconds) {
   public DurationStatistics {
     milliseconds = milliseconds.stream().sorted().toList();

@@ -14,8 +14,8 @@ final class ExecutorConnections {
   private ExecutorConnections() {}
 
   /**
-   * Adds the node and connection resource that the leader creates when an executor first joins, so
-   * that replacing the configuration does not remove them.
+   * Adds a node entry and a connection resource for each executor. The leader creates these when an
+   * executor first joins, and a replacement configuration without them would remove them.
    */
   static void add(Element configuration, List<LabHost> executors) {
     for (LabHost executor : executors) {

@@ -20,7 +20,7 @@ record FaultInjection(
   private static final int BROKER_DOWNTIME_MS = 6_000;
   private static final int WITNESS_DOWNTIME_MS = 5_000;
 
-  /** The longest acceptable gap between HTTP responses for an unaffected service. */
+  /** The longest gap between HTTP responses allowed for faults that must cause no outage. */
   private static final long MAX_RESPONSE_GAP_MS = 1_000;
 
   void inject() throws LabException {
@@ -161,7 +161,7 @@ record FaultInjection(
   }
 
   private void slowDownWitness() throws LabException {
-    // The script always finishes by resuming the witness, even if this program dies.
+    // Use a separate script, so that the witness is resumed even if this JVM dies.
     String script =
         "for i in $(seq 70); do kill -STOP $0; sleep 0.5; kill -CONT $0; sleep 0.1; done";
     String pid = Long.toString(rulemaker().witness().process().pid());
@@ -169,8 +169,8 @@ record FaultInjection(
   }
 
   /**
-   * Waits until the freeze period ends, and returns whether the host is powered on. By then, the
-   * host has usually been fenced or rebooted.
+   * Waits until the freeze period ends, and returns whether the host is powered on. A frozen host
+   * is usually fenced before then, so it may be off.
    */
   private boolean isOnAfterFreeze(String host, long injectedAt) throws LabException {
     Lab.pause(Math.max(0, injectedAt + FREEZE_MS - System.currentTimeMillis()));

@@ -43,7 +43,7 @@ public final class HttpProbe {
           .write("GET / HTTP/1.0\r\nHost: cluster\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       page = page(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      // A failed request is reported too.
+      // Print "-" in place of the page to report the failed request.
       page = "-";
     }
     String line = start + " " + System.currentTimeMillis() + " " + page + "\n";

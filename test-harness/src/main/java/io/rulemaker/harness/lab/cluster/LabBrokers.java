@@ -42,8 +42,8 @@ final class LabBrokers implements AutoCloseable {
   }
 
   /**
-   * Kills {@code count} brokers. Different brokers are chosen on each call, because Kafka partition
-   * leadership does not return to a restarted broker.
+   * Kills {@code count} brokers, rotating through them on successive calls. Killing the same broker
+   * again would test little, because a restarted broker no longer leads any Kafka partition.
    */
   void kill(int count) {
     first++;

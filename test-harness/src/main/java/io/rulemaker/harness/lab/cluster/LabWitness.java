@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the witness for a two-member lab on the client. */
+/** Runs the quorum witness of a two-member cluster in the lab's client namespace. */
 public final class LabWitness implements AutoCloseable {
   private final Path directory;
   private final List<String> command;
@@ -38,7 +38,7 @@ public final class LabWitness implements AutoCloseable {
     start();
   }
 
-  /** Returns the witness address, as set in the cluster property. */
+  /** Returns the witness address in the format of the {@code witness} cluster property. */
   public String address() {
     return address;
   }

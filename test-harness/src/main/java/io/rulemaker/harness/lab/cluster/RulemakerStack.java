@@ -120,7 +120,7 @@ public final class RulemakerStack implements ClusterStack {
 
   @Override
   public boolean hasExecutors() {
-    return !watchdogs; // executors need a fence device
+    return !watchdogs; // Executors cannot use watchdog fencing.
   }
 
   @Override
@@ -379,7 +379,7 @@ public final class RulemakerStack implements ClusterStack {
     return succeeded(ask(lab, host, change, RESPONSE_TIMEOUT_MS));
   }
 
-  /** Returns the nvpair that holds the marker value, creating it if necessary. */
+  /** Returns the nvpair of the {@code lab-mark} cluster property, creating it if necessary. */
   private static Element nvpair(Element configuration) {
     Element options = configuration.child("crm_config").child("cluster_property_set");
     Element pair = configuration.child("crm_config").pair("cluster_property_set", MARKER_PROPERTY);

@@ -11,11 +11,11 @@ public enum SafetyFault {
   FREEZE_ACTIVE,
   FREEZE_LEADER_SERVICE,
   FREEZE_ACTIVE_SERVICE,
-  /** Isolates the active host and makes its stops hang, so that it cannot release the address. */
+  /** Isolates the active host and makes its stop actions hang, so it keeps the virtual IP. */
   HANGING_STOP,
   KILL_BROKER,
   KILL_ONE_OF_THREE_BROKERS,
-  /** Kills two brokers, usually for long enough that no-quorum-policy takes effect. */
+  /** Kills two of three brokers, usually long enough for no-quorum-policy to take effect. */
   KILL_TWO_OF_THREE_BROKERS,
   PARTITION,
   PARTITION_OF_ACTIVE,
@@ -56,8 +56,8 @@ public enum SafetyFault {
   }
 
   /**
-   * Returns whether the active host must lose the address, even though it may keep serving for a
-   * while. If so, the cluster has converged only when a host has acquired the address again.
+   * Returns whether this fault forces the virtual IP off the active host, although that host may
+   * keep serving for a while. Recovery then counts only once the address has been acquired again.
    */
   boolean takesHostDown() {
     return Set.of(FREEZE_ACTIVE_SERVICE, HANGING_STOP, PARTITION_OF_ACTIVE, UNPLUG_ACTIVE)

@@ -232,7 +232,7 @@ public final class SafetyTestRun {
                   || addresses.history().stream().anyMatch(taken -> taken.from() >= injectedAt))
               && web.pageSince(Math.max(injectedAt, now - RECENT_RESPONSE_WINDOW_MS)).isPresent();
       since = !served ? 0 : since == 0 ? now : since;
-      // An outage is not visible immediately, so only steady service counts as recovery.
+      // An outage may begin some time after the fault, so wait until service has been steady.
       if (since != 0 && now - since > STEADY_PERIOD_MS) {
         return since;
       }
@@ -241,7 +241,7 @@ public final class SafetyTestRun {
     return now;
   }
 
-  /** Returns whether any host lacks an acknowledged change. */
+  /** Returns whether any host reports a marker older than the last acknowledged marker. */
   private boolean isLost(long acknowledged) throws LabException {
     for (LabHost host : cluster.lab().plan().hosts()) {
       long[] known = {0};

@@ -45,7 +45,7 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
         cluster.lab.run(host.name(), "lab-service", "enable");
         cluster.lab.run(host.name(), "lab-service", "start");
       }
-      // Ignore executors: their connections start only once fencing is configured.
+      // Wait only for members: executors cannot connect until fencing is configured.
       await("the membership converges", 60_000, () -> cluster.isSettled(plan.members()));
       return cluster;
     } catch (LabException e) {
@@ -124,14 +124,13 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
     return true;
   }
 
-  /** A condition to wait for. */
   public interface Condition {
     boolean holds() throws LabException;
   }
 
   /**
-   * Waits for a condition; on timeout, throws an exception that includes {@code what}. An error
-   * while checking counts as false, because a host may be powering off.
+   * Polls a condition until it holds; on timeout, throws an exception that includes {@code what}.
+   * An error during a poll counts as false, because a host may be powering off.
    */
   public static void await(String what, long limitMs, Condition condition) throws LabException {
     long end = System.currentTimeMillis() + limitMs;

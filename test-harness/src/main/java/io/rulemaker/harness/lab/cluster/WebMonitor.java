@@ -94,8 +94,8 @@ public final class WebMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns the longest gap between two successful requests that ended after the given time, or an
-   * empty optional if there is none.
+   * Returns the longest gap between consecutive successful responses, among the gaps that ended
+   * after {@code since}. Returns empty if there is no such gap.
    */
   public Optional<Outage> longestOutage(long since) {
     List<Response> good =

@@ -18,7 +18,7 @@ public record FailoverResult(
     int acknowledged,
     int lost,
     List<String> violations) {
-  /** The longest time without an acknowledged write between a fault and full recovery. */
+  /** The longest gap between acknowledged writes, measured from a fault until full recovery. */
   public record Outage(Fault fault, long milliseconds) {}
 
   /** Returns the summary for the console. */

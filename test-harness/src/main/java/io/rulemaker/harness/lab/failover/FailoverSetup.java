@@ -28,16 +28,16 @@ public enum FailoverSetup {
   WATCHDOG(LabPlan.numbered(2));
 
   /**
-   * A database client that, like a load balancer, connects only to a host that answers the health
-   * probe.
+   * A shell command that opens a MariaDB session. Like a load balancer, the command connects only
+   * if the host answers the health probe.
    */
   private static final String DATABASE_CLIENT =
       "socat -u /dev/null TCP:$0:61000,connect-timeout=1 && exec mariadb --no-defaults"
           + " --host=$0 --connect-timeout=3 --skip-reconnect --unbuffered --skip-column-names lab";
 
   /**
-   * Inserts a row and returns the server's start time, which is held in the upper bits of a short
-   * UUID.
+   * SQL that inserts a row and identifies the server process by its start time, which MariaDB
+   * stores in the upper bits of {@code UUID_SHORT()}.
    */
   private static final String DATABASE_REQUEST =
       "INSERT INTO journal VALUES (%d); SELECT UUID_SHORT() >> 24;";
@@ -62,21 +62,21 @@ public enum FailoverSetup {
   }
 
   /**
-   * Returns the hosts on which the user-visible outage is measured: the NFS client in the SCSI
-   * setup, and the members otherwise.
+   * Returns the hosts on which the user-visible outage is measured: the storage host in the SCSI
+   * setup, where it is also the NFS client, and the members otherwise.
    */
   List<LabHost> frontEnds() {
     return this == SCSI ? storageHosts() : members();
   }
 
-  /** Returns whether a fenced node stays up without its storage until an operator reboots it. */
+  /** Returns whether fencing only cuts off storage, so that a fenced node needs a manual reboot. */
   boolean needsRebootAfterFencing() {
     return this == SCSI;
   }
 
   /**
-   * Returns the protocol for writing to a host. Journals are reached over the management link, so
-   * an isolated host keeps receiving writes for as long as its disk accepts them.
+   * Returns the protocol for writing to a host. Except in the DRBD setup, writes use the management
+   * link, so that they still reach a host that is isolated from the cluster network.
    */
   Protocol protocol(Lab lab, LabHost host) throws LabException {
     if (this == DRBD) {

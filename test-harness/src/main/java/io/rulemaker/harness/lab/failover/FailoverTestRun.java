@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class FailoverTestRun {
   private static final int DISK_MB = 512;
 
-  /** How long a fault continues after the service has recovered, to detect a second writer. */
+  /** How long to keep a fault active after the service recovers, to detect a second writer. */
   private static final long OBSERVATION_MS = 2_000;
 
   /** A service that acknowledges no write within this time is considered down. */
@@ -90,7 +90,7 @@ public final class FailoverTestRun {
       }
     } catch (LabException e) {
       violations.add(e.getMessage());
-      checkWriters(); // concurrent writers may explain the failure
+      checkWriters(); // Two concurrent writers may be the cause of the failure.
     } finally {
       clients.forEach(WritingClient::close);
     }

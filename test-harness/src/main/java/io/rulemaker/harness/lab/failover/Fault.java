@@ -6,13 +6,13 @@ import io.rulemaker.harness.lab.LabException;
 import java.util.Locale;
 import java.util.Random;
 
-/** A fault of the member that runs the service. */
+/** A fault to inject into the member that runs the service. */
 public enum Fault {
   /** The member loses power. */
   POWER_LOSS,
   /** The members cannot reach each other; both still reach the clients, storage and witness. */
   PARTITION,
-  /** The link drops three times, each for between half and twice the loss detection time. */
+  /** The link goes down three times, each time for 0.5 to 2 times the failure timeout. */
   FLAPPING_LINK,
   /** The cluster service is stopped by SIGSTOP, while its resources keep running. */
   FROZEN_SERVICE;

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Installs a setup on the guests of a lab and performs the operator's tasks. */
+/** Installs and operates the cluster of a {@link FailoverSetup} on the guests of a lab. */
 final class GuestCluster implements AutoCloseable {
-  /** Timeout for each step that the cluster performs on its own. */
+  /** How long to wait for the cluster to form, fail over or recover, in ms. */
   private static final long TIMEOUT_MS = 300_000;
 
   private static final long POLL_MS = 2_000;
@@ -65,8 +65,8 @@ final class GuestCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a witness, enables watchdog fencing, and waits until the witness has a vote. Two members
-   * cannot rely on their watchdogs before then.
+   * Starts a witness, enables watchdog fencing, and waits until the witness has a vote. Watchdog
+   * fencing in a two-member cluster works only once the witness can vote.
    */
   private void enableWatchdogFencing(String host) throws LabException {
     witness = new LabWitness(lab);

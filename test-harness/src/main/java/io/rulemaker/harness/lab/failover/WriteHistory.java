@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The writes that servers have acknowledged, and the checks on them. Uses only what clients
- * observe, never what the cluster reports. Thread-safe; times are ms on one monotonic clock.
+ * Records the writes that servers have acknowledged, and checks them for loss and concurrent
+ * writers. Uses only client observations, never the cluster status. Thread-safe; all times are in
+ * ms on one monotonic clock.
  */
 final class WriteHistory {
   /**
@@ -22,20 +23,19 @@ final class WriteHistory {
   record Write(long id, String host, String server, long sentMs, long acknowledgedMs) {}
 
   /**
-   * A period in which one server process was certainly accepting writes: from its first
-   * acknowledgement until its last acknowledged write was sent.
+   * A period in which a server process is known to have accepted writes. The period starts when the
+   * first write was acknowledged, and ends when the last acknowledged write was sent.
    */
   record WriterPeriod(String host, long fromMs, long toMs) {}
 
   private final AtomicLong ids = new AtomicLong();
   private final List<Write> writes = new ArrayList<>();
 
-  /** Returns the current time on the clock of the history. */
+  /** Returns the current time in ms on the monotonic clock used for all writes. */
   static long nowMs() {
     return System.nanoTime() / 1_000_000;
   }
 
-  /** Returns an id that no other write has. */
   long nextId() {
     return ids.incrementAndGet();
   }
@@ -52,7 +52,7 @@ final class WriteHistory {
         .toList();
   }
 
-  /** Returns the period of each server process on these hosts, oldest first. */
+  /** Returns the writer period of each server process on the given hosts, oldest first. */
   List<WriterPeriod> writerPeriods(List<String> hosts) {
     Map<String, WriterPeriod> writerPeriods = new LinkedHashMap<>();
     for (Write write : to(hosts)) {
@@ -64,7 +64,7 @@ final class WriteHistory {
     return List.copyOf(writerPeriods.values());
   }
 
-  /** Describes each case of a server that accepted a write after its successor had accepted one. */
+  /** Describes each case in which a server accepted a write after another had taken over. */
   List<String> findConcurrentWriters(List<String> hosts) {
     List<String> violations = new ArrayList<>();
     List<WriterPeriod> writerPeriods = writerPeriods(hosts);
@@ -86,7 +86,7 @@ final class WriteHistory {
     return acknowledged.stream().map(Write::id).filter(id -> !stored.contains(id)).toList();
   }
 
-  /** Returns the longest time without an acknowledgement from these hosts within a period. */
+  /** Returns the longest gap between writes acknowledged by the given hosts within a period. */
   long longestOutageMs(List<String> hosts, long fromMs, long toMs) {
     long longest = 0;
     long previous = fromMs;

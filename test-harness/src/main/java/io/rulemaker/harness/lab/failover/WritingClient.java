@@ -33,7 +33,6 @@ final class WritingClient implements AutoCloseable {
    */
   record Protocol(List<String> command, String request) {}
 
-  /** Starts writing. */
   WritingClient(String host, Protocol protocol, WriteHistory history) {
     this.host = host;
     this.protocol = protocol;
@@ -65,7 +64,7 @@ final class WritingClient implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      return; // The server is down, which the history shows as an outage.
+      return; // The server is down; the missing writes will show up as an outage.
     } finally {
       disconnect();
     }

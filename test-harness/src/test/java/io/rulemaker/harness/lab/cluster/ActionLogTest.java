@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Verifies that the action checks of the safety tests detect violations without false positives.
- */
+/** Verifies that {@link ActionLog} detects duplicate and stale actions without false positives. */
 class ActionLogTest {
   private final List<Call> calls = new ArrayList<>();
   private long now = 1_000_000;

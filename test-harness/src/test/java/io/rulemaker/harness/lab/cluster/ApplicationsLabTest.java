@@ -25,7 +25,7 @@ class ApplicationsLabTest {
       Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
   @Test
-  void hostsReachRequestedStateAfterEachLifecycleStep() throws LabException {
+  void webApplicationPassesAllLifecycleSteps() throws LabException {
     assumeTrue(
         LabRequirements.unmetRequirement().isEmpty(),
         () -> LabRequirements.unmetRequirement().orElseThrow());

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Boots hosts that have systemd but neither Java nor this checkout, for package tests. */
+/** Boots hosts for package tests. The hosts have systemd, but no Java or source checkout. */
 final class BareHosts {
   private static final int DISK_MEGABYTES = 900;
 
@@ -40,7 +40,7 @@ final class BareHosts {
     }
   }
 
-  /** Boots the hosts. */
+  /** Creates a lab and boots its hosts with systemd, hiding Java and the source checkout. */
   static Lab boot(String name, List<LabHost> hosts) throws LabException, IOException {
     assumeTrue(
         LabRequirements.unmetRequirement().isEmpty(),

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Verifies that changing or deleting running resources leaves no stale instance on any member or
- * executor. Uses real agents, which report a resource that they cannot find as stopped.
+ * executor. Uses real agents, whose monitors cannot detect an instance that was started with the
+ * old parameters.
  */
 class ChangesLabTest {
   private static final List<LabHost> HOSTS =

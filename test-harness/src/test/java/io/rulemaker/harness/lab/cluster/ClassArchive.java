@@ -27,7 +27,7 @@ final class ClassArchive {
 
   private ClassArchive() {}
 
-  /** Returns the command that runs Rulemaker with the archive. */
+  /** Returns the command that runs Rulemaker with the CDS archive, creating it if outdated. */
   static synchronized List<String> program(String classPath) {
     // Only jars can be archived, and they must come first on the class path.
     List<String> entries = List.of(classPath.split(File.pathSeparator));

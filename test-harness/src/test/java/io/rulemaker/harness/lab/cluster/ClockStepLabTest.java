@@ -37,7 +37,7 @@ class ClockStepLabTest {
   private Lab lab;
 
   @Test
-  void preservesBanLifetimeAndLeaseAcrossClockSteps() throws LabException {
+  void wallClockJumpsDoNotAffectBanLifetimeOrLeadership() throws LabException {
     assumeTrue(Files.exists(Path.of("/usr/bin/faketime")), "faketime is not installed");
     try (LiveCluster started =
         LiveCluster.start(
@@ -71,7 +71,7 @@ class ClockStepLabTest {
     cluster.await("db leaves node2", () -> !runsOn("node2"));
     long endNanos = System.nanoTime();
 
-    // The ban's lifetime starts while the command runs and is rounded down to whole seconds.
+    // The ban starts at some point during the command, and its end is rounded down to a second.
     String measured = "offset %s: %d ms".formatted(offset, (endNanos - afterNanos) / 1_000_000);
     System.out.println(measured);
     assertTrue(endNanos - beforeNanos > 19_000_000_000L, measured);

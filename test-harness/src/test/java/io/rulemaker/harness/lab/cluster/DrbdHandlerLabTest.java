@@ -40,7 +40,7 @@ class DrbdHandlerLabTest {
       """;
 
   @Test
-  void bansPeerThatClusterHasFenced() throws LabException {
+  void fenceHandlerBansPeerThatIsAlreadyFenced() throws LabException {
     try (LiveCluster cluster = start()) {
       cluster.lab().powerOff("node2");
       cluster.await("node2 is fenced", () -> cluster.status().path("fencings").size() > 0);
@@ -54,7 +54,7 @@ class DrbdHandlerLabTest {
 
   @Test
   @Tag("long")
-  void bansReachablePeerUntilItIsUpToDate() throws LabException {
+  void fenceHandlerBansReachablePeerUntilItsDiskIsUpToDate() throws LabException {
     try (LiveCluster cluster = start()) {
       expect(PEER_IS_OUTDATED, cluster, 0, FENCE, "DUnknown", "0x1");
       String placed = cluster.command("node1", "configure", "show", CONSTRAINT);

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs one failure scenario for the Apache and virtual IP cluster on every message bus: as an
- * in-process replay, and with real services over JGroups and Kafka.
+ * Runs the same failover scenario (Apache with a virtual IP) on every message bus: as an in-process
+ * replay, and with real services over JGroups and Kafka.
  */
 class EveryBusTest {
   private static final String SCENARIO = "apache-vip/power-off.yaml";

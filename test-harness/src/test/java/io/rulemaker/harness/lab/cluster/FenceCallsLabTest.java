@@ -48,7 +48,7 @@ class FenceCallsLabTest {
 
   private WebCluster cluster;
 
-  /** A configuration, and the calls that one cluster manager is expected to make. */
+  /** A test case: a fencing configuration and the fence agent calls expected for it. */
   private record Case(String name, String configuration, String calls) {
     static Case parse(String text, String stack) {
       String[] sections = text.split("(?m)^-- ");
@@ -156,7 +156,7 @@ class FenceCallsLabTest {
       calls = play(each);
     } catch (LabException e) {
       String callsSoFar = cluster == null ? "" : takeCalls("calls");
-      removeLab(); // the next case needs a healthy cluster
+      removeLab(); // Discard the lab, because the next case needs a healthy cluster.
       throw new AssertionError(each.name() + ": " + e.getMessage() + "\n" + callsSoFar, e);
     }
     assertLinesMatch(each.calls().lines(), calls.lines(), each.name());

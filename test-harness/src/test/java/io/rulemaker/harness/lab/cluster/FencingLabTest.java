@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class FencingLabTest {
   private static final String STATE = "/run/resource-agents/Dummy-r.state";
 
-  /** A sample alert agent from the distribution, which logs a line for each event. */
+  /** The distribution's sample alert agent, which logs a line for each event. */
   private static final String SAMPLE = "/usr/share/pacemaker/alerts/alert_file.sh.sample";
 
   private static final String ALERT_AGENT = "/usr/local/bin/alert_file.sh";

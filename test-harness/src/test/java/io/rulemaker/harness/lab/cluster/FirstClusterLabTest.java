@@ -74,14 +74,14 @@ class FirstClusterLabTest {
   }
 
   @Test
-  void buildsClusterFromPackageByFollowingGuide() throws LabException, IOException {
+  void buildsClusterFromPackageWithTutorialCommands() throws LabException, IOException {
     Path packaged = BareHosts.packaged();
     boot();
     for (LabHost host : HOSTS) {
       lab.write(
           host.name(), "/root/" + packaged.getFileName(), "644", Files.readAllBytes(packaged));
     }
-    // Both stacks are measured without fencing. GuidesLabTest covers the steps with the witness.
+    // Skip the witness steps, so that both stacks are measured without fencing.
     List<HostCommand> commands =
         DocumentedCommands.of(Path.of("..", "docs", "tutorials", "first-cluster.md"));
     measure("Rulemaker", commands.stream().takeWhile(each -> !each.host().equals("w")).toList());

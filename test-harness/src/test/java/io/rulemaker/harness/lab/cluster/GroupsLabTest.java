@@ -50,7 +50,7 @@ class GroupsLabTest {
     for (LabHost host : HOSTS) {
       cluster.lab().write(host.name(), "/etc/init.d/smb", "755", DAEMON);
       cluster.lab().write(host.name(), "/etc/init.d/nmb", "755", DAEMON);
-      // The statusurl is the page itself, in which the agent expects a closing HTML tag.
+      // The apache agent's monitor fetches this page and expects a closing HTML tag.
       cluster.page(host.name(), "<html>hello " + host.name() + "</html>");
       cluster
           .lab()
@@ -127,7 +127,7 @@ class GroupsLabTest {
   }
 
   @Test
-  void promotesStandbyWhenPrimaryLosesPower() throws LabException, IOException {
+  void promotesStandbyNodeWhenPrimaryLosesPower() throws LabException, IOException {
     for (LabHost host : HOSTS) {
       cluster.lab().run(host.name(), "mkdir", "-p", "/var/lib/mysql");
     }

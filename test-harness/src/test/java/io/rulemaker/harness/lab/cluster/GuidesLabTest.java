@@ -40,26 +40,26 @@ class GuidesLabTest {
   }
 
   @Test
-  void failsOverAfterFollowingFirstClusterGuide() throws LabException, IOException {
+  void clusterBuiltFromFirstClusterGuideFailsOver() throws LabException, IOException {
     boot("s1", "s2", "w");
     follow(DocumentedCommands.of(FIRST_CLUSTER), "s2");
   }
 
   @Test
-  void failsOverAfterFollowingGuideToAddWitness() throws LabException, IOException {
+  void clusterWithWitnessAddedFromGuideFailsOver() throws LabException, IOException {
     boot("s1", "s2", "w");
     List<HostCommand> commands = new ArrayList<>();
     DocumentedCommands.of(FIRST_CLUSTER).stream()
         .takeWhile(command -> !command.host().equals("w"))
         .forEach(commands::add);
-    commands.add(DocumentedCommands.of(TWO_SERVERS).get(0)); // start the witness
+    commands.add(DocumentedCommands.of(TWO_SERVERS).get(0)); // This command starts the witness.
     commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Add a witness to an existing cluster"));
     commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Test fencing"));
     follow(commands, "s2");
   }
 
   @Test
-  void failsOverAfterFollowingReadme() throws LabException, IOException {
+  void clusterBuiltFromReadmeFailsOver() throws LabException, IOException {
     boot("n1", "n2", "n3");
     follow(DocumentedCommands.of(Path.of("..", "README.md"), "Run a cluster"), "n3");
   }

@@ -150,7 +150,7 @@ class HostileLabTest {
     }
   }
 
-  /** Runs a command that must be rejected and returns its one-line error. */
+  /** Runs a command that must fail, and returns its error message. */
   private static String assertRejected(String host, String... words) throws LabException {
     try {
       String output = cluster.command(host, words);
@@ -267,8 +267,8 @@ class HostileLabTest {
   }
 
   /**
-   * Sends changes as a read-only user, based on guessed future CIB versions, while root changes the
-   * configuration.
+   * Attempts to bypass ACLs: a read-only user submits changes against guessed future CIB versions
+   * while root changes the configuration.
    */
   private void guessVersionsAsReadOnlyUser() throws LabException, IOException {
     cluster.command("web1", "configure", "role", "readers", "read", "xpath:/cib");
@@ -320,8 +320,8 @@ class HostileLabTest {
   }
 
   /**
-   * Power-cycles a host that has an invalid policy file. The host rejoins because the last valid
-   * policies are persisted.
+   * Power-cycles a host that has an invalid policy file. The host must rejoin using the last valid
+   * policies, which it has stored on disk.
    */
   private void powerCycleWithInvalidPolicy() throws LabException {
     String passive = cluster.page(PAGE).equals("hello web1") ? "web2" : "web1";

@@ -33,9 +33,7 @@ import java.util.function.UnaryOperator;
  * cannot run a lab.
  */
 final class LiveCluster implements AutoCloseable {
-  /**
-   * The timeout of each wait, in ms. It is generous: an idle machine needs only a second or two.
-   */
+  /** The timeout for each wait, in ms. An idle machine needs only a second or two. */
   static final long LIMIT_MS = 60_000;
 
   private static final int ADDRESS_NUMBER = 26;
@@ -148,7 +146,7 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  /** Returns the virtual address of the page. */
+  /** Returns the virtual IP address at which the web page is served. */
   String address() {
     return cluster.address();
   }
@@ -194,9 +192,7 @@ final class LiveCluster implements AutoCloseable {
     return nodes;
   }
 
-  /**
-   * Returns the status entry of the resource with the given ID; a missing node if there is none.
-   */
+  /** Returns the status entry of the resource with the given ID, or a JSON {@code MissingNode}. */
   JsonNode resource(String id) throws LabException {
     return find(status().path("resources"), id);
   }

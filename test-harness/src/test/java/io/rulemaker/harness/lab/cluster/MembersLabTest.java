@@ -109,7 +109,7 @@ class MembersLabTest {
     add("node3", "node4");
     assertUndisturbed(first, startMs);
 
-    remove("node4", first); // This removal moves the web service once.
+    remove("node4", first); // The web service moves off the removed host.
     String second = server();
     String dead = second.equals("node3") ? "node4" : "node3";
     startMs = System.currentTimeMillis();

@@ -33,7 +33,7 @@ class PackageLabTest {
       group web vip httpd
       """;
 
-  /** A command that lists the files installed or created by the package, found by name. */
+  /** A shell command that lists all files with "rulemaker" in their name. */
   private static final String LIST_FILES =
       "find /etc /run /usr /var/lib /var/log /var/cache/rulemaker -name '*rulemaker*'"
           + " ! -path '/var/lib/containers/*' 2> /dev/null | sort";

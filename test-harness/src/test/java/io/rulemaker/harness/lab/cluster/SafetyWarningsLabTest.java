@@ -23,7 +23,7 @@ class SafetyWarningsLabTest {
   private Lab lab;
 
   @Test
-  void allMembersShowUnwritableDataDirectoriesAndDisabledFencing() throws LabException {
+  void allMembersWarnAboutUnwritableDataDirectoryAndDisabledFencing() throws LabException {
     try (LiveCluster started = LiveCluster.start("warn", LabPlan.numbered(3), "curl")) {
       cluster = started;
       lab = started.lab();

@@ -92,7 +92,7 @@ class SbdLabTest {
         () -> status("node2").contains("stonith-timeout (11 s) is too short for msgwait (10 s)"));
     cluster.command("node2", "property", "set", "stonith-timeout=30s");
 
-    // The other nodes cannot learn that the daemon exited and disarmed its watchdog.
+    // Isolate node1 first, so that it cannot tell the others that its sbd daemon has exited.
     lab.run("node1", "touch", "/run/first-boot");
     isolate("node1");
     lab.script("node1", "kill $(cat /run/sbd.pid)");
@@ -160,7 +160,7 @@ class SbdLabTest {
     cluster = LiveCluster.start("sbd", LabPlan.numbered(3), PROGRAMS);
     lab = cluster.lab();
     createDisk();
-    // An isolated node keeps its resources, so that only a reset can stop them.
+    // With freeze, an isolated node keeps its resources running until sbd resets the node.
     load("node2", RESOURCE + "property no-quorum-policy=freeze\n");
     cluster.await("db starts", () -> runsDatabase("node1"));
   }
@@ -171,8 +171,8 @@ class SbdLabTest {
   }
 
   /**
-   * Starts the sbd daemon on a host. Passes {@code -T} because the lab's watchdog has a fixed
-   * timeout of 5 s.
+   * Starts the sbd daemon on a host. {@code -T} keeps sbd from setting the watchdog timeout, which
+   * is fixed at 5 s in the lab.
    */
   private void startDaemon(String host) throws LabException {
     lab.script(

@@ -46,7 +46,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void countsOnlyAcknowledgedWritesAsLost() {
+  void reportsAcknowledgedWriteMissingFromStorageAsLost() {
     write("a", "first", 0, 10);
     write("a", "first", 20, 30);
 
