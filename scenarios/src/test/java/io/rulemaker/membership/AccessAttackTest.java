@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests attempts to bypass the ACLs by a user who may read everything except a password, and write
- * one resource and the state of one node. No attempt may change the configuration or reveal hidden
- * data.
+ * Tests attempts to bypass the ACLs. The attacker may read everything except a password, and may
+ * write one resource and the state of one node. No attempt may change the configuration or reveal
+ * hidden data.
  */
 class AccessAttackTest {
   private static final String GRANT = "<acl_permission id='x' kind='write' xpath='/cib'/>";
@@ -144,10 +144,7 @@ class AccessAttackTest {
     assertEquals(before, AccessTest.text(cluster));
   }
 
-  /**
-   * A request for a nonexistent node is rejected, as is a request for a node that the user may not
-   * modify.
-   */
+  /** Covers nonexistent nodes as well as nodes that the user may not modify. */
   @Test
   void rejectsAttributeChangesOnOtherNodes() {
     for (String node : List.of("c", "B", "b ", "b']|//node_state[@uname='c", "nosuch")) {

@@ -110,7 +110,7 @@ class AccessTest {
     return new Command.ChangeConfiguration(null, configuration, "a change", "the test");
   }
 
-  /** Returns the description of every command, followed by the users who may run it. */
+  /** Returns one test case per command, in the form {@code description: permitted users}. */
   static Stream<String> commands() {
     return commandsByName(cluster(), "admin").keySet().stream();
   }
@@ -210,7 +210,6 @@ class AccessTest {
     assertFalse(ScriptedCluster.text(configuration(cluster)).contains("Evil"));
   }
 
-  /** The response to a guess at a hidden value is the same whether the guess is right or wrong. */
   @Test
   void doesNotRevealWhetherGuessOfHiddenValueIsCorrect() {
     ScriptedCluster cluster = cluster();

@@ -109,7 +109,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void raisesExecutorAlertsOnLeader() {
+  void raisesAlertsAboutExecutorsOnLeader() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     String host = cluster.nodesOf("db").iterator().next();
     String leader = cluster.machine("a").state().leader();

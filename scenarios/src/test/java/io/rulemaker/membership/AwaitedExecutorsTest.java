@@ -70,7 +70,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void keepsExecutorRunningIfItReconnectsInTime() {
+  void doesNotFenceExecutorThatReconnectsWithinGracePeriod() {
     for (String host : List.of("a", "c")) {
       ScriptedCluster cluster = cluster(true, host);
       failOver(cluster, "x", "y");
@@ -151,7 +151,6 @@ class AwaitedExecutorsTest {
     assertFalse(isFenced(cluster, "x"), cluster.fenced.toString());
   }
 
-  /** A lost member is fenced immediately, even while the leader is waiting for executors. */
   @Test
   void fencesFormerLeaderWhileWaitingForExecutor() {
     ScriptedCluster cluster = cluster(true);
@@ -201,7 +200,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void avoidsMultipleActiveWhenExecutorLeavesBeforeBeingProbed() {
+  void neverRunsResourceOnTwoNodesWhenExecutorLeavesBeforeBeingProbed() {
     ScriptedCluster cluster = cluster(true);
     Machine x = cluster.machine("x");
     restartAllMembers(cluster);

@@ -57,7 +57,10 @@ class CibValidatorTest {
     assertRejected(why, cib);
   }
 
-  /** No leader could build an action from these names. */
+  /**
+   * If such a name were committed, every leader would fail when it creates an action for the
+   * resource.
+   */
   @Test
   void rejectsNamesThatCannotBeUsedInActions() {
     assertRejected("resource id", "primitive", "id", " ");

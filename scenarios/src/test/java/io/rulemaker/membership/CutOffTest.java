@@ -58,7 +58,7 @@ class CutOffTest {
     ScriptedCluster cluster = two("stop");
     String place = cluster.nodesOf("db").iterator().next();
     cluster.cutOff(true, "a", "b");
-    // One lease period is shorter than the delay before no-quorum-policy applies.
+    // no-quorum-policy applies only after two lease periods, so db must still be running.
     cluster.run(ScriptedCluster.LEASE_MS);
     assertEquals(Set.of(place), cluster.nodesOf("db"));
     cluster.until(() -> cluster.nodesOf("db").isEmpty());

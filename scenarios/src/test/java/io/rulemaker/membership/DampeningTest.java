@@ -47,7 +47,7 @@ class DampeningTest {
   }
 
   @Test
-  void ignoresValueThatRevertsWithinDelay() {
+  void ignoresAttributeChangeThatIsRevertedWithinDampeningDelay() {
     ask("b", "b", "1000");
     cluster.run(2 * DELAY_MS);
     String before = cluster.machine("a").state().cib().get("num_updates");

@@ -66,7 +66,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void keepsQuarantineAcrossFailoverAndPowerFailure() {
+  void keepsPoliciesQuarantinedAcrossFailoverAndPowerFailure() {
     ScriptedCluster cluster = three();
     cluster.install("bad", DecisionOutcome.FAILS);
     cluster.settle();

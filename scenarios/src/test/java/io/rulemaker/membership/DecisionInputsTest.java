@@ -41,7 +41,7 @@ class DecisionInputsTest {
   }
 
   @Test
-  void savesNormalDecisionInInputSeries() {
+  void savesNormalDecisionInPeInputSeries() {
     ScriptedCluster cluster = changed("batch-limit", "5");
     assertEquals("pe-input", last(cluster).series());
     assertEquals(4000, last(cluster).limit());
@@ -64,7 +64,7 @@ class DecisionInputsTest {
   }
 
   @Test
-  void savesFencingDecisionInWarningSeries() {
+  void savesFencingDecisionInPeWarnSeries() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.savedInputs.clear();
     cluster.machine("c").kill();
@@ -74,7 +74,7 @@ class DecisionInputsTest {
   }
 
   @Test
-  void appliesSeparateLimitToEachSeries() {
+  void appliesSeparateRetentionLimitToEachSeries() {
     assertEquals(7, last(changed("pe-input-series-max", "7")).limit());
     assertEquals(4000, last(changed("pe-warn-series-max", "7")).limit());
     assertEquals(4000, last(changed("pe-input-series-max", "many")).limit());

@@ -43,7 +43,10 @@ class DeposedLeaderTest {
     assertEquals(Set.of("a"), cluster.nodesOf("db"), cluster.describe());
   }
 
-  /** Makes the old leader move db from itself to x, with only x receiving the action. */
+  /**
+   * Isolates leader a from the other members, then makes it move db to executor x without their
+   * knowledge.
+   */
   private void dispatchUnobservedAction() {
     cluster.machine("a").freezeView(true);
     cluster.partition(Set.of("a"), Set.of("b", "c"));
@@ -75,7 +78,7 @@ class DeposedLeaderTest {
   }
 
   @Test
-  void detectsInFlightStartOfDeposedLeader() {
+  void detectsInFlightStartDispatchedByDeposedLeader() {
     cluster.startMs = 3_000;
     dispatchUnobservedAction();
     assertNeverMultipleActive();

@@ -311,8 +311,8 @@ class ExecutorNodeTest {
   }
 
   /**
-   * The executor may accept the stops that the minority leader must issue without quorum, but no
-   * other action.
+   * The executor must switch to the leader of the majority, even though it can still reach the old
+   * leader.
    */
   @Test
   void stopsFollowingLeaderOfMinorityPartition() {
@@ -336,7 +336,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void listsExecutorsInNodesUpUntilTheyLeaveOrAreFenced() {
+  void listsExecutorsAsPossiblyActiveUntilTheyLeaveOrAreFenced() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     Machine other = other(cluster, host);
@@ -352,8 +352,8 @@ class ExecutorNodeTest {
 
   /**
    * An executor rejoins and starts a resource while b is isolated. Then the two members that know
-   * about the executor are killed and restarted, and the executor becomes unreachable. Only b keeps
-   * its in-memory state, so the persisted CIB is the only record of the executor.
+   * about the executor are killed and restarted, and the executor becomes unreachable. Member b
+   * never saw the executor rejoin, so the persisted CIB is the only record of it.
    */
   @Test
   void fencesExecutorKnownOnlyFromCibBeforeRecoveringItsResources() {

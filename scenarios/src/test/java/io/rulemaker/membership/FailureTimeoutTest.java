@@ -74,7 +74,7 @@ class FailureTimeoutTest {
   }
 
   @Test
-  void doesNotRelyOnWatchdogsInMinorityThatIgnoresQuorum() {
+  void minorityPartitionDoesNotUseWatchdogFencingWhenQuorumIsIgnored() {
     ScriptedCluster old = WatchdogClusters.three("a", "no-quorum-policy=ignore");
     old.startAll();
     old.settle();

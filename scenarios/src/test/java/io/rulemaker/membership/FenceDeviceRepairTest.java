@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests correcting a fence device whose host list omits node b, after b has failed while running
- * db.
+ * Tests fixing a misconfigured fence device during a failover. Node b has failed while running db,
+ * but is missing from the device's host list.
  */
 class FenceDeviceRepairTest {
   private ScriptedCluster cluster;
@@ -72,7 +72,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void commitsCorrectionBeforeFencingWithThreeMembers() {
+  void commitsDeviceFixBeforeFencingInThreeMemberCluster() {
     loseB("a", "b", "c");
     assertInstanceOf(Reply.Done.class, answerWithinTwoSeconds(change(a, "a typo", "a b")));
     cluster.run(2_000);
@@ -80,7 +80,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void rejectsIneffectiveCorrectionWithoutPersistingIt() {
+  void rejectsDeviceFixWithoutPersistingItIfFencingStillFails() {
     loseB("a", "b");
     Reply reply = answerWithinTwoSeconds(change(a, "a typo", "a wrong"));
     assertTrue(
@@ -105,7 +105,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void acknowledgesCorrectionOnOnlyOneSideOfPartition() {
+  void commitsDeviceFixOnOnlyOneSideOfPartition() {
     start("typo", "a", "b");
     ScriptedCluster.Machine b = cluster.machine("b");
     cluster.partition(List.of("a"), List.of("b"));

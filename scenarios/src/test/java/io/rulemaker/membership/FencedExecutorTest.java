@@ -95,8 +95,8 @@ class FencedExecutorTest {
   }
 
   /**
-   * Reboots the executor so that it is back before members detect its loss or the device reports
-   * success.
+   * Reboots the executor so quickly that it rejoins before the members detect its loss or the fence
+   * device reports success.
    */
   private static long rebootUnnoticed() {
     begin();
@@ -132,9 +132,9 @@ class FencedExecutorTest {
   }
 
   /**
-   * The cluster has requested fencing of the executor and awaits confirmation. That confirmation
-   * covers only the first instance, so the second instance must be fenced separately and without
-   * delay.
+   * The cluster has requested fencing of the executor and awaits confirmation. The pending fencing
+   * covers only the executor's first service instance, so the restarted instance must be fenced
+   * separately and without delay.
    */
   @Test
   void fencesRestartedExecutorAgainWhileFirstFencingIsPending() {

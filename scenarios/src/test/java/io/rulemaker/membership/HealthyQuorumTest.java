@@ -56,7 +56,7 @@ class HealthyQuorumTest {
   @Test
   void doesNotFenceFollowerThatDetectsLeaderFailureLate() throws Exception {
     start(5, DEVICE + DB_ON_N2);
-    cluster.network().setViewFrozen("n2", true); // The lease on n2 expires before its view changes.
+    cluster.network().setViewFrozen("n2", true); // n2 notices only through lease expiry.
     List.of("n2", "n3", "n4").forEach(follower -> cut("n1", follower));
     cluster.pass(700);
     cut("n1", "n5");
@@ -95,7 +95,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void doesNotBlockNotificationsOnNodeLostDuringTransition() throws Exception {
+  void doesNotWaitForNotificationsToNodeLostDuringTransition() throws Exception {
     start(5, DEVICE + DB_ON_N2 + "primitive app Dummy\nclone apps app meta notify=true\n");
     cluster.machine("n5").powerOff("power loss");
     cluster.pass(2_000); // n5 is now being fenced, and its stop notifications are still to be sent.
@@ -179,7 +179,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void ignoresForwardResponseMeantForPreviousProcess() throws Exception {
+  void ignoresResponseToCommandForwardedBeforeRestart() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     cluster.fencer().setBroken("n3", true);
     SimulatedMachine follower = cluster.machine("n3");

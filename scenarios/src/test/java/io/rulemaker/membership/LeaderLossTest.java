@@ -67,8 +67,8 @@ class LeaderLossTest {
   }
 
   /**
-   * The result of an undelivered stop never arrives, so waiting for it would leave the resource
-   * stopping forever.
+   * An undelivered stop never gets a result. If the new leader waited for one, the stop would stay
+   * pending forever.
    */
   @Test
   void doesNotWaitForActionThatWasNeverDelivered() {

@@ -43,8 +43,8 @@ class MissedMessagesTest {
   }
 
   /**
-   * Regression test: a follower that missed the last status update never noticed, because no later
-   * update followed.
+   * Regression test: a follower that missed the last status update stayed out of date, because no
+   * later update revealed the gap.
    */
   @Test
   void resynchronizesFollowerThatMissedLastStatusUpdate() {

@@ -91,7 +91,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void keepsConfigurationVersionAcrossJoinsAndFailures() {
+  void doesNotChangeConfigurationVersionWhenNodesJoinOrFail() {
     ScriptedCluster cluster = three();
     Element before = cluster.machine("a").state().cib();
     cluster.machine("c").powerOff();

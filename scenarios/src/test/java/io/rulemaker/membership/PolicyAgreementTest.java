@@ -70,7 +70,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void namesMemberAndReasonWhenRejectingUnusablePolicies() {
+  void reportsMemberAndReasonWhenRejectingUnusablePolicies() {
     cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
     assertEquals(
         "nothing was changed: c cannot use these policies: " + UNKNOWN, refusal("b", TEXT));

@@ -66,8 +66,8 @@ final class SampleMessages {
   }
 
   /**
-   * Returns a sample of each permitted subtype, except those that wrap another value of the same
-   * type.
+   * Returns samples of a record type, or one sample per subtype of a sealed type. Skips recursive
+   * subtypes.
    */
   private Stream<Object> all(Class<?> type) {
     if (!type.isRecord()) {
@@ -76,7 +76,7 @@ final class SampleMessages {
           .map(kind -> all(kind).findFirst())
           .flatMap(Optional::stream);
     }
-    // If a component has several subtypes, use the first one that the record accepts.
+    // For components of a sealed type, try each subtype until the constructor accepts one.
     return IntStream.range(0, 20).mapToObj(choice -> make(type, choice)).flatMap(Optional::stream);
   }
 

@@ -261,7 +261,6 @@ final class ScriptedCluster implements Watcher {
     return cluster;
   }
 
-  /** Adds an executor. */
   Machine addExecutor(String name) {
     virtual.addExecutors(List.of(name), ISOLATION_TIMEOUT_MS, new Script());
     return add(virtual.machine(name));

@@ -12,9 +12,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests two-node clusters, in which one member has quorum once both have seen each other. A change
- * acknowledged by one member must not be overwritten by anything that the other member did while
- * partitioned (L-9, L-33).
+ * Tests two-node clusters, in which a single member has quorum once the two members have seen each
+ * other. A change acknowledged by one member must not be overwritten by anything that the other
+ * member did while partitioned (L-9, L-33).
  */
 class TwoNodesTest {
 
@@ -107,7 +107,7 @@ class TwoNodesTest {
       cluster.partition(List.of("a"), List.of("b"));
       cluster.run(1_500 + random.nextInt(3_000));
       long before = term(cluster, "b");
-      cluster.machine("a").freezeView(true); // Member a sees the other member later than b does.
+      cluster.machine("a").freezeView(true); // b detects the healed link before a does.
       cluster.heal();
       cluster.run(random.nextInt(1_500));
       cluster.machine("a").freezeView(false);
@@ -120,8 +120,8 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test: on the Kafka transport, the resumed member requested a vote, was rejected, and
-   * became leader anyway.
+   * Regression test: on the Kafka transport, a member that resumed from a pause became leader
+   * although its vote request was rejected.
    */
   @Test
   void followsCurrentLeaderAfterResumingFromPause() {
@@ -174,8 +174,8 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test: a change was overwritten by the peer, which had also been leader but had only
-   * written its own term.
+   * Regression test: after the partition healed, the peer's unchanged CIB replaced the change
+   * because the peer had rewritten it in a higher term.
    */
   @Test
   void keepsChangeMadeDuringPartitionWhenFencingIsDisabled() {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class UnsureLeaderTest {
 
   /**
-   * Regression test: after resuming, the leader made a decision as if its followers were still
-   * present.
+   * Regression test: after resuming from a pause, the leader made a decision as if its followers
+   * were still present.
    */
   @Test
   void doesNotFenceAfterLosingAllFollowersWhilePaused() {

@@ -64,7 +64,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void keepsExpectedVotesUntilWindowHasPassed() {
+  void keepsExpectedVotesUntilLastManStandingWindowHasPassed() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d");
     cluster.machine("d").powerOff();
     cluster.run(WINDOW_MS / 2);
@@ -136,7 +136,7 @@ class VoterChangesTest {
    * members could not commit.
    */
   @Test
-  void doesNotBlockLeaveOnVoterChangeThatCannotCommit() {
+  void allowsShutdownEvenIfVoterChangeCannotBeCommitted() {
     ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.settle();

@@ -161,7 +161,7 @@ class WitnessTest {
   }
 
   @Test
-  void doesNotSwitchVoteImmediatelyAfterWitnessRestart() {
+  void restartedWitnessDoesNotImmediatelyVoteForOtherMember() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
     cluster.virtual.witness().stop();
@@ -174,7 +174,7 @@ class WitnessTest {
   }
 
   @Test
-  void keepsVoteOfRemovedWitnessUntilPeerReturns() {
+  void keepsCountingVoteOfRemovedWitnessUntilPeerReturns() {
     ScriptedCluster cluster = two();
     cluster.machine("b").powerOff();
     cluster.settle();

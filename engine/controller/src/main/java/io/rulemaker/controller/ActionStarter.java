@@ -58,9 +58,9 @@ final class ActionStarter {
 
   /**
    * Returns whether an action that deletes a resource's history is obsolete, because the resource
-   * has since run with its current agent. Clone instances share a name: after an agent change, each
-   * instance deletes the history on all nodes, including nodes where another instance may have
-   * started in the meantime.
+   * has since run with its current agent. This happens because clone instances share a history ID:
+   * after an agent change, each instance deletes that history on all nodes, even where another
+   * instance has since started.
    */
   private boolean isObsolete(GraphAction action) {
     GraphAction.Instance primitive = action.primitive();

@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Breaks the cycle that arises when a connection to a remote node migrates while resources move.
- * The scheduler delays the stop of a resource until the connection to its destination has started,
- * and the migration of that connection until the resources on the remote node have stopped. The
- * first ordering only shortens the downtime, so it can be dropped.
+ * Breaks the cycle that arises when a connection to a remote node migrates while resources move. A
+ * resource's stop waits for the connection to the destination node to start, while the connection's
+ * migration waits for the resources on the remote node to stop. The first dependency only shortens
+ * the downtime, so it can be dropped.
  */
 final class ConnectionCycles {
   private ConnectionCycles() {}

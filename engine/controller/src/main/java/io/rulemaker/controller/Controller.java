@@ -87,7 +87,7 @@ public final class Controller {
     Decision decide(ClusterSnapshot snapshot);
   }
 
-  /** A pending decision request: the time of the step that made it, and its causes. */
+  /** A pending decision request: when it was made, and the events that caused it. */
   private record PendingDecision(long atMs, List<String> causes) {}
 
   /**
@@ -160,7 +160,7 @@ public final class Controller {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
-  /** Returns whether a decision was made, and the last one did not use watchdog fencing. */
+  /** Returns whether watchdog fencing was inactive in the last decision; false before the first. */
   public boolean ignoresWatchdogs() {
     return decision != null && !settings.watchdog().isActive();
   }
@@ -191,8 +191,8 @@ public final class Controller {
 
   /**
    * Processes a batch of events. No action is started and no decision is made until all events are
-   * applied. A pending decision is discarded and replaced by one that covers both its causes and
-   * these events.
+   * applied. A decision that is still being computed is discarded, and its causes carry over to the
+   * next decision.
    *
    * @param nowMs the time, in ms since the Unix epoch
    */
@@ -355,10 +355,9 @@ public final class Controller {
   }
 
   /**
-   * Handles actions that never ran because they depend on each other or on an action that the
-   * decision omitted. Requests a second decision, which may succeed because the executed actions
-   * changed the state. If the second transition also leaves actions unexecuted, reports them in a
-   * note. Pseudo-actions are ignored, because no other action waits for them.
+   * Requests one more decision if actions never ran because of a dependency cycle or a missing
+   * prerequisite. The retry may succeed because the other actions changed the cluster state. If the
+   * retry also leaves actions unexecuted, logs them. Pseudo-actions are not counted.
    */
   private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {

@@ -9,7 +9,7 @@ import io.rulemaker.cib.value.Require;
  * @param term the term of the leader that set it
  * @param number distinguishes this timer from earlier timers; a timer with an outdated number is
  *     ignored
- * @param action the action whose result is awaited; 0 for other kinds
+ * @param action the ID of the action whose result is awaited; 0 unless the kind is {@code ACTION}
  */
 public record ControllerTimer(
     Kind kind, @JsonProperty("epoch") long term, long number, int action) {

@@ -55,7 +55,6 @@ final class DecisionTimer {
     batchDelayElapsed = true;
   }
 
-  /** Returns whether a timer is the most recently set one. */
   boolean isNewest(ControllerTimer timer) {
     return timer.number() == timers;
   }

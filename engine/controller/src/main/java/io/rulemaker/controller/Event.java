@@ -16,16 +16,16 @@ import java.util.Map;
 public sealed interface Event extends Message {
 
   /**
-   * The membership or quorum changed. One event carries all changes, because a decision based on
-   * only some of the changes would be wrong (L-6, L-33).
+   * The membership or quorum changed. Simultaneous changes arrive as one event, so that no decision
+   * is based on a partial update (L-6, L-33).
    *
    * @param leader the node whose controller receives this event
    * @param joined nodes that are now members and whose executors respond
    * @param lost nodes that disappeared and may still be running their resources
    * @param left nodes that stopped their resources and left
    * @param quorate whether the members now have quorum
-   * @param histories the {@code node_state} of each joined node that retained its history, which
-   *     replaces the node's recorded state; the other joined nodes are probed
+   * @param histories the {@code node_state} of each joined node that still has its operation
+   *     history. It replaces the node's recorded state. Joined nodes without a history are probed.
    */
   record MembershipChanged(
       String leader,

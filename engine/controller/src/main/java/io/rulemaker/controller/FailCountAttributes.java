@@ -76,8 +76,8 @@ public final class FailCountAttributes {
 
   /**
    * Clears the failures of a resource on a node, together with the last result of the failed
-   * operation. Executors report only changes, so an operation that keeps failing would not be
-   * reported again. Without a recorded result, the next decision reschedules the operation.
+   * operation. Removing that result makes the next decision reschedule the operation. Otherwise a
+   * persistent failure would go unnoticed, because executors report only changed results.
    *
    * @return whether a failure was recorded
    */

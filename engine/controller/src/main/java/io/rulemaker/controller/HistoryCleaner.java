@@ -35,7 +35,7 @@ final class HistoryCleaner {
   /**
    * Clears history (L-39). The history of a resource that is no longer configured is kept unless
    * the resource is named explicitly, because such a resource is never probed and would otherwise
-   * run forever. If its stop had failed, the stop is retried.
+   * run forever. A failed stop of such a resource is retried.
    *
    * @param resource a primitive or collective resource; null for all
    * @param node null for all nodes

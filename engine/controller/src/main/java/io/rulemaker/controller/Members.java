@@ -24,12 +24,12 @@ import java.util.stream.Collectors;
  *
  * @param all the members by name
  * @param next the number to assign to the next new member
- * @param twoNode whether one of two votes suffices while there are two members
+ * @param twoNode whether a single vote is a quorum while the cluster has two members
  */
 public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   /**
-   * The exclusive upper bound of member ranks. A rank makes a member's terms unique within an
-   * election round.
+   * The exclusive upper bound of member ranks. A member's term numbers equal its rank modulo this
+   * limit, so no two members use the same term.
    */
   public static final int RANK_LIMIT = 64;
 
@@ -134,12 +134,10 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     return text.toString();
   }
 
-  /** Writes the list to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(ATTRIBUTE, text());
   }
 
-  /** Copies the member list from one CIB to another. */
   public static void copy(Element from, Element to) {
     to.set(ATTRIBUTE, from.get(ATTRIBUTE));
   }
@@ -244,14 +242,14 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   }
 
   /**
-   * Returns whether two-node quorum applies, so that one of two votes suffices. It does not apply
-   * from the time a third member becomes a voter until that member is deleted from the list.
+   * Returns whether two-node quorum applies, in which a single vote is a quorum. A third member
+   * disables it from the time that member becomes a voter until it is deleted from the list.
    */
   public boolean isTwoNodeQuorum() {
     return twoNode && all.size() - names(State.NEW).size() <= 2;
   }
 
-  /** Returns whether one of two votes will suffice once the pending removals are complete. */
+  /** Returns whether two-node quorum will apply once the pending removals are complete. */
   public boolean willBeTwoNodeQuorum() {
     return twoNode && names(State.MEMBER).size() <= 2;
   }

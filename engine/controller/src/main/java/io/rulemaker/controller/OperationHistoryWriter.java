@@ -27,9 +27,9 @@ final class OperationHistoryWriter {
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
 
   /**
-   * The tasks that run with the parameters that the resource was started with. If the configured
-   * parameters differ, the resource needs a restart, so the history must keep showing the old
-   * parameters until then.
+   * The tasks that use the parameters from the resource's start, even if the configuration has
+   * since changed. The history must keep the old parameters, so that the scheduler still restarts
+   * the resource.
    */
   private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
 
@@ -114,9 +114,9 @@ final class OperationHistoryWriter {
    * Handles an operation that was rejected without being attempted. It is not recorded as a
    * failure; otherwise a node could be fenced because of a stop that an earlier leader dispatched.
    *
-   * <p>If the action never reached any node, the previous history is restored, since it may now be
-   * impossible to probe the node. Otherwise the history is cleared, so that the resource is probed.
-   * A resource that is no longer configured is never probed: it is treated as running and stopped.
+   * <p>If the action was never delivered, the previous history is restored, because the node may be
+   * unreachable for a probe. Otherwise the history is cleared, so that the resource is probed. A
+   * resource that is no longer configured is never probed: it is treated as running and stopped.
    */
   static void recordRejected(WorkingCib cib, OperationFinished event, long nowSeconds) {
     TransitionKey key = event.key();
@@ -139,8 +139,8 @@ final class OperationHistoryWriter {
 
   /**
    * Restores the history entry that a pending entry replaced. Other entries are not restored, so
-   * that failures cleared in the meantime do not reappear. Results recorded in the meantime get
-   * call IDs after that of the restored entry.
+   * that failures cleared in the meantime do not reappear. Results recorded in the meantime are
+   * renumbered so that they sort after the restored entry.
    */
   private static void restoreReplacedEntry(Element record, Element pending, Element before) {
     int index = record.children().indexOf(pending);

@@ -18,8 +18,8 @@ import java.util.TreeMap;
  * @param setAside the sets that failed, newest last
  * @param undecided why a required decision could not be made; null if no decision is outstanding
  * @param unusableBy the members that cannot use the configured policies because they run a
- *     different version, each with the reason; as leader, such a member uses the last policies that
- *     it could use
+ *     different version, each with the reason; if such a member becomes leader, it falls back to
+ *     its last usable policies
  */
 public record PolicyRecord(
     String good,
@@ -124,8 +124,8 @@ public record PolicyRecord(
   }
 
   /**
-   * Clears all failures after a successful decision with the newest policy set, which is null if
-   * there are no user policies.
+   * Clears all failures after a successful decision with the newest policy set. {@code newest} is
+   * null if there are no user policies.
    */
   public PolicyRecord withFailuresCleared(String newest) {
     return new PolicyRecord(newest, null, null, List.of(), undecided, unusableBy);

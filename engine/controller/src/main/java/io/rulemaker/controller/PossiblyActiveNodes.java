@@ -23,7 +23,6 @@ public final class PossiblyActiveNodes {
     return names == null || names.isEmpty() ? Set.of() : new TreeSet<>(List.of(names.split(" ")));
   }
 
-  /** Replaces the list with the given nodes. */
   public static void write(Element cib, Collection<String> names) {
     cib.set(NAMES, String.join(" ", new TreeSet<>(names)));
   }

@@ -27,7 +27,8 @@ public final class QuorumCounter {
    * The vote counting settings.
    *
    * @param votes the votes of each member ({@code quorum_votes}); usually one
-   * @param twoNode whether one of two votes suffices once both members have seen each other
+   * @param twoNode whether a single vote is a quorum in a two-node cluster, once both members have
+   *     seen each other
    * @param waitForAll whether quorum requires that all members have been seen together once
    * @param autoTieBreaker whether half of the votes suffice if they include the tie-breaker node
    * @param tieBreaker the tie-breaker node; null for the first by name
@@ -115,7 +116,10 @@ public final class QuorumCounter {
     voters = others;
   }
 
-  /** Records whether a member is recovering. Its vote is then expected, but not counted. */
+  /**
+   * Records whether a member is recovering. A recovering member still counts toward the expected
+   * votes, but cannot vote.
+   */
   public void setRecovering(String member, boolean isRecovering) {
     if (isRecovering) {
       recovering.add(member);
@@ -133,7 +137,7 @@ public final class QuorumCounter {
     return enough(present);
   }
 
-  /** Returns whether one of two votes suffices, so that each member may have quorum alone. */
+  /** Returns whether two-node quorum applies, so that each member may have quorum alone. */
   public boolean usesTwoNodeQuorum() {
     return isTwoNodeQuorum(voters.members())
         || (voters.before() != null && isTwoNodeQuorum(voters.before()));

@@ -14,8 +14,8 @@ import java.util.Map;
 public sealed interface Recording extends Message {
 
   /**
-   * Marks the start of a recording, or its continuation under a new leader. No transition is in
-   * progress.
+   * Marks the start of a recording, or its continuation under a new leader. A segment always begins
+   * between transitions.
    *
    * @param atMs the time, in ms since the Unix epoch
    * @param controller the controller whose steps follow

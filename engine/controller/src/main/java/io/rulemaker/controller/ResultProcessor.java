@@ -50,8 +50,8 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRejected(result)) {
-      // Either there is a newer leader or the node is leaving, and an event will report that. Do
-      // not retry now, because the action would be rejected again in an endless loop.
+      // The node is leaving or follows a newer leader, so a retry would be rejected too. Wait for
+      // the event that reports the change.
       OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
       controller.transition().fail(action.id());
       return;

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
  * The committed state of tickets. It is stored in attributes of the CIB root, so a quorum commits
  * it like a configuration change, and it overrides the tickets in any copy of the status.
  *
- * <p>A grant must not survive a restart of the whole cluster: while this site was down, the ticket
- * may have been granted to another site. The record therefore names the member processes that hold
- * the grants. The grants expire when none of these processes takes part in an election.
+ * <p>A grant must not survive a restart of the whole cluster, because the ticket may have been
+ * granted to another site during the downtime. The record therefore lists the service instances
+ * that hold the grants. The grants expire if a leader is elected without any of these instances.
  *
  * @param tickets the attributes of each {@code ticket_state}, by ticket name
  * @param holders the instance that holds the grants on each member, by node name

@@ -32,7 +32,6 @@ public record UnconfirmedChange(String before, String after, long untilMs) {
     cib.set(BEFORE, before).set(AFTER, after).set(UNTIL, Long.toString(untilMs));
   }
 
-  /** Copies the unconfirmed change from one CIB to another. */
   public static void copy(Element from, Element to) {
     remove(to);
     of(from).ifPresent(change -> change.writeTo(to));

@@ -13,9 +13,8 @@ import java.util.stream.Collectors;
  * assumed to be reset if it has reported an armed watchdog.
  *
  * @param deviceMs the timeout that the member's watchdog device confirmed
- * @param leaseMs the longest failure timeout that the member may still be using; after the
- *     configured timeout is reduced, this keeps the old value until the member acknowledges the
- *     change
+ * @param leaseMs the longest failure timeout that the member may still be using. If the configured
+ *     timeout is reduced, the old value applies until the member acknowledges the change.
  */
 public record WatchdogPromise(long deviceMs, long leaseMs) {
   /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */

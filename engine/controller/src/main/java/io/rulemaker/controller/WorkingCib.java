@@ -62,7 +62,6 @@ final class WorkingCib {
     return savedHistories.remove(key);
   }
 
-  /** Increments the version after a status change. */
   void statusChanged() {
     CibVersion.of(cib).afterStatusChange().writeTo(cib);
   }
@@ -116,7 +115,7 @@ final class WorkingCib {
     for (Element state : status.nodeStates()) {
       String name = state.get("uname");
       if (status.configuredId(name) == null && taken.contains(state.id())) {
-        // Drop the state so that it is not mistaken for that of the node that now has this ID.
+        // Another node now has this ID. Drop the stale state so that the two are not confused.
         status.drop(name);
       }
     }
@@ -277,7 +276,6 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Returns whether a resource is configured; see {@link HistoryCleaner#isConfigured}. */
   boolean isConfigured(String instance) {
     return new HistoryCleaner(cib, status).isConfigured(instance);
   }

@@ -50,7 +50,7 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
-  void keepsPendingStopWhenTheStartOfAnEarlierLeaderFinishes() {
+  void keepsPendingStopWhenStartDispatchedByEarlierLeaderFinishes() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -68,7 +68,7 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
-  void keepsResultOrderWhenUndeliveredMonitorIsRolledBack() {
+  void keepsHistoryInOrderWhenUndeliveredMonitorIsRolledBack() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));

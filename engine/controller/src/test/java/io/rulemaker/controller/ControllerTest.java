@@ -45,8 +45,8 @@ class ControllerTest extends ControllerSteps {
   }
 
   /**
-   * The transition graph stores a parameter whose name starts with a digit separately, because it
-   * is not a valid XML attribute name.
+   * A name that starts with a digit is not a valid XML attribute name, so the transition graph
+   * stores such a parameter separately.
    */
   @Test
   void passesParameterWithLeadingDigitWithoutRepeatedRestarts() {
@@ -313,8 +313,8 @@ class ControllerTest extends ControllerSteps {
   }
 
   /**
-   * Returns the number of decisions made when the first {@code circular} decisions contain starts
-   * that wait for themselves.
+   * Runs the cluster with a dependency cycle injected into its first {@code circular} decisions,
+   * and returns the total number of decisions.
    */
   private int decisions(int circular) {
     List<Decision> made = new ArrayList<>();
@@ -410,7 +410,7 @@ class ControllerTest extends ControllerSteps {
     assertEquals(List.of("n1", "n2"), nodesWithMonitor());
   }
 
-  /** Regression test found with the PostgreSQL agent, which changes attributes during a demote. */
+  /** Regression test for the PostgreSQL agent, which changes attributes during a demote. */
   @Test
   void completesRestartWhenAttributeChangesDuringDemote() {
     cluster(false);

@@ -27,7 +27,7 @@ class QuorumCounterTest {
   }
 
   @Test
-  void grantsTwoNodeQuorumToOneMemberOnceBothWereSeen() {
+  void grantsQuorumToSingleMemberOfTwoNodeClusterOnceBothWereSeen() {
     QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
     assertFalse(votes.quorate(List.of("a")), "one member has no quorum after a cold start");
     assertTrue(votes.quorate(List.of("a", "b")));

@@ -132,8 +132,8 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Changes a transient attribute once no further change to that attribute has been requested on
-   * any node for the duration of the delay (L-26). The response is sent once the change has taken
+   * Changes a transient attribute after a dampening delay (L-26). Any further change to the same
+   * attribute, on any node, restarts the delay. The response is sent once the change has taken
    * effect.
    *
    * @param delayMs the dampening delay, in ms
@@ -267,8 +267,8 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Requests the steps of the leader's controller; the response is {@link Reply.Recorded}. To
-   * record, a client polls repeatedly, passing the position from the previous response.
+   * Requests the steps of the leader's controller; the response is {@link Reply.Recorded}. A client
+   * builds a recording by polling with the position from the previous response.
    *
    * @param term the term from the previous response; initially 0
    * @param after the number of the last line in the previous response; initially 0

@@ -226,7 +226,7 @@ public sealed interface MemberMessage extends Message {
   record ReplicateResponse(long term, long number, String problem) implements MemberMessage {}
 
   /**
-   * Checks whether the receiver, which may run a different version, can use new policies.
+   * Asks whether the receiver, which may run a different software version, can use new policies.
    *
    * @param number the request number, echoed in {@link CheckPoliciesResponse}
    */
@@ -338,8 +338,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Announces that a follower, permitted to leave by {@code LetLeave}, runs no resources and
-   * accepts no further actions. From then on, its absence is not treated as a failure.
+   * A follower's answer to {@code LetLeave}: the follower runs no resources and accepts no further
+   * actions. From then on, its absence is not treated as a failure.
    */
   record LeaveRequest(long term, String instance) implements MemberMessage {
     public LeaveRequest {
@@ -355,8 +355,7 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Registers an executor with a leader. The executor has already persisted that it accepts this
-   * leader.
+   * Registers an executor with a leader. The executor has already persisted this leader's term.
    *
    * @param instance distinguishes this run of its service from earlier ones
    * @param acknowledged the number of its last report known to be acknowledged by a leader; it
@@ -379,7 +378,7 @@ public sealed interface MemberMessage extends Message {
    * Confirms the registration of an executor, and acknowledges its reports.
    *
    * @param acknowledged the number of the last report that the leader has processed
-   * @param noQuorumPolicy the policy that the executor applies after a timeout without a leader
+   * @param noQuorumPolicy the no-quorum-policy that the executor applies if it loses the leader
    * @param reportsLost whether the executor's earlier reports were lost, so that it must probe the
    *     resources that it started
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet

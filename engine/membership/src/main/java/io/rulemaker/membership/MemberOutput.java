@@ -137,7 +137,7 @@ public sealed interface MemberOutput {
   /** Runs the local alert agents that are configured for this kind of event (L-36). */
   record Alert(AlertEvent event) implements MemberOutput {}
 
-  /** Publishes a decision, its completion or a note to the log and to {@code --watch}. */
+  /** Writes a decision, a transition's end or a note to the log and to {@code --watch}. */
   record Publish(Effect effect) implements MemberOutput {}
 
   /**
@@ -152,7 +152,7 @@ public sealed interface MemberOutput {
 
   /**
    * Probes the resources that were started on this node and not stopped, and reports those that are
-   * running. Used when the cluster has lost track of them.
+   * running. Used when the cluster has lost this node's status.
    *
    * @param instance this node's service instance, used in the keys of the reports
    */

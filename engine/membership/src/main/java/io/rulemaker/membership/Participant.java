@@ -28,13 +28,13 @@ public interface Participant {
     return FailureTimeout.DEFAULT;
   }
 
-  /** Returns whether this node is the cluster leader. An isolated member leads only itself. */
+  /** Returns whether this node is a leader that is connected to the message bus. */
   boolean leads();
 
   /**
-   * Returns whether this node leads and has had a quorum in its term. Only such a leader may tell
-   * the message bus to reject other leaders. Otherwise the leader of a minority could depose the
-   * leader of the majority.
+   * Returns whether this node is the leader and has had quorum at some point in its term. Only such
+   * a leader may tell the message bus to reject other leaders. Otherwise the leader of a minority
+   * could depose the leader of the majority.
    */
   default boolean supersedesOtherLeaders() {
     return leads();

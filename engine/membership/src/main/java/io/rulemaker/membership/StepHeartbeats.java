@@ -5,10 +5,12 @@ import io.rulemaker.controller.port.Message;
 /**
  * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
  * longer than the lease period, and electing a new leader would not help. After the step, the
- * responses show whether the members still follow this leader. Heartbeats stop if the step hangs.
+ * heartbeat responses show whether the members still follow this leader. Heartbeats stop if the
+ * step hangs.
  *
- * <p>The caller that runs a {@code Member} passes all outputs to this class, polls it for
- * heartbeats during a step, and broadcasts them. Thread-safe, because steps run on another thread.
+ * <p>The caller must pass every output of the {@code Member} to {@link #saw}. During a step, it
+ * polls {@link #due} and broadcasts the returned heartbeats. Thread-safe, because steps run on
+ * another thread.
  */
 public final class StepHeartbeats {
   /** The maximum duration of a step before it is considered hung, in ms. */

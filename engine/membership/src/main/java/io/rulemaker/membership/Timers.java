@@ -14,7 +14,7 @@ public final class Timers {
   /** The timeout for responses to a vote request. */
   public static final String VOTE_REQUEST = "vote request";
 
-  /** The timeout for a quorum to confirm a leader whose lease is in doubt. */
+  /** The timeout for a quorum to confirm a leader whose lease may have expired. */
   public static final String CONFIRM_LEASE = "confirm lease";
 
   /** The timeout for a node that is shutting down to stop its resources. */

@@ -27,7 +27,7 @@ class ExecutorAloneTest {
       OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, "a newer leader");
 
   @Test
-  void stopPolicyStopsResourceWhoseStartCompletesLate() {
+  void stopPolicyStopsResourceWhoseStartCompletesAfterIsolation() {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
     PerformOperation start = x.dispatch("start", "db");
     x.isolate();
@@ -69,7 +69,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void demotePolicyDemotesResourceWhosePromotionCompletesLate() {
+  void demotePolicyDemotesResourceWhosePromotionCompletesAfterIsolation() {
     LoneExecutor x = new LoneExecutor("demote").runs("db").runs("web");
     PerformOperation promote = x.dispatch("promote", "db");
     PerformOperation start = x.dispatch("start", "ip");
@@ -80,7 +80,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void ignorePolicyKeepsResourceWhoseStartCompletesLate() {
+  void ignorePolicyKeepsResourceWhoseStartCompletesAfterIsolation() {
     LoneExecutor x = new LoneExecutor("ignore").runs("ip");
     PerformOperation start = x.dispatch("start", "db");
     x.isolate();
@@ -89,7 +89,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void keepsResourceWhoseStartCompletesAfterLeaderReturns() {
+  void keepsResourceRunningIfStartCompletesAfterLeaderReturns() {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
     PerformOperation start = x.dispatch("start", "db");
     x.isolate();
@@ -101,7 +101,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void stopsLateStartedResourceBeforeLeaving() {
+  void waitsForPendingStartAndStopsResourceBeforeLeaving() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
     PerformOperation start = x.dispatch("start", "db");
     x.isolate();
@@ -132,7 +132,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void ignoresProbeConfirmationForAnotherInstance() {
+  void ignoresProbeConfirmationMeantForAnotherServiceInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
     x.receive(new MemberMessage.ExecutorProbed(LoneExecutor.TERM, "x#0"));
     x.isolate();
@@ -173,7 +173,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void stopsLateStartedResourceWhenPermittedToLeave() {
+  void stopsResourceWhoseStartCompletesAfterPermissionToLeave() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation start = x.dispatch("start", "db");
     x.permitLeave();

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class ForwardIdsTest {
   /**
-   * The node service would intercept the response to an id above the limit, and the client would
-   * time out.
+   * IDs above the limit are reserved for the node service's own requests, so a client would never
+   * get its response.
    */
   @Test
   void keepsForwardIdsBelowLimitForAnyInstance() {

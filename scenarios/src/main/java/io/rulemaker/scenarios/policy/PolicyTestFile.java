@@ -103,8 +103,8 @@ public final class PolicyTestFile {
   }
 
   /**
-   * Returns the conclusions of the user rules and of every phase in which a user policy overrides
-   * built-in rules.
+   * Evaluates the user rules. Also evaluates the built-in rules of every phase in which a user
+   * policy overrides them.
    */
   private static Conclusions conclusions(PolicySet policies, List<Object> facts) {
     Conclusions conclusions = policies.deriveUser(facts);

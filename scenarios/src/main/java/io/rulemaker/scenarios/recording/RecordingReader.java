@@ -59,7 +59,7 @@ public final class RecordingReader implements AutoCloseable {
       String start = new String(in.readNBytes(HEADER_LIMIT_BYTES), StandardCharsets.UTF_8);
       return start.lines().findFirst().orElse("").contains(RecordingHeader.FORMAT);
     } catch (IOException e) {
-      return false; // the caller reports the error when it reads the file
+      return false; // The caller reports the error when it reads the file.
     }
   }
 

@@ -95,8 +95,8 @@ public final class RecordingReplay {
       long seconds = Math.floorDiv(atMs, 1000L);
       before = scheduler.schedule(new ClusterSnapshot(beginning.cib().copy(), seconds));
     }
-    // The given policies apply only to decisions. The built-in policies select the triggering
-    // events.
+    // The policies under test apply only to scheduling decisions. The controller itself always uses
+    // the built-in policies.
     controller = Controller.resume(this::decide, PolicySet.builtIn(), beginning, before);
   }
 
@@ -123,7 +123,7 @@ public final class RecordingReplay {
     listener.lost(atMs, why);
   }
 
-  /** Aborts a step that makes a decision that is not in the recording. */
+  /** Thrown to abort a step when the replay makes a decision that is not in the recording. */
   private static final class UnrecordedDecisionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }

@@ -58,7 +58,7 @@ public final class RecordingWriter implements AutoCloseable {
   /** Writes entries received from a leader and flushes them to the file. */
   public synchronized void write(String leader, List<Recording> lines) throws IOException {
     if (closed || lines.isEmpty()) {
-      return; // the operator may stop recording while a response is in flight
+      return; // The operator may stop recording while a response is in flight.
     }
     for (Recording each : lines) {
       line(wire.write(new Envelope(leader, ++number, each)));

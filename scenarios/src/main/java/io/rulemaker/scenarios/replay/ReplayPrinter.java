@@ -22,7 +22,6 @@ public final class ReplayPrinter implements ReplayListener {
   private final Map<String, String> shown = new HashMap<>();
   private int decisions;
 
-  /** Creates a printer that writes to the given line consumer. */
   public ReplayPrinter(Consumer<String> lines) {
     this.lines = lines;
   }

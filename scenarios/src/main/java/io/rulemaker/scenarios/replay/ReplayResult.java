@@ -28,7 +28,6 @@ public record ReplayResult(
     failures = List.copyOf(failures);
   }
 
-  /** Returns whether all expectations were met. */
   public boolean passed() {
     return failures.isEmpty();
   }

@@ -41,7 +41,6 @@ final class ReplayedCluster {
 
   private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
 
-  /** The interval between convergence checks. */
   private static final long POLL_INTERVAL_MS = 20;
 
   /**
@@ -84,8 +83,8 @@ final class ReplayedCluster {
     this.notes = notes;
     Element configured = cib.copy();
     configured.children("status").forEach(Element::detach);
-    // Add the entries that a running cluster maintains, so that adding them does not trigger a
-    // second decision at startup.
+    // Add the leader-maintained nodes and properties up front. Otherwise the first leader would add
+    // them and trigger an extra decision.
     Housekeeping.complete(
         configured.getOrCreateChild("configuration"), quorum.members(), false, VirtualCluster.NAME);
     this.initial = configured;
@@ -207,13 +206,12 @@ final class ReplayedCluster {
     settle();
     long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     while (machine.serves() && cluster.next(endMs)) {
-      // run until the service has left the cluster
+      // Run until the service has left the cluster.
     }
     machine.powerOff("shutdown");
     settle();
   }
 
-  /** Passes an event to the leader. */
   void injectEvent(Event event) {
     ask(new Command.Happen(event));
   }
@@ -238,7 +236,7 @@ final class ReplayedCluster {
     long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     member.service().ask(command, reply -> answer[0] = reply);
     while (answer[0] == null && cluster.next(endMs)) {
-      // run until the command has been persisted and answered
+      // Run until the command has been persisted and answered.
     }
     if (answer[0] instanceof Reply.Refused refused) {
       notes.accept(refused.text());
@@ -266,7 +264,7 @@ final class ReplayedCluster {
     }
     for (SimulatedMachine machine : cluster.all()) {
       if (machine.isBusy()) {
-        return false; // even if the leader has failed, its successor needs the result
+        return false; // Wait for running actions even if their leader has failed.
       }
       if (machine.votes() && machine.serves() && machine.service().responds()) {
         Reply.State state = machine.state();

@@ -18,7 +18,6 @@ public record ResourceLocation(
     return new ResourceLocation(id, nodes, promoted, remark);
   }
 
-  /** Formats the location as one line. */
   public String text() {
     String where = nodes.isEmpty() ? "stopped" : String.join(", ", nodes);
     if (!promoted.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Collects the actions, reasons and decision causes of a step. */
+/** Collects the completed actions and the decisions' causes and reasons in a scenario step. */
 final class StepLog {
   private final List<CompletedAction> actions = new ArrayList<>();
   private final List<ExplainedEffect> reasons = new ArrayList<>();
@@ -43,7 +43,6 @@ final class StepLog {
     reasons.addAll(why);
   }
 
-  /** Adds the result of an operation. */
   CompletedAction add(Event.OperationFinished event) {
     OperationRequest request = event.request();
     String task = request.probes() ? "probe" : request.task();
@@ -76,7 +75,6 @@ final class StepLog {
     return result.exitReason().isEmpty() ? text : text + " (" + result.exitReason() + ")";
   }
 
-  /** Adds the result of a fencing operation. */
   CompletedAction add(Event.FencingFinished event) {
     String task = event.request().unfences() ? "unfence" : "fence";
     boolean ok = event.result().succeeded();

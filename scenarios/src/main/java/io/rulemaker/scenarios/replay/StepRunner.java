@@ -38,7 +38,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Applies the actions of a step to a cluster. */
+/** Applies the actions of a scenario step to the simulated cluster. */
 record StepRunner(
     ReplayedCluster cluster, Scenario scenario, Consumer<String> happened, Consumer<String> notes) {
   private static final long MARGIN_MS = 1_000;

@@ -86,8 +86,8 @@ final class View {
   }
 
   /**
-   * Returns whether the cluster status shows a primitive, or one of its instances, as blocked,
-   * unmanaged or failed, according to {@code flag}.
+   * Returns whether any instance of a primitive has the given status flag: {@code blocked}, {@code
+   * unmanaged} or {@code failed}.
    */
   boolean hasStatusFlag(String primitive, String flag) {
     return switch (flag) {

@@ -26,7 +26,6 @@ public final class ActualState {
     public static final Service RUNNING = new Service(false, 0);
     public static final Service PROMOTED = new Service(true, 0);
 
-    /** Returns whether the service is not broken. */
     public boolean healthy() {
       return brokenWith == 0;
     }
@@ -103,8 +102,9 @@ public final class ActualState {
   }
 
   /**
-   * Records a violation if needed, and returns the exit code of an operation whose agent or
-   * parameters do not match the running service. A stop reports success but has no effect.
+   * Returns the exit code of an operation whose agent or parameters do not match the running
+   * service. A start, stop or migration reports success but is recorded as a violation; any other
+   * operation reports "not running".
    */
   private int exitCodeWithoutService(OperationRequest request) {
     if (!request.is(Task.START) && !request.is(Task.STOP) && !request.is(Task.MIGRATE_FROM)) {
@@ -117,7 +117,10 @@ public final class ActualState {
     return ExitCode.OK;
   }
 
-  /** Consumes a matching injected fault and returns its result, or null if there is none. */
+  /**
+   * Triggers the injected fault that matches a request, and returns the failed result. Returns null
+   * if no fault matches.
+   */
   public OperationResult fault(OperationRequest request) {
     if (request.recurring()) {
       longestMonitorIntervalsMs.merge(new Key(request), request.intervalMs(), Math::max);
@@ -143,8 +146,8 @@ public final class ActualState {
 
   /**
    * Starts a service. Records a violation if a non-clone resource is already running elsewhere.
-   * Fence devices are exempt, because a device must be able to start elsewhere to fence its
-   * previous node (F-18).
+   * Fence devices are exempt, because a device may have to start on a second node in order to fence
+   * the first (F-18).
    */
   private void start(OperationRequest request) {
     boolean device = request.agent().standard().equals("stonith");
@@ -258,7 +261,6 @@ public final class ActualState {
         .collect(toCollection(TreeSet::new));
   }
 
-  /** Returns the services on a node. */
   public Set<String> servicesOn(String node) {
     return find(null, node).stream().map(Key::resource).collect(toCollection(TreeSet::new));
   }
@@ -270,7 +272,6 @@ public final class ActualState {
     return taken;
   }
 
-  /** Records an invariant violation. */
   public void violated(String what) {
     violations.add(what);
   }

@@ -27,7 +27,6 @@ public record AgentFault(
         && task.equals(request.probes() ? "probe" : request.task());
   }
 
-  /** Returns a copy with one fewer remaining occurrence. */
   AgentFault withOneFewer() {
     return new AgentFault(resource, node, task, exitCode, hangs, reason, times - 1);
   }

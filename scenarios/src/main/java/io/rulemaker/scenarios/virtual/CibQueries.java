@@ -32,7 +32,7 @@ public final class CibQueries {
     return NameValueBlocks.get(options, "cluster_property_set", name);
   }
 
-  /** Returns the markers of the simulated changes that a configuration contains. */
+  /** Returns the names of the dummy options that identify the simulated changes in a CIB. */
   public static Set<String> markers(Element cib) {
     Element options = section(cib, "crm_config");
     Set<String> markers =
@@ -99,7 +99,6 @@ public final class CibQueries {
     return path.toString();
   }
 
-  /** Returns the configuration section of a CIB as text. */
   public static String text(Element cib) {
     Element configuration = cib.child("configuration");
     return configuration == null ? "" : CibWriter.write(configuration);

@@ -53,7 +53,6 @@ public class RandomChoices {
     return random.nextDouble();
   }
 
-  /** Returns a random element of a list. */
   public <T> T pick(List<T> list) {
     return list.get(random.nextInt(list.size()));
   }

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * Simulates the resource agents of one machine, including their latency, failures and hangs. A
- * resource counts as active from the beginning of its start to the end of its stop. This is the
- * widest possible window, so it exposes code that assumes a narrower one.
+ * resource counts as active from the beginning of its start to the end of its stop. This worst-case
+ * assumption exposes code that allows operations on different nodes to overlap.
  */
 public final class SimulatedAgents implements Executor {
   private final SimulatedMachine machine;
@@ -38,7 +38,6 @@ public final class SimulatedAgents implements Executor {
     public int hangs;
   }
 
-  /** Creates the agents of a machine for its current boot. */
   SimulatedAgents(SimulatedMachine machine, RandomChoices random) {
     this.machine = machine;
     this.cluster = machine.cluster();
@@ -130,7 +129,7 @@ public final class SimulatedAgents implements Executor {
         score ->
             machine.service().happened(new Event.AttributeChanged(request.node(), name, score));
     if (request.probes() && (exitCode == ExitCode.OK || exitCode == ExitCode.PROMOTED)) {
-      // Restore the lost score of an instance that is found running.
+      // A probe that finds a running instance sets its promotion score again.
       setScore.accept(exitCode == ExitCode.PROMOTED ? "10" : "5");
     } else if (exitCode == ExitCode.OK) {
       switch (request.type()) {

@@ -15,7 +15,7 @@ record SimulatedDecider(SimulatedService service, Controller.Decider decider) {
   /** The delay after which the service manager restarts a service that has crashed. */
   private static final long RESTART_DELAY_MS = 1_000;
 
-  /** Starts a decision, whose outcome {@link SimulatedPolicies} determines. */
+  /** Starts a decision. {@link SimulatedPolicies} determines whether it succeeds or fails. */
   void decide(MemberOutput.Decide request) {
     VirtualCluster cluster = service.machine().cluster();
     switch (cluster.simulatedPolicies().next(request.policies())) {

@@ -109,7 +109,7 @@ public final class SimulatedDisk {
         random.skewedLow(1, 30) + extraLatencyMs,
         () -> {
           if (pending.peek() != write) {
-            return; // the writer has crashed in the meantime
+            return; // A crash has discarded this write in the meantime.
           }
           pending.poll();
           busy = false;

@@ -111,7 +111,7 @@ public final class SimulatedMachine {
             quorum.allowDownscale());
   }
 
-  /** Updates the node file and restarts this executor if the file lists no current member. */
+  /** Rewrites this executor's node file and restarts it if the file lists no current member. */
   void reconfigureIfStranded(Set<String> members) {
     if (Collections.disjoint(quorum.members(), members)) {
       quorum = new QuorumCounter.Settings(members, false, false, false, null);

@@ -255,12 +255,12 @@ public final class SimulatedNetwork {
     acceptsUnknownSenders = accepts;
   }
 
-  /** Sets how many of 1000 messages are lost even though both endpoints are connected. */
+  /** Sets the rate of message loss between connected endpoints, per 1000 messages. */
   public void loses(int permille) {
     dropPermille = permille;
   }
 
-  /** Sets how many of 1000 messages are delivered a second time, up to two seconds later. */
+  /** Sets the rate of duplicates per 1000 messages. Duplicates arrive up to two seconds late. */
   public void setDuplicateRate(int permille) {
     duplicatesPermille = permille;
   }
@@ -274,7 +274,6 @@ public final class SimulatedNetwork {
     brokers = true;
   }
 
-  /** Returns whether messages travel through brokers. */
   public boolean usesBrokers() {
     return brokers;
   }
@@ -302,8 +301,8 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * Reverts one call of {@link #isolate}. The machine stays isolated until all such calls are
-   * reverted.
+   * Undoes one call of {@link #isolate}. A machine that was isolated several times must be
+   * reconnected as many times.
    */
   public void reconnect(String machine) {
     if (!isolated.remove(machine)) {
@@ -421,7 +420,7 @@ public final class SimulatedNetwork {
   public void scheduleReachabilityChecks() {
     for (Endpoint end : endpoints) {
       if (!end.view.contains(end)) {
-        continue; // the endpoint has not joined yet
+        continue; // The endpoint has not joined yet.
       }
       Set<Endpoint> others = new LinkedHashSet<>(end.view);
       others.addAll(endpoints);
@@ -437,14 +436,13 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** Returns the most recent retained message of the given type. */
   public Optional<Message> lastMessageOfType(Class<? extends Message> kind) {
     return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
   }
 
   /**
-   * Returns the most recent retained message of a random type. The type is chosen first because
-   * some types are far more frequent than others.
+   * Picks a message type at random and returns the latest retained message of that type. Picking by
+   * type keeps frequent messages such as heartbeats from dominating.
    */
   public Optional<Message> randomRetainedMessage(RandomChoices rng) {
     List<? extends Class<? extends Message>> kinds =

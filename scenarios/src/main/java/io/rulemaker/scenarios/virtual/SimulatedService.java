@@ -42,7 +42,7 @@ import java.util.function.Consumer;
  * state.
  */
 public final class SimulatedService implements SimulatedNetwork.Receiver {
-  /** The controller name in the keys of recurring operations resumed from a recorded cluster. */
+  /** The controller ID in the transition keys of monitors that resume from a recorded status. */
   public static final String RECORDED = "recorded";
 
   private final SimulatedMachine machine;
@@ -148,7 +148,6 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     return instance;
   }
 
-  /** Returns the name of the machine. */
   public String node() {
     return machine.name();
   }
@@ -233,7 +232,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  /** Pauses or resumes only the member; its network layer keeps responding. */
+  /** Pauses or resumes only the member's state machine; the network layer keeps responding. */
   public void stall(boolean stopped) {
     stalled = stopped;
     drainInbox();

@@ -23,8 +23,8 @@ public final class SimulatedWitness {
   private final Set<String> outboundBlocked = new HashSet<>();
 
   /**
-   * The member that most recently received the witness's vote, keyed by witness identity. Votes of
-   * different identities are tracked separately.
+   * The member that most recently received the vote, by witness identity. A witness gets a new
+   * identity when its disk is wiped.
    */
   private final Map<String, String> holders = new HashMap<>();
 
@@ -76,15 +76,11 @@ public final class SimulatedWitness {
     time.after(random.messageLatencyMs(slowestMs), arrival);
   }
 
-  /**
-   * Returns whether a member is the most recent recipient of the vote of the witness identity
-   * {@code voter}.
-   */
+  /** Returns whether the witness named {@code voter} last granted its vote to the given member. */
   public boolean isHeldBy(String voter, String node) {
     return node.equals(holders.get(voter));
   }
 
-  /** Terminates the witness process. */
   public void stop() {
     trace.log("witness", () -> "stopped");
     witness = null;

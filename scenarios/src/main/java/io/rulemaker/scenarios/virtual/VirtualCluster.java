@@ -191,7 +191,6 @@ public final class VirtualCluster {
     return fencer;
   }
 
-  /** Returns whether the members have watchdog devices. */
   public boolean hasWatchdogs() {
     return watchdogs;
   }
@@ -224,7 +223,6 @@ public final class VirtualCluster {
     return witness;
   }
 
-  /** Returns whether fencing is enabled. */
   public boolean fences() {
     return fences;
   }
@@ -255,7 +253,7 @@ public final class VirtualCluster {
         .forEach(machine -> machine.service().policiesLoaded());
   }
 
-  /** Returns the time after which a fatal decision crashes the service, in ms. */
+  /** Returns how long a decision runs before it crashes the service, in ms. */
   long crashDelayMs() {
     return random.skewedLow(200, 8_000);
   }
@@ -278,7 +276,6 @@ public final class VirtualCluster {
     return executors;
   }
 
-  /** Returns all machines. */
   public List<SimulatedMachine> all() {
     List<SimulatedMachine> all = new ArrayList<>(machines);
     all.addAll(executors);
@@ -307,8 +304,8 @@ public final class VirtualCluster {
   }
 
   /**
-   * Returns how long a decision that begins now takes, in ms. If the cluster is partitioned now, it
-   * counts as partitioned until the decision completes.
+   * Records the start of a decision and returns its duration, in ms. A cluster that is partitioned
+   * at the start counts as partitioned until the decision completes.
    */
   long beginDecision() {
     if (isPartitioned()) {
@@ -317,7 +314,6 @@ public final class VirtualCluster {
     return decisionMs;
   }
 
-  /** Sets how long a decision takes, in ms. */
   public void setDecisionDuration(long ms) {
     decisionMs = ms;
   }
@@ -406,7 +402,7 @@ public final class VirtualCluster {
   public void pass(long ms) {
     long untilMs = time.nowMs() + ms;
     while (next(untilMs)) {
-      // process events until the deadline
+      // Process events until the deadline.
     }
   }
 }

@@ -45,10 +45,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks the failure report's forecasts against the same failures on the simulated cluster, for the
- * example clusters in this module. Exactly the services that the report names must stop. Services
- * that recover must be down for between half and twice the reported time. If the node only loses
- * its network, exactly the services that the report flags must become multiple active.
+ * Checks the failure report's forecasts by simulating each failure on the example clusters of this
+ * module. The services that stop must match the forecast exactly, and each downtime must be within
+ * a factor of two of the forecast. If a node is isolated instead of powered off, the services that
+ * become multiple active must also match.
  */
 class ForecastAccuracyTest {
   private static final long START_MS = 1_767_225_600_000L;
@@ -180,7 +180,7 @@ class ForecastAccuracyTest {
         mayNotRun.add(broken.group(8) + " (promoted)");
       }
     }
-    // Power off nodes last: a service cannot be broken twice, or on a node that is already off.
+    // Power off nodes last, because a failure cannot be injected on a node that is already off.
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
     Observed observed = simulate(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();

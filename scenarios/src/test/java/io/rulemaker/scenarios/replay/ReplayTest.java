@@ -65,7 +65,7 @@ class ReplayTest {
   }
 
   @Test
-  void detectsMultipleActiveServiceWithoutExplicitExpectation()
+  void reportsServiceRunningOnTwoNodesEvenWithoutExpectation()
       throws ScenarioException, IOException {
     ReplayResult result = run("  - node-isolated: n1\n");
     assertEquals(
@@ -111,10 +111,7 @@ class ReplayTest {
         id, name, id, history);
   }
 
-  /**
-   * Returns an operation history entry with the digest of an empty parameter list (for monitors,
-   * without a timeout).
-   */
+  /** Returns an operation history entry whose digest matches a resource without parameters. */
   private static String operation(String task, long intervalMs, int call) {
     String id = intervalMs == 0 ? "db_last_0" : "db_monitor_" + intervalMs;
     String digest =

@@ -189,8 +189,8 @@ public final class AccessControl {
   }
 
   /**
-   * Returns whether an element is an empty placeholder. Hidden sections are shown as empty because
-   * tools expect them to exist.
+   * Returns whether {@code after} is the empty placeholder of a hidden section. Users see such
+   * placeholders because tools expect every section to exist.
    */
   private static boolean isEmptyPlaceholder(Element before, Element after) {
     return before.id() == null && after.attributeCount() == 0 && after.children().isEmpty();

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds changes that a user may write, but whose effect exceeds the user's permissions. These are
- * changes that modify, enable or disable the ACLs, request fencing, or refer to hidden elements and
- * could thereby reveal their content.
+ * Detects privilege escalation through elements that a user is allowed to write. A change escalates
+ * if it modifies, enables or disables the ACLs, requests fencing or shutdown, or refers to a hidden
+ * element and could thereby reveal its content.
  */
 final class AclEscalationCheck {
   /** Options and attributes that are equivalent to commands that restricted users may not run. */
@@ -62,8 +62,8 @@ final class AclEscalationCheck {
   }
 
   /**
-   * Returns all settings named in {@code COMMANDS}, each within a copy of its set that retains the
-   * score and rules.
+   * Returns copies of the attribute sets that contain a setting named in {@code COMMANDS}. Each
+   * copy keeps its score and rules but omits all other settings.
    */
   private static List<Element> commands(Element cib) {
     List<Element> found = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *     that ID to another element
  */
 record AclPermission(Kind kind, Selection selection, boolean byId) {
-  /** Matches an XPath that selects any element type by ID, such as {@code //*[@id='web']}. */
+  /** Matches an XPath that selects by ID regardless of the tag, such as {@code //*[@id='web']}. */
   private static final Pattern ANYTHING_BY_ID =
       Pattern.compile(".*\\*\\[[^\\[\\]]*@id[^\\[\\]]*\\]");
 
@@ -40,7 +40,6 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     }
   }
 
-  /** Finds the selected elements. */
   @FunctionalInterface
   interface Selection {
     Collection<Element> in(AclDocument document);

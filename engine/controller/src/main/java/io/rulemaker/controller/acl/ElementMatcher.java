@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Finds the counterparts of elements in another version of their document: those with the same tag
- * and ID or, for elements without an ID, the same position among such siblings. Valid only while
- * neither document changes.
+ * Finds the counterpart of an element in another version of its document. Elements match by tag and
+ * ID, or by tag and position if they have no ID. Valid only while neither document changes.
  */
 final class ElementMatcher {
   private final Map<Element, Map<String, Element>> children = new IdentityHashMap<>();

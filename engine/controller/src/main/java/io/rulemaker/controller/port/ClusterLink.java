@@ -55,9 +55,8 @@ public interface ClusterLink extends AutoCloseable {
   default void lead(boolean leads) {}
 
   /**
-   * Runs one of this leader's actions on the local node once the bus confirms that this member is
-   * still the leader; without that confirmation, the action never runs. A bus that cannot confirm
-   * leadership runs it immediately.
+   * Runs a local action only after the bus confirms that this member is still the leader. A bus
+   * that does not support such confirmation runs the action immediately.
    *
    * @param act may be called on any thread, in submission order; must not block
    */

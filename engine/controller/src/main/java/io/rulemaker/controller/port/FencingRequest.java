@@ -11,8 +11,8 @@ import java.util.List;
  * @param delayMs the initial delay in ms; -1 also disables the delays of the devices (L-30)
  * @param watchdogMs the time after which the target is guaranteed to have been reset by its own
  *     watchdog, in ms; 0 if the watchdog cannot be relied on (L-32)
- * @param devices for {@code on}, the devices that still have to run after another node has run the
- *     others; empty for all devices
+ * @param devices for {@code on}, the devices that a previous fencer could not run; empty to run all
+ *     devices
  */
 public record FencingRequest(
     String target,

@@ -35,7 +35,7 @@ public record OperationRequest(
 
   /** Returns whether the exit code differs from the one expected for this operation. */
   public boolean isUnexpectedExitCode(int exitCode) {
-    // An operator can configure this value, so it is not necessarily a number.
+    // Operators can set op_target_rc, so it is not necessarily a number.
     String expected = meta.getOrDefault("op_target_rc", "0");
     return exitCode != (expected.matches("\\d{1,9}") ? Integer.parseInt(expected) : 0);
   }

@@ -83,8 +83,8 @@ public record FailureForecast(
   }
 
   /**
-   * Returns the impact that this forecast has and the other forecast does not. A service that stops
-   * in the other forecast is not reported as multiple active.
+   * Returns the additional impact of this forecast compared with {@code other}. A service that
+   * stops in the other forecast is not reported as multiple active.
    */
   public FailureForecast beyond(FailureForecast other) {
     return withImpact(

@@ -82,8 +82,8 @@ public record Timeline(
    *
    * @param service the service name, or {@code NAME (promoted)} for its promoted role
    * @param toMs the end time; {@link #ONGOING} if it is still running
-   * @param neededMs the time until which the service was supposed to run on some node; {@link
-   *     #ONGOING} unless the service was stopped on request, deleted or made unmanaged
+   * @param neededMs the time at which the service stopped being required; {@link #ONGOING} unless
+   *     the service was stopped on request, deleted or made unmanaged
    */
   public record RunPeriod(String service, String node, long fromMs, long toMs, long neededMs) {
     public RunPeriod until(long endMs) {

@@ -39,8 +39,8 @@ public final class HistoryWriter {
   }
 
   /**
-   * Returns the unique history that matches the display name, falling back to the resource id.
-   * Returns null if neither has exactly one match.
+   * Looks up a resource's history by display name, then by resource id. Returns null if neither
+   * lookup finds exactly one history.
    */
   private Element existing(Element nodeState, String shownName, String id) {
     List<Element> found = document.histories(nodeState, shownName);

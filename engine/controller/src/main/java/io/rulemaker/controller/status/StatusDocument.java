@@ -72,8 +72,8 @@ public final class StatusDocument {
   }
 
   /**
-   * Returns a node's state (SO-33 step 1). Looks it up by name, then by id, in which case the name
-   * is updated; otherwise creates it.
+   * Returns a node's state (SO-33 step 1). Looks it up by name, then by id, and creates it if there
+   * is no match. A state found by id is renamed.
    */
   public Element nodeState(String name, String id) {
     Element state = findOrCreateState(name, id);
@@ -101,7 +101,7 @@ public final class StatusDocument {
     return state;
   }
 
-  /** Returns whether a state belongs to another configured node. */
+  /** Returns whether a node state has the name of a configured node, so it cannot be reused. */
   private boolean belongsToOtherNode(Element state) {
     return state.has("uname") && nodeIdByName.containsKey(state.get("uname"));
   }

@@ -71,8 +71,8 @@ public final class Disk {
 
   /**
    * Persists a vote in a term. Unlike a {@link #promise}, a vote is withdrawn if the write fails.
-   * No other node relies on it yet, and keeping it would make this member reject the current
-   * leader.
+   * An unpersisted vote has not been sent to any node, and keeping it would make this member reject
+   * the current leader.
    */
   public void vote(long term, Callback callback) {
     MemberDocument promised = withPromise(term);

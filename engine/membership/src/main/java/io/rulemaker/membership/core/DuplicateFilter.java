@@ -8,8 +8,8 @@ import java.util.Set;
 /** Detects requests that the message bus delivers more than once. Not thread-safe. */
 public final class DuplicateFilter {
   /**
-   * The number of requests to remember. Exceeds what a node can receive while a duplicate is in
-   * transit.
+   * The number of requests to remember; more than a node can receive between a request and its
+   * duplicate.
    */
   private static final int CAPACITY = 10_000;
 

@@ -5,10 +5,10 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 
 /**
- * The members whose messages are accepted, according to the newest CIB that this node has or has
- * learned of from another member. Without learning from others, a member that was down during a
- * membership change would ignore a newly added leader. Votes, in contrast, are counted only
- * according to the persisted CIB.
+ * The members whose messages this node accepts. The list comes from the newest known CIB, even if
+ * only another member has that CIB. Otherwise a member that was down during a membership change
+ * would ignore a newly added leader. Votes, in contrast, are counted only according to the
+ * persisted CIB.
  */
 public final class KnownMembers {
   private Members members;
@@ -46,9 +46,9 @@ public final class KnownMembers {
   }
 
   /**
-   * Adopts the member list from a {@code Hello} only if the sender's CIB is strictly newer. Members
-   * with the same CIB may have different lists if the CIB has no list and each member uses its own
-   * file.
+   * Adopts the member list from a {@code Hello} only if the sender's CIB is strictly newer. An
+   * equal version is not enough: if the CIB has no member list, each member reads its own
+   * configuration file, and these files may differ.
    */
   public boolean learn(MemberMessage.Hello hello) {
     return hello.version() != null

@@ -41,9 +41,9 @@ public final class Lease {
   }
 
   /**
-   * Returns the interval between heartbeats, in ms. After the failure timeout is raised, the old
-   * interval is kept for twice the old timeout, so that a follower that misses one heartbeat does
-   * not lose its leader.
+   * Returns the interval between heartbeats, in ms. After the failure timeout is raised, the
+   * shorter interval stays in use for twice the old timeout. Otherwise a follower that missed the
+   * heartbeat with the new value would time out.
    */
   public long heartbeatMs(long nowMs) {
     boolean justRaised = previous.ms() < current.ms() && nowMs - changedMs < 2 * previous.ms();

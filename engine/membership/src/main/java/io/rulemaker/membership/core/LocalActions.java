@@ -51,8 +51,8 @@ public final class LocalActions {
   }
 
   /**
-   * Records the result of an action. The executor responds to every action, even a recurring one
-   * that is cancelled before it first runs.
+   * Records the result of an action. Every action gets a result, even a recurring operation that is
+   * cancelled before its first run.
    *
    * @return the service instance that a fencing targeted; null if it is unknown or the action is
    *     not a fencing

@@ -79,8 +79,7 @@ public final class LocalNode {
   }
 
   /**
-   * Returns how much of {@code dc-deadtime}, the time allowed for other nodes to start, remains, in
-   * ms (L-2).
+   * Returns the remaining time to wait for other nodes to start ({@code dc-deadtime}, L-2), in ms.
    */
   public long remainingDeadtimeMs(Element cib) {
     long deadtimeMs = options(cib).durationMs("dc-deadtime", DEFAULT_DEADTIME_MS);

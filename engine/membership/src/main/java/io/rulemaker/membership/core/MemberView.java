@@ -92,8 +92,8 @@ public final class MemberView {
   }
 
   /**
-   * Adopts the sender's member list if it is newer. If it is older, replies with this member's
-   * list.
+   * Adopts the sender's member list if it is newer, or replies with the local list if the sender's
+   * is older.
    */
   public void handleHello(String sender, MemberMessage.Hello hello) {
     recordInstance(sender, hello.instance());

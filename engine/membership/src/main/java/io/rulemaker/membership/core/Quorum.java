@@ -87,7 +87,7 @@ public final class Quorum {
     return isQuorum(view.members());
   }
 
-  /** Returns whether this member would have quorum with these votes after disaster recovery. */
+  /** Returns whether the given members would form a quorum after disaster recovery. */
   public boolean isQuorumAfterRecovery(Collection<String> present) {
     QuorumCounter recovered = new QuorumCounter(rules, self.settings().quorum());
     recovered.expect(members(), voters());

@@ -14,8 +14,8 @@ import java.util.stream.LongStream;
  */
 public final class TermFilter {
   /**
-   * The maximum amount by which a voter's term may exceed the highest known term. This allows for
-   * 17 billion elections and is a thousandth of the term range.
+   * The maximum amount by which a voter's term may exceed the highest known term. The margin covers
+   * 17 billion elections, yet is only a thousandth of the term range.
    */
   private static final long MAX_VOTER_LEAD = 1L << 40;
 

@@ -40,11 +40,11 @@ public final class Watchdogs {
   }
 
   /**
-   * Records whether the leader reports that it no longer relies on this node's watchdog. This node
-   * cannot infer that from the CIB on its disk, because that CIB may never be committed.
+   * Records whether the leader has released this node from its promise to self-fence. The CIB on
+   * the local disk cannot release the node, because that CIB may never be committed.
    */
   public void released(boolean byLeader) {
-    // An earlier release stays valid under a new leader, which cannot confirm it until it has
+    // Keep an earlier leader's release, because a new leader cannot repeat the release until it has
     // committed a CIB.
     released = byLeader || (released && !isReliedUpon());
   }

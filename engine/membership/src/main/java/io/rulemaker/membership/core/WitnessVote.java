@@ -15,8 +15,8 @@ import java.util.Set;
 
 /**
  * Tracks this member's lease on the witness's vote. The lease is measured from the send time of the
- * last granted request, so it expires on this member before the witness can grant the vote to
- * another member.
+ * last granted request, so the lease expires on this member before the witness can grant the vote
+ * to another member.
  */
 public final class WitnessVote {
   /** The cluster option that names the witness. */
@@ -165,8 +165,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Releases a witness vote that an earlier process of this member still holds. Otherwise, if this
-   * follower failed again, its leader could not get the vote and would lose quorum.
+   * Releases a witness vote that this member acquired before it restarted. Otherwise the leader
+   * could not get the vote if this member failed again, and would lose quorum.
    */
   public void releaseAbandonedVote(WitnessVoteResponse response) {
     if (self.name().equals(response.holder())
@@ -235,8 +235,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns the given members plus the witness, if it has ever responded, whether or not this
-   * member holds its vote.
+   * Returns the given members plus the witness, even if this member does not hold the witness's
+   * vote. Omits a witness that has never responded.
    */
   public Set<String> withKnownWitness(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
@@ -264,8 +264,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns whether the witness refused because it has recorded a CIB version that no write in this
-   * term can supersede.
+   * Returns whether the witness refused its vote because it requires a newer CIB that was written
+   * in this term or a later one.
    */
   public boolean hasNewerCibVersion(long inTerm) {
     return hasResponded(inTerm)
@@ -298,8 +298,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns the witness that should be a voter: the configured witness if it has responded, and the
-   * current witness until then. Returns an empty set if no witness is configured.
+   * Returns the voter name of the configured witness. Returns {@code before} until that witness has
+   * responded, and an empty set if no witness is configured.
    */
   public Set<String> voters(Set<String> before) {
     if (address() == null) {

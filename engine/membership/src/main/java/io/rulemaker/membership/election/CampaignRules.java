@@ -26,7 +26,7 @@ public final class CampaignRules {
    */
   private boolean regrouped;
 
-  /** The nodes whose watchdog waits were restarted by the last re-election to admit a member. */
+  /** The nodes whose watchdog waits were restarted by this leader's last re-election. */
   private List<String> interruptedWaits = List.of();
 
   public CampaignRules(MemberContext member) {
@@ -49,10 +49,10 @@ public final class CampaignRules {
   }
 
   /**
-   * Returns whether the leader of a minority should start a new election instead of admitting a
-   * late voter. If several members are connected, admitting them one at a time would stop the
-   * resources of the first member and fence the last member. Returns true only once until {@link
-   * #allowRegrouping} is called.
+   * Returns whether a leader without quorum should start a new election instead of admitting a
+   * member whose vote arrived late. Admitting several members one at a time would stop the
+   * resources of those admitted before quorum is reached, and fence those not yet admitted
+   * afterwards. Returns true only once until {@link #allowRegrouping} is called.
    */
   public boolean tryRegroup(Term term, String voter, VoteResponse vote) {
     boolean moreConnected =

@@ -17,7 +17,7 @@ public final class Candidacy {
   private static final int MAX_RETRIES = 3;
 
   /**
-   * The maximum time that a candidate waits for members to persist votes that it needs for quorum,
+   * The maximum time to wait for members to persist their votes if quorum depends on those votes,
    * in ms.
    */
   private static final long MAX_DISK_WAIT_MS = 30_000;
@@ -141,9 +141,10 @@ public final class Candidacy {
    * Returns whether the election needs another voting round. A round lasts one lease period. An
    * election normally has one round, or two with a witness so that the witness's vote is renewed.
    *
-   * <p>The number of rounds doubles if a member is slow or was asked late, to avoid fencing it, or
-   * if a quorum is connected but has not voted yet. Further rounds follow while the followers of a
-   * failed leader are still switching over, or while votes needed for quorum are being persisted.
+   * <p>The number of rounds doubles if a quorum is connected but has not voted yet, or if a member
+   * is slow or was asked late and would otherwise be fenced. Further rounds follow while the
+   * followers of a failed leader are still switching over, or while votes needed for quorum are
+   * being persisted.
    */
   private boolean needsAnotherRound(Election election) {
     int usual = witness.address() == null ? 1 : 2;
@@ -159,8 +160,8 @@ public final class Candidacy {
 
   /**
    * Returns whether more members may be about to appear in the view. A member that has just
-   * reconnected discovers the others one at a time. If it led the first few as a minority, it would
-   * stop their resources unnecessarily.
+   * reconnected discovers the others one at a time. If it became leader before discovering a
+   * quorum, it would stop its followers' resources unnecessarily.
    */
   private boolean mayMissMembers(Election election) {
     return viewGrewMs > self.nowMs() - self.leaseMs()

@@ -180,14 +180,14 @@ public final class Election {
     return defendsQuorum() && followers().containsAll(incumbents) && hasQuorum();
   }
 
-  /** Returns whether a member had less than a whole round to respond. */
+  /** Returns whether a member connected during this round, and so had less time to vote. */
   boolean hasLateVoteRequest() {
     return hasLateVoteRequest;
   }
 
   /**
-   * Returns whether a follower of a lost leader voted for this candidate in this round, while other
-   * followers have not yet.
+   * Returns whether the followers of a lost leader are still switching to this candidate: at least
+   * one voted in this round, and others have not voted yet.
    */
   boolean areFollowersDefecting() {
     return memberDefected && !loyalMembers.isEmpty();

@@ -36,9 +36,9 @@ import java.util.function.Predicate;
  * The initial state of a new leader: the newest configuration among its voters, and the best copy
  * of each node's status (L-5).
  *
- * <p>For a follower, the best copy is the newest one made under the leader that the follower last
- * followed, because no member can have more recent information. For any other node, the best copy
- * is the most recently confirmed copy. A follower without a status has just started and is probed.
+ * <p>For a follower, the best copy is the newest one from the term of that follower's previous
+ * leader, which was the last leader to receive its reports. For any other node, the best copy is
+ * the most recently confirmed copy. A follower without a status has just started and is probed.
  */
 public final class Takeover {
   private final LocalNode self;
@@ -115,9 +115,10 @@ public final class Takeover {
   }
 
   /**
-   * Returns whether a leader with quorum may ignore a minority's status of an absent member. A
-   * member can only have started resources if the newest CIB lists it as possibly active. An
-   * unlisted member that has rebooted into a minority therefore need not be fenced again.
+   * Returns whether a leader with quorum may ignore what an inquorate partition recorded about an
+   * absent member. A member can only have started resources if the newest CIB lists it as possibly
+   * active. An unlisted member that has rebooted into a minority therefore need not be fenced
+   * again.
    */
   public static boolean isIrrelevant(
       Quorum quorum, Element cib, StatusSnapshot source, String member) {
@@ -174,8 +175,8 @@ public final class Takeover {
   }
 
   /**
-   * Finds the nodes that may be running resources because the CIB lists them, regardless of the
-   * status. If no member has a status, the whole cluster was restarted and an unreachable node may
+   * Classifies the nodes that the CIB lists as possibly active, regardless of what the status
+   * shows. If no member has a status, the whole cluster was restarted and an unreachable node may
    * not have started yet. The startup-fencing option then determines whether that node counts as
    * lost.
    */
@@ -305,14 +306,16 @@ public final class Takeover {
     return new Event.MembershipChanged(self.name(), joined, lost, left, quorate, histories);
   }
 
-  /** Returns the last report of each executor that an earlier leader acknowledged. */
+  /** Returns, for each executor, the last report that an earlier leader acknowledged. */
   public List<ReportAck> acknowledgedExecutorReports() {
     return executorStatusCopy.acknowledgements().stream()
         .filter(each -> !view.isMember(each.node()))
         .toList();
   }
 
-  /** Returns the last report of each follower and executor that an earlier leader acknowledged. */
+  /**
+   * Returns, for each follower and executor, the last report that an earlier leader acknowledged.
+   */
   public List<ReportAck> acknowledgedReports() {
     List<ReportAck> all = new ArrayList<>(acknowledgedReports);
     all.addAll(acknowledgedExecutorReports());

@@ -31,9 +31,9 @@ import java.util.List;
  * accepted, so that it rejects earlier leaders even after a restart.
  *
  * <p>Without a leader, its resources keep running. After a timeout it applies the {@code
- * no-quorum-policy} received from the last leader. If it is asked to shut down after that timeout,
- * it stops its resources and exits. It reports a clean shutdown only if it is certain that no
- * resource is running.
+ * no-quorum-policy} received from the last leader. If it receives a shutdown request while it has
+ * no leader and the timeout has expired, it stops its resources and exits. It reports a clean
+ * shutdown only if it is certain that no resource is running.
  */
 public final class ExecutorNode implements Participant {
   /** The attribute of the stored document that records whether the cluster unfences nodes. */
@@ -270,8 +270,8 @@ public final class ExecutorNode implements Participant {
   }
 
   /**
-   * Handles a heartbeat. Accepts the sender as leader only if it has quorum, which at most one
-   * connected leader does.
+   * Handles a heartbeat. Accepts the sender as leader only if it has quorum. At most one connected
+   * leader can have quorum.
    */
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {

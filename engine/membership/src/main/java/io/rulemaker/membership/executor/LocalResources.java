@@ -91,8 +91,8 @@ final class LocalResources {
   }
 
   /**
-   * Passes an action to the resource agents. Ignores duplicates, which would never get a result and
-   * would stay pending.
+   * Passes an action to the resource agents. Ignores a duplicate, because it would get no second
+   * result and would stay pending forever.
    */
   void perform(PerformOperation action) {
     if (received.isNew(action)) {

@@ -257,8 +257,9 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Returns whether an executor was fenced and has not registered since. Its connection resource
-   * fails as a result, which must not cause a second fencing. Members have no connection resource.
+   * Returns whether an executor was fenced and has not registered since. Fencing makes the
+   * executor's connection resource fail, and that failure must not cause a second fencing. Always
+   * false for members.
    */
   public boolean isDown(String executor) {
     return down.contains(executor);

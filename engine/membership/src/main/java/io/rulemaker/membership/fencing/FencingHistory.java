@@ -25,7 +25,7 @@ public final class FencingHistory {
 
   private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
 
-  /** The maximum interval between two leaders' reports of the same fencing, in ms. */
+  /** Entries from two leaders at most this many ms apart count as the same fencing. */
   private static final long DUPLICATE_WINDOW_MS = 2_000;
 
   public static final String CLUSTER = "the cluster";
@@ -96,7 +96,6 @@ public final class FencingHistory {
     add(event.request(), EARLIER_LEADER, event.result(), 0, null, null);
   }
 
-  /** Adds the operator's confirmation that a node is down. */
   void confirmed(String target) {
     add(new Fencing(target, "off", "operator", self.wallMs(), "confirmed", "", 0));
   }

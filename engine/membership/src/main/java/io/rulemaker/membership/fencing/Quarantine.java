@@ -20,7 +20,7 @@ final class Quarantine {
     restartedMs.put(node, nowMs);
   }
 
-  /** Returns whether a node must not join while these fencings wait for watchdogs. */
+  /** Returns whether a node must not join, given the pending watchdog fencings. */
   boolean excludes(String node, List<PendingFencing> waits, long nowMs) {
     Long lastMs = restartedMs.get(node);
     if (lastMs != null && nowMs - lastMs < CRASH_LOOP_MS) {

@@ -37,8 +37,8 @@ final class Acknowledgements {
   }
 
   /**
-   * Schedules an acknowledgement. Acknowledgements are batched, because the executor waits half a
-   * lease period before it resends a report.
+   * Schedules an acknowledgement. Acknowledgements are batched; the short delay is harmless because
+   * an executor resends a report only after half a lease period.
    */
   void scheduleAcknowledgement(String node) {
     // A report proves that the executor received the probe request.

@@ -136,9 +136,10 @@ final class ActionDispatcher {
   }
 
   /**
-   * Rejects all deferred actions because a new decision is due. For an absent executor, reports
-   * that it has left instead. A rejection would clear the history of its resources, which cannot be
-   * probed there, so they could be started elsewhere while still running.
+   * Rejects all deferred actions because a new decision is due. Actions for an absent executor are
+   * not rejected; the executor is reported as having left instead. A rejection would clear resource
+   * history that no probe can rebuild, so a running resource could be started a second time
+   * elsewhere.
    */
   void withdrawDeferred() {
     List<PerformOperation> actions = router.drainAll();

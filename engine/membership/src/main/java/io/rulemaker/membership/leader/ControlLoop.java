@@ -25,8 +25,8 @@ import java.util.List;
 
 /**
  * Passes events to the leader's controller, executes its effects, and resumes the work that those
- * effects unblock. The components that it calls return any further events instead of calling back,
- * so all recursion of a leader is in this class.
+ * effects unblock. Other components return follow-up events instead of calling back, so this is the
+ * only class that re-enters the controller.
  */
 public final class ControlLoop {
   private final LocalNode self;
@@ -43,7 +43,7 @@ public final class ControlLoop {
   private final ExecutorShutdowns shutdowns;
   private final ProbedExecutors probed;
 
-  /** The permissions to leave that are held back until no voter change is due. */
+  /** The {@code LetLeave} effects that are deferred until all voter changes are complete. */
   private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
 
   ControlLoop(
@@ -214,8 +214,8 @@ public final class ControlLoop {
   }
 
   /**
-   * Switches to the configured failure timeout. Must run after the controller has received the new
-   * configuration, from which it derives watchdog waits.
+   * Switches to the configured failure timeout. The controller must receive the new configuration
+   * first, because it derives watchdog wait times from the failure timeout.
    */
   private void applyFailureTimeout() {
     FailureTimeout timeout = self.failureTimeout(control.cib());

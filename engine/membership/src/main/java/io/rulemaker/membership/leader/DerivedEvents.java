@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Updates deferred events to match the leader's current state, and adds the events that they imply,
- * just before the controller receives them.
+ * Prepares events just before the controller receives them: corrects the quorum flag of deferred
+ * membership events, and adds the events that follow from fencing an executor.
  */
 record DerivedEvents(
     Term term, RegisteredExecutors registered, ExecutorActionRouter router, NodeRegistry registry) {
-  /** Returns the events together with those that they imply for fenced executors. */
+  /** Returns the given events, plus loss events for fenced executors that had not registered. */
   List<Event> addTo(List<Event> events) {
     List<Event> all = new ArrayList<>();
     for (Event event : events) {

@@ -21,7 +21,8 @@ import java.util.TreeSet;
 
 /**
  * Routes actions to executors. An action is sent to its executor, or queued until the executor
- * registers. If the executor is no longer awaited, the controller is notified that it left.
+ * registers. If the leader stops waiting for the executor, the controller is notified that the
+ * executor has left.
  */
 final class ExecutorActionRouter {
   private static final String TIMER = "executor ";
@@ -34,7 +35,7 @@ final class ExecutorActionRouter {
   /** The actions queued for each executor until it registers. */
   private final Map<String, List<PerformOperation>> queued = new HashMap<>();
 
-  /** Deferred attempts to connect to awaited executors, which would fail if dispatched now. */
+  /** The starts of connection resources that are deferred until their executor is connected. */
   private final Map<String, List<PerformOperation>> attempts = new HashMap<>();
 
   ExecutorActionRouter(LeaderContext leader) {
@@ -104,8 +105,8 @@ final class ExecutorActionRouter {
   }
 
   /**
-   * Schedules the response to an absent executor's actions for a later step. An immediate response
-   * could cause a tight loop, because the next decision may repeat the action.
+   * Sets a timer to drop the actions for an absent executor. Dropping them immediately could cause
+   * a tight loop, because the next decision may repeat them.
    */
   private void deferResponse(String node) {
     out.timer(TIMER + node, self.leaseMs() / 2);

@@ -208,9 +208,9 @@ public final class Executors {
   }
 
   /**
-   * Handles connected executors that have not registered, for example because of a full disk, and
-   * whose resources are unknown. Such an executor blocks all starts, so it is fenced if startup
-   * fencing is enabled. Otherwise the operator is notified.
+   * Handles unprobed executors that are connected but fail to register, for example because of a
+   * full disk. Such an executor blocks all resource starts, so it is fenced if startup fencing is
+   * enabled. Otherwise the operator is notified.
    */
   private void abandonUnprobed() {
     List<Event> losses = new ArrayList<>();
@@ -240,7 +240,7 @@ public final class Executors {
     return new Event.RemoteLost(node, false);
   }
 
-  /** Makes an executor whose status was discarded probe the resources that it started. */
+  /** Asks an executor to probe the resources it started, because its status was discarded. */
   void requestProbe(String node) {
     acknowledgements.send(node, true);
   }

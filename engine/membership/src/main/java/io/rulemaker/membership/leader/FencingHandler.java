@@ -67,9 +67,9 @@ final class FencingHandler {
 
   /**
    * Records a fencing that an earlier leader initiated and returns whether its result is valid. The
-   * result is invalid if the target is connected or has restarted since. Such a node is fenced
-   * again if it is lost. A watchdog reset is never valid here, because later leaders may have kept
-   * the target active.
+   * result is invalid if the target is connected or has restarted since. An inherited watchdog
+   * result is always invalid, because the target may have kept feeding its watchdog under a later
+   * leader.
    */
   boolean recordInheritedFencing(FencingFinished event, String targetInstance) {
     fencings.history().recordInherited(event);

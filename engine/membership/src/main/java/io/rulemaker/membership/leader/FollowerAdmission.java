@@ -130,9 +130,9 @@ public final class FollowerAdmission {
   }
 
   /**
-   * Sends the status to a new follower once the status includes that node's own history. An earlier
-   * status could describe a previous run of the node's service, and the node could become leader
-   * with stale data.
+   * Sends the status to a new follower once the status includes that node's own history. A status
+   * sent earlier could describe the node's previous service instance, and the node would use that
+   * stale data if it became leader.
    */
   private void introduce(String node) {
     term.followers().markIntroduced(node);

@@ -31,8 +31,9 @@ record JoinEvaluation(
     String node,
     VoteResponse vote) {
   /**
-   * Returns whether the joining node has state that requires a new election: a newer configuration,
-   * or a more reliable status of some node that is neither a follower nor being fenced.
+   * Returns whether admitting the node requires a new election. That is the case if the node has a
+   * newer configuration than the leader, or a more recently confirmed status of an absent node that
+   * is not being fenced.
    */
   boolean needsNewTerm(List<String> beingFenced) {
     if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
@@ -63,7 +64,10 @@ record JoinEvaluation(
     return known == null || NodeSnapshot.BY_CONFIRMATION.compare(copy, known.copy()) > 0;
   }
 
-  /** Returns whether the vote lacks the node's status because it answers an earlier request. */
+  /**
+   * Returns whether the vote omits the node's status although the leader needs it. This happens if
+   * the vote answers an earlier vote request.
+   */
   boolean lacksStatus() {
     return vote.statusTerm() > 0 && vote.statusTerm() != term.number() && vote.status() == null;
   }

@@ -212,7 +212,7 @@ public record Leadership(
     return context.registry().leaveRequests().has(member().self().name());
   }
 
-  /** Returns whether this node is ready to leave, and another member may take over. */
+  /** Returns whether this node has completed its shutdown and may hand over the leadership. */
   public boolean isHandingOver() {
     return context.registry().leaveRequests().canExit();
   }

@@ -81,8 +81,9 @@ public final class Partition {
   }
 
   /**
-   * Handles the confirmation that a node is down. If no other node may be running resources, the
-   * startup wait for all members ends ({@code two_node}, {@code wait_for_all}).
+   * Handles the confirmation that a node is down. Once all absent members are known to be down,
+   * quorum no longer requires that all members have been seen ({@code two_node}, {@code
+   * wait_for_all}).
    */
   void confirmedDown() {
     if (registry.othersAreDown()) {
@@ -128,7 +129,6 @@ public final class Partition {
     term.broadcastHeartbeat();
   }
 
-  /** Removes a fenced node from the followers. */
   void removeFenced(String node) {
     term.followers().remove(node);
     registry.forget(node);
@@ -136,9 +136,9 @@ public final class Partition {
   }
 
   /**
-   * Removes followers that were lost or have left, and notifies the controller. Quorum is recounted
-   * first, because the membership event reports it. That event is queued ahead of all other
-   * deferred work, and {@code catchUp} comes last because it runs that work.
+   * Removes followers that were lost or have left, and notifies the controller. The order matters:
+   * quorum is recounted before the membership event is built, and that event is queued before
+   * {@code catchUp} runs the deferred work.
    */
   private void drop(List<String> nodes) {
     List<String> lost = new ArrayList<>(nodes);

@@ -18,9 +18,9 @@ import java.util.Map;
  * the executor can determine what is running from its own actions, and may shut down without a
  * leader if nothing is running.
  *
- * <p>An executor is fully probed when a transition completes that was computed while the executor
- * was online, because such a transition includes all missing probes. A new instance needs another
- * decision, because its first report makes the leader discard the node's history.
+ * <p>A transition that is computed while an executor is online includes all of its missing probes,
+ * so the executor is fully probed once that transition completes. A restarted executor must be
+ * probed again, because its first report makes the leader discard its history.
  */
 final class ProbedExecutors {
   private static final String TIMER = "probed executors";

@@ -12,7 +12,7 @@ import io.rulemaker.membership.lease.Term;
  *
  * <p>Such a follower may have lost a change that it helped to commit. The leader's CIB contains
  * every committed change once a quorum of the other members has persisted that CIB in this term. A
- * follower that has persisted this CIB can therefore no longer cause a change to be lost.
+ * follower that has persisted this CIB may therefore vote again.
  */
 record Readmission(
     Outbox out,

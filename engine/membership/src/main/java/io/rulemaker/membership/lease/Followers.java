@@ -40,8 +40,8 @@ public final class Followers {
   }
 
   /**
-   * Adds a follower. The lease is counted from the vote request, because the vote may have been
-   * delayed and the follower may have voted for another leader since.
+   * Adds a follower. The lease starts when the vote was requested, not when it arrived: the vote
+   * may have been delayed, and the follower may have voted for another leader since.
    *
    * @param requestedMs a time no later than when this leader requested that vote
    */
@@ -115,7 +115,7 @@ public final class Followers {
     return names;
   }
 
-  /** Returns the followers that joined before this time and have answered no later request. */
+  /** Returns the followers that joined before this time and answered no request sent since. */
   List<String> silentSince(long sinceMs) {
     List<String> silent = new ArrayList<>(all.keySet());
     silent.removeAll(respondedSince(sinceMs));

@@ -89,7 +89,9 @@ public final class Heartbeats {
     }
   }
 
-  /** Requests the vote of a member immediately, unless its given instance is already a follower. */
+  /**
+   * Requests a member's vote immediately, unless the given service instance is already a follower.
+   */
   public void invite(String node, String instance) {
     if (!instance.equals(followers.instance(node))) {
       voteRequestedAtMs.remove(node);
@@ -108,8 +110,8 @@ public final class Heartbeats {
 
   /**
    * Returns the followers that have been silent for 1.5 lease periods. Returns none if the leader
-   * was itself paused for a lease period. Also returns none if the lease period has just changed,
-   * because the last responses may date from a longer period.
+   * was itself paused for a lease period. Also returns none just after the lease period has
+   * changed, because the previous heartbeat interval may have been longer.
    */
   public List<String> unresponsiveFollowers() {
     long sinceMs = self.nowMs() - self.leaseMs() * 3 / 2;

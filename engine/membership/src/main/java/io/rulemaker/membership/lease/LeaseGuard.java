@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Defers a leader's work while its lease is in doubt, because another member may have become
- * leader. {@link Term} determines when the lease is in doubt.
+ * Defers a leader's work while its lease is in doubt (possibly expired), because another member may
+ * have become leader. {@link Term} determines when the lease is in doubt.
  *
  * <p>The same work is deferred while a decision is being computed, because the decision reads the
  * status, which must not change in the meantime. Heartbeats, follower tracking and CIB replication
@@ -68,7 +68,7 @@ public final class LeaseGuard {
     }
   }
 
-  /** Queues events about lost nodes ahead of all other deferred work. */
+  /** Queues node-loss events ahead of all other deferred work. */
   public void enqueueFirst(List<Event> events) {
     deferredEvents.addAll(events);
   }

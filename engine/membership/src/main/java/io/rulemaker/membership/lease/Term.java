@@ -140,9 +140,9 @@ public final class Term {
 
   /**
    * Defers work until a quorum has answered a new heartbeat, or for one lease period if this leader
-   * has no quorum. A leader whose own link has failed loses its followers one at a time. Without
-   * this delay, it would fence the first lost follower using the votes of the others, or stop the
-   * resources of the last follower for lack of quorum.
+   * has no quorum. This protects against a failure of the leader's own network link, which makes
+   * its followers disappear one at a time. Without the delay, the leader would fence the first
+   * follower to disappear, or stop the resources of the last one for lack of quorum.
    */
   public void revalidateLease() {
     revalidatedMs = self.nowMs();
@@ -159,8 +159,8 @@ public final class Term {
   }
 
   /**
-   * Ends the suspension if a response has confirmed the lease. Returns true if the suspension
-   * ended.
+   * Stops deferring work if a quorum has confirmed the lease. Returns true if the leader was
+   * suspended and may now resume.
    */
   public boolean resumeIfConfirmed() {
     boolean resume = guard.isSuspended() && isConfirmed();
@@ -172,8 +172,8 @@ public final class Term {
   }
 
   /**
-   * Ends the suspension if this leader has no quorum and therefore needs no lease. Returns true if
-   * the suspension ended.
+   * Stops deferring work if this leader has no quorum and therefore needs no lease. Returns true if
+   * the leader was suspended and may now resume.
    */
   public boolean resumeIfMinority() {
     boolean resume = guard.isSuspended() && !quorate;

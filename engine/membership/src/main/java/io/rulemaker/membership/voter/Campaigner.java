@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts and abandons elections. This class never concludes an election and calls no leader
- * handlers, so a leader can safely use it in the middle of a step.
+ * Starts and abandons elections. This class never concludes an election or calls back into the
+ * leader, so a leader can safely use it in the middle of a step.
  */
 final class Campaigner implements Reelection {
   /** How long an isolated member waits before it applies no-quorum-policy, in lease periods. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * Executes the operator's decision to continue from this member's configuration, even though that
  * configuration may lack acknowledged changes. The CIB is persisted again in a much higher term, so
- * that it supersedes the lost history, which a witness or an absent member may still hold.
+ * that it supersedes any newer version that the witness or an absent member may still hold.
  */
 record DisasterRecovery(
     LocalNode self,

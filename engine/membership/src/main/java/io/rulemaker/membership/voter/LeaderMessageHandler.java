@@ -59,8 +59,8 @@ final class LeaderMessageHandler {
   }
 
   /**
-   * Cancels a pending departure, because the candidate that this member voted for does not know
-   * about it.
+   * Withdraws this node's leave request after it votes for a candidate, because the candidate has
+   * not seen the request.
    */
   void cancelDeparture() {
     departing = false;
@@ -86,8 +86,8 @@ final class LeaderMessageHandler {
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     out.timer(Timers.LEASE, self.leaseMs() + 1);
     if (heartbeat.allMembersSeen() && disk.version().compareTo(heartbeat.version()) >= 0) {
-      // Adopt the flag only with an up-to-date configuration. Otherwise this member could later
-      // have quorum alone and continue from a stale configuration.
+      // Accept allMembersSeen only if the local configuration is up to date. Otherwise this member
+      // could later have quorum alone and continue from a stale configuration.
       quorum.counter().recordAllMembersSeen();
     }
     out.send(

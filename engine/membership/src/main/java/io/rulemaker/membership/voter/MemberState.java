@@ -14,8 +14,8 @@ sealed interface MemberState {
   /**
    * The member has voted for a candidate, and waits for a heartbeat that lists it as a follower.
    *
-   * @param incumbent the previous state, if the candidate is the quorate leader that this member
-   *     followed until it voted; otherwise null
+   * @param incumbent the previous follower state, if this member is re-electing its current leader
+   *     and that leader has quorum; otherwise null
    */
   record Voted(String candidate, Follower incumbent) implements MemberState {}
 

@@ -36,8 +36,8 @@ record MessageHandler(
     if (!view.isMember(sender)
         && !(view.executors().contains(sender) && MemberMessage.isAllowedFromExecutor(message))) {
       if (message instanceof MemberMessage.Heartbeat) {
-        // The sender is not in this member's list. If it was added, another member replies with the
-        // new list. If it was removed, this member's Hello tells it so.
+        // The sender is not a known member. Exchange member lists, so that either this member
+        // learns that the sender was added, or the sender learns that it was removed.
         view.sendHello(view.others());
         view.sendHello(List.of(sender));
       }
@@ -86,9 +86,9 @@ record MessageHandler(
   }
 
   /**
-   * If the sender is an instance that a fence device has already fenced, tells it to exit. Returns
-   * true if its message must be ignored. After storage fencing the instance still runs its
-   * resources. If it rejoined, it would be unfenced and two nodes would write to the storage.
+   * Tells a sender to exit if its service instance has already been fenced. Returns true if the
+   * message must be ignored. A node keeps running after storage fencing, so letting it rejoin would
+   * unfence it and allow two nodes to write to the storage.
    */
   private boolean rejectsFenced(String sender, Message message) {
     String claimedInstance =
@@ -104,7 +104,7 @@ record MessageHandler(
       return false;
     }
     out.send(sender, new MemberMessage.FencedInstance(disk.latest().promised(), sender, instance));
-    // Keep a message that names no instance, because a newer instance may have sent it.
+    // A message without an instance ID is still processed: a restarted service may have sent it.
     return claimedInstance != null;
   }
 

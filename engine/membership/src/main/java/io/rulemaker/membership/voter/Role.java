@@ -67,8 +67,8 @@ final class Role {
   }
 
   /**
-   * Checks at the start of each step that the leader's lease is still valid, whether this member
-   * leads or follows.
+   * Checks that the leader's lease is still valid. Runs at the start of each step, on leaders and
+   * followers alike.
    */
   void beginStep() {
     if (state.follower() != null && self.nowMs() > state.follower().untilMs()) {

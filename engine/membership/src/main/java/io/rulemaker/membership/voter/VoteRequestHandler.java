@@ -91,9 +91,9 @@ final class VoteRequestHandler {
   }
 
   /**
-   * Returns the follower state for the leader that this member supports against other candidates,
-   * or null. The support continues during that leader's re-election, so that a flapping member
-   * cannot take over.
+   * Returns the follower state that makes this member reject other candidates, or null if it has no
+   * leader. The state stays valid during the leader's re-election, so that a flapping member cannot
+   * take over.
    */
   private Follower supportedLeader() {
     if (state.current() instanceof Voted voted && voted.incumbent() != null) {
@@ -106,8 +106,9 @@ final class VoteRequestHandler {
   }
 
   /**
-   * Returns whether a request comes from a minority leader while a connected quorum has not yet had
-   * time to replace its lost leader. Joining that minority would stop this member's resources.
+   * Returns whether to reject an inquorate leader's request because this member has only just lost
+   * its own leader and can still reach a quorum. Joining the inquorate partition would stop this
+   * member's resources.
    */
   private boolean isPrematureMinority(String candidate, VoteRequest request) {
     Heartbeat heartbeat = heartbeats.get(candidate);

@@ -66,7 +66,7 @@ class QuorumStateTest {
   }
 
   @Test
-  void rejectsFollowingLeaderWithoutVotingForIt() {
+  void rejectsTransitionToFollowerOfLeaderItDidNotVoteFor() {
     QuorumState state = after(List.of(VOTED));
 
     assertThrows(IllegalStateException.class, () -> state.transitionTo(followerOf("n2")));

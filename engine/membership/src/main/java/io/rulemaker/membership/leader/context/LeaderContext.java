@@ -18,7 +18,7 @@ import io.rulemaker.membership.status.StatusPublisher;
 
 /**
  * A leader's term, its controller, and what it knows about the nodes. Like {@link MemberContext},
- * this is a parameter object for constructors; only the leadership itself keeps it.
+ * this is a parameter object for constructors; only {@code Leadership} keeps a reference to it.
  */
 public record LeaderContext(
     MemberContext member,

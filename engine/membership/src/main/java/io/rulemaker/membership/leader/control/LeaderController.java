@@ -176,8 +176,8 @@ public final class LeaderController {
   }
 
   /**
-   * Records the policy set of a decision that has been running for a full lease period, in case the
-   * set crashes the service.
+   * If a decision has been running for a full lease period, records its policy set so that the next
+   * leader can disable the set after a crash.
    */
   public void checkDecisionTime() {
     if (controller.decides() && self.nowMs() - requestedMs >= self.leaseMs()) {
@@ -191,8 +191,8 @@ public final class LeaderController {
 
   /**
    * Handles a failed decision. If the decision used user policies, it is retried immediately with
-   * an earlier policy set. If it used only the built-in policies, nothing changes and the
-   * controller retries later.
+   * an earlier policy set. If it used only the built-in policies, the controller retries after a
+   * delay.
    *
    * @return whether the decision is retried immediately
    */

@@ -27,8 +27,7 @@ public final class PolicySetSelector {
   private static final int MAX_BACKOFF_DOUBLINGS = 10;
 
   /**
-   * The maximum number of failures of a policy set for which a cleanup still ends the backoff
-   * early.
+   * Once a policy set has failed more than this many times, a cleanup no longer ends its backoff.
    */
   private static final int MAX_MANUAL_RETRIES = 3;
 
@@ -111,9 +110,9 @@ public final class PolicySetSelector {
   }
 
   /**
-   * Ends the backoff of the newest policy set after an operator's cleanup. A set that has failed
-   * often must still wait. Otherwise a script that runs cleanups continuously would prevent all
-   * decisions.
+   * Ends the backoff of the newest policy set after an operator's cleanup. Has no effect on a set
+   * that has failed repeatedly, because a script that runs cleanups continuously would otherwise
+   * prevent all decisions.
    */
   public void retryNewest() {
     SetAside last = known.setAside(newestSet());

@@ -19,9 +19,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Buffers the latest steps of a leader's controller for clients that record them. Nothing is
- * buffered if no client has polled recently. The start of a leadership is always buffered for a
- * while, because a client that was recording the previous leader needs time to reconnect.
+ * Buffers the latest controller steps for clients that are making a recording. Nothing is buffered
+ * if no client has polled recently. The start of a leadership is always buffered for a while,
+ * because a client that was recording the previous leader needs time to reconnect.
  */
 public final class StreamRecorder {
   /** How long a line is retained, and how long recording continues after the last poll, in ms. */

@@ -14,11 +14,11 @@ import java.util.Map;
  * Delays a new leader's start actions until the state of the executors is known. The previous
  * leader may be isolated from the members for up to one lease period without noticing. During that
  * time it may start a resource on an executor without any member knowing. An executor that has
- * accepted the new leader rejects actions from the old leader and reports what it has done.
- * Therefore nothing is started anywhere until every previously online executor has accepted the new
- * leader, or is unreachable and will be fenced.
+ * accepted the new leader rejects actions from the old leader and reports the actions that it has
+ * executed. Therefore nothing is started anywhere until every previously online executor has
+ * accepted the new leader, or is unreachable and will be fenced.
  *
- * <p>If all members were restarted, none has a record of what the executors are running. Each
+ * <p>If all members were restarted, no member has a record of what the executors are running. Each
  * resource then waits until it has been probed on all executors.
  *
  * <p>An executor that is connected but does not accept the leader, because its disk is full or its
@@ -102,7 +102,6 @@ public final class StartBarrier {
     return due;
   }
 
-  /** Removes and returns all deferred actions. */
   public List<PerformOperation> drainAll() {
     List<PerformOperation> actions = List.copyOf(held);
     held.clear();

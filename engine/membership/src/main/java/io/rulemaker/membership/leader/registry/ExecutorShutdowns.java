@@ -27,7 +27,8 @@ import java.util.Set;
  * Handles the graceful shutdown of executors: their resources are moved first, then their
  * connections are stopped. A shutdown starts only once the executor has been probed and its
  * connection is running. Otherwise its resources would be started elsewhere while still running
- * there, or it would be fenced because nothing can be stopped on it.
+ * there, or the executor would be fenced because its resources cannot be stopped without a
+ * connection.
  */
 public final class ExecutorShutdowns {
   private final Outbox out;
@@ -62,7 +63,7 @@ public final class ExecutorShutdowns {
     this.unprobed = unprobed;
   }
 
-  /** Resumes a shutdown that a newly registered executor requested from an earlier leader. */
+  /** Resumes a newly registered executor's shutdown if it began under an earlier leader. */
   public void recordRegistration(String node) {
     if (control.nodesShuttingDown().contains(node)) {
       term.whenLeaseValid(() -> recordLeaving(node));
@@ -95,8 +96,7 @@ public final class ExecutorShutdowns {
   }
 
   /**
-   * Removes an executor from the deferred shutdowns if its shutdown can begin now. Returns true in
-   * that case.
+   * Returns whether an executor's deferred shutdown can begin now, and if so stops deferring it.
    */
   public boolean resumeIfReady(String node) {
     boolean ready = isReady(node);

@@ -38,8 +38,8 @@ public final class LeaveRequestTracker {
   }
 
   /**
-   * Returns whether a node has sent a {@code LeaveRequest}, so it neither counts as lost nor has to
-   * be listed in the CIB.
+   * Returns whether a node has sent a {@code LeaveRequest}. Such a node never counts as lost and
+   * need not be listed as possibly active.
    */
   public boolean has(String node) {
     return nodes.contains(node);

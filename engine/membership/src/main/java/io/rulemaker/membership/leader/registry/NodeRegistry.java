@@ -18,8 +18,8 @@ import java.util.TreeSet;
 /**
  * Tracks the nodes that may be running resources. The persisted CIB lists each such node ({@link
  * PossiblyActiveNodes}) from before its first action until the node is known to be down. The next
- * leader obtains that CIB from a member of the quorum, so it learns of these nodes even if all
- * members with a status for them have failed.
+ * leader obtains that CIB from a member of the quorum, so it knows which nodes to fence even if
+ * every copy of the status was lost.
  */
 public final class NodeRegistry {
   private final MemberView view;
@@ -108,8 +108,8 @@ public final class NodeRegistry {
 
   /**
    * Returns whether a node may be running resources: it is a member, or an executor that has been
-   * connected and is not known to be down. A configured connection is not sufficient, because that
-   * machine may belong to another cluster.
+   * connected and is not known to be down. A connection resource in the configuration is not
+   * sufficient, because the machine that it names may belong to another cluster.
    */
   public boolean mayRunResources(String name) {
     return view.isMember(name) || registered.has(name) || committed.activeNodes().contains(name);

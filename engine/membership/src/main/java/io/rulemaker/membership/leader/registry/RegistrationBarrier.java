@@ -68,7 +68,6 @@ public final class RegistrationBarrier {
     return actions;
   }
 
-  /** Removes and returns all deferred actions. */
   public List<PerformOperation> drainAll() {
     List<PerformOperation> actions = deferred.values().stream().flatMap(List::stream).toList();
     deferred.clear();

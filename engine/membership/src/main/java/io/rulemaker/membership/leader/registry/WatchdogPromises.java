@@ -128,7 +128,7 @@ public final class WatchdogPromises {
     return Optional.ofNullable(watchdog.canBothBeQuorate() ? null : latest.get(node));
   }
 
-  /** Collects the promises of new followers now, before their first resources start. */
+  /** Sends a heartbeat now, so that new followers report their promises before resources start. */
   public void collectFromNewFollowers() {
     if (watchdog.isReliedUpon()) {
       out.timer(Timers.HEARTBEAT, 1);
@@ -157,8 +157,8 @@ public final class WatchdogPromises {
   }
 
   private Optional<Event> update(String node, Optional<WatchdogPromise> promise) {
-    // Without watchdog fencing, drop the promise, because a lost node may already have been
-    // released from it.
+    // Drop the promise while watchdog fencing is disabled, because the node may already have
+    // disarmed its watchdog.
     Optional<WatchdogPromise> wanted =
         control.controller().ignoresWatchdogs() ? Optional.empty() : promise;
     if (wanted.equals(control.controller().watchdogPromise(node))) {

@@ -36,7 +36,7 @@ final class ConfigurationChange {
    */
   long undoAfterMs;
 
-  /** The policies that all members confirmed they can use; null if no check has been made. */
+  /** The new policies that passed the check on all members; null before that check. */
   Element agreed;
 
   /** The voters after this change is committed; null if unchanged. */

@@ -52,7 +52,6 @@ public final class MemberChanges {
     this.registered = leader.registered();
   }
 
-  /** Adds members or changes their addresses. */
   public void add(List<Command.MemberAddress> addresses, Consumer<Reply> client) {
     Map<String, List<String>> wanted = new TreeMap<>();
     for (Command.MemberAddress member : addresses) {
@@ -69,9 +68,9 @@ public final class MemberChanges {
   }
 
   /**
-   * Returns whether a name belongs to an executor that may be running resources. Being listed as a
-   * node is not sufficient: a host that was added as a member and became a follower may be running
-   * resources even though that change was lost, and it can be added again.
+   * Returns whether a name belongs to an executor that may be running resources. An entry in the
+   * node list is not sufficient: it may be left over from an attempt to add the host as a member
+   * that was never committed. Such a host can be added again.
    */
   private boolean isExecutor(String name) {
     Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
@@ -137,9 +136,8 @@ public final class MemberChanges {
   }
 
   /**
-   * Returns whether a member's removal is complete except for deleting it from the list, so that it
-   * must not rejoin. A member whose vote is still expected may rejoin, because the other members
-   * may need that vote.
+   * Returns whether a member that is being removed is down and has lost its vote. Such a member
+   * must not rejoin. Until it loses its vote it may rejoin, because quorum may depend on that vote.
    */
   public boolean isRemovalFinal(String name) {
     return isDown(name) && !quorum.voters().memberNames().contains(name);

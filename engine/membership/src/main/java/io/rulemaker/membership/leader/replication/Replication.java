@@ -197,11 +197,11 @@ public final class Replication {
   }
 
   /**
-   * Returns whether the next leader is guaranteed to see that a node may be running resources.
-   * Returns false if the change in progress removes the node. A CIB from an earlier leader is not
-   * sufficient, because another leader may have partially replicated a newer CIB without the node.
-   * With {@code two_node} an earlier leader's CIB is sufficient, because a member receives every
-   * committed CIB before it can have quorum alone.
+   * Returns whether every future leader will see a node listed as possibly active. The committed
+   * CIB and any change in progress must both list the node. The CIB must also have been committed
+   * in this term, because another leader may have partially replicated a newer CIB without the
+   * node. {@code two_node} clusters are exempt from the term requirement, because a member receives
+   * every committed CIB before it can have quorum alone.
    */
   public boolean isRegistered(String node) {
     boolean own = committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum();
@@ -216,7 +216,10 @@ public final class Replication {
     return writeQuorum.isSoleWriter();
   }
 
-  /** Returns the oldest valid client change that waits because the peer may also be writing. */
+  /**
+   * Returns the oldest valid client change that is blocked because the unfenced peer of a two-node
+   * cluster may also be writing.
+   */
   public Optional<BlockedChange> blocked() {
     for (ConfigurationChange change : List.copyOf(waiting)) {
       if (!writeQuorum.mayWrite() && change.client != null && change.configuration != null) {
@@ -251,7 +254,8 @@ public final class Replication {
   /**
    * Reverts a voter change that the current followers cannot commit, since it would block all other
    * changes and any actions for new followers. The previous voters are written again. This is safe
-   * because a leader that has the change also needs a quorum of the previous voters.
+   * because any leader that has seen the reverted change still needs a quorum of the previous
+   * voters.
    */
   private void revertBlockedVoterChange() {
     if (inProgress != null

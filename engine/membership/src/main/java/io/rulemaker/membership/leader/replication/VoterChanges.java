@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Changes the voters when members join, leave or are removed (L-33). Each change has two steps,
- * which are replicated like configuration changes. Until a quorum has stored the first step, a
- * partition needs a quorum of both the old and the new voters.
+ * Changes the voters when members join, leave or are removed (L-33). Each change is replicated in
+ * two steps. The first step records both the old and the new voters, so that a partition needs a
+ * quorum of each. The second step drops the old voters.
  */
 public final class VoterChanges {
   private final LocalNode self;
@@ -87,7 +87,7 @@ public final class VoterChanges {
       Set<String> witnesses = witnesses(voters);
       boolean twoNode = quorum.members().twoNode() && wanted.size() == 2;
       if (twoNode && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
-        // Both members would have quorum alone, so neither would be reset by its watchdog.
+        // Keep the voters: under two-node quorum, no watchdog would reset an isolated member.
         return null;
       }
       wanted.addAll(witnesses);
