@@ -147,7 +147,7 @@ class FencingLabTest {
         "fenced after " + (fenced - lost) + " ms, started after " + (started - lost) + " ms");
     assertTrue(lost < fenced && fenced <= started, lost + " " + fenced + " " + started);
     assertTrue(
-        started - lost < MAX_FAILOVER_MS, () -> "the failover took" + (started - lost) + " ms");
+        started - lost < MAX_FAILOVER_MS, () -> "the failover took " + (started - lost) + " ms");
   }
 
   @Test

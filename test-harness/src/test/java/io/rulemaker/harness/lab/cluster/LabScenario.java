@@ -25,7 +25,7 @@ final class LabScenario {
     } else if (action instanceof StepAction.Heal heal && heal.nodes().equals(List.of())) {
       lab.network().heal();
     } else {
-      fail("the lab does not support this action:" + action);
+      fail("the lab does not support this action: " + action);
     }
   }
 }

@@ -218,7 +218,7 @@ final class LiveCluster implements AutoCloseable {
     try {
       return new ObjectMapper().readTree(text);
     } catch (IOException e) {
-      throw new LabException("expected JSON, but got:" + text, e);
+      throw new LabException("expected JSON, but got: " + text, e);
     }
   }
 

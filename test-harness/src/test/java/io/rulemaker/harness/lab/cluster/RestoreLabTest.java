@@ -112,7 +112,7 @@ class RestoreLabTest {
   private static void failOver(LiveCluster cluster, String from, String to) throws LabException {
     cluster.lab().powerOff(from);
     cluster.settle();
-    cluster.await("r runs on" + to, () -> runsOn(cluster.lab(), to));
+    cluster.await("r runs on " + to, () -> runsOn(cluster.lab(), to));
     cluster.lab().powerOn(from);
     cluster.settle();
   }
