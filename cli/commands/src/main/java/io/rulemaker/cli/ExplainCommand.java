@@ -51,7 +51,7 @@ final class ExplainCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "NODE",
-      description = "Explain what prevents the resource from running on this node.")
+      description = "Explain what prevents the resource from running on NODE.")
   private String nodeName;
 
   @Override

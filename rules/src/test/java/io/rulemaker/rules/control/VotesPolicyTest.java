@@ -51,7 +51,7 @@ class VotesPolicyTest extends PolicyTest {
   }
 
   @Test
-  void lowersExpectedVotesToOneOnlyWithTieBreaker() {
+  void requiresTieBreakerToLowerExpectedVotesToOne() {
     given(new ExpectedVotes(true, false, false, true, 2, 1, 1)).derivesNo(LowerExpectedVotes.class);
     given(new ExpectedVotes(true, false, true, true, 2, 1, 1))
         .derives(new LowerExpectedVotes(Whose.ABSENT));

@@ -155,7 +155,7 @@ public final class AdoptCommand implements Callable<Integer> {
       defaultValue = "systemctl %s corosync pacemaker",
       description =
           "Command that stops and starts Pacemaker; %%s is replaced by 'disable --now' or 'enable"
-              + " --now' (default: systemctl).")
+              + " --now' (default: 'systemctl %%s corosync pacemaker').")
   private String pacemaker;
 
   @Option(
@@ -163,7 +163,8 @@ public final class AdoptCommand implements Callable<Integer> {
       paramLabel = "COMMAND",
       defaultValue = "systemctl %s rulemaker",
       description =
-          "Command that stops and starts Rulemaker, in the same format as --pacemaker (default: systemctl).")
+          "Command that stops and starts Rulemaker, in the same format as --pacemaker"
+              + " (default: 'systemctl %%s rulemaker').")
   private String rulemaker;
 
   @Override

@@ -20,7 +20,7 @@ public final class AttributeCommand extends ClusterChangeCommand implements Runn
   @Option(
       names = {"-N", "--node"},
       paramLabel = "NODE",
-      description = "Use the attributes of this node (default: the local node).")
+      description = "Use the attributes of NODE (default: the local node).")
   private String node;
 
   @Option(

@@ -41,7 +41,7 @@ public final class FenceCommand extends ClusterChangeCommand {
       name = "check",
       description = {
         "Verify the fence devices without fencing any node. Queries the power state of every node"
-            + " through the devices that this host may use. 'status' shows the time since the last"
+            + " through the devices that this host may use. 'rulemaker status' shows the time since the last"
             + " successful check.",
         "Exits with 1 if fencing is disabled or a node cannot be fenced."
       })

@@ -48,7 +48,9 @@ public final class RecipeCommand extends ClusterChangeCommand {
       description = "Show a recipe's parameters, defaults and configuration.")
   void show(
       @Mixin Output output,
-      @Parameters(paramLabel = "RECIPE", description = "Recipe name, or a file NAME.yml.")
+      @Parameters(
+              paramLabel = "RECIPE",
+              description = "Recipe name, or path to a .yml recipe file.")
           String name) {
     Recipe recipe = Recipe.read(name);
     output.show(recipe, () -> print(output.console, recipe));
@@ -85,7 +87,7 @@ public final class RecipeCommand extends ClusterChangeCommand {
       @Parameters(
               index = "0",
               paramLabel = "RECIPE",
-              description = "Recipe name, or a file NAME.yml.")
+              description = "Recipe name, or path to a .yml recipe file.")
           String name,
       @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description = "Recipe parameters.")
           List<String> given) {

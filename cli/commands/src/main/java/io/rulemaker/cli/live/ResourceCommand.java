@@ -70,7 +70,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
       @Option(
               names = "--on",
               paramLabel = "NODE",
-              description = "Test whether the resource runs on this node.")
+              description = "Test whether the resource runs on NODE.")
           String on,
       @Option(names = "--promoted", description = "Consider only the promoted role.")
           boolean promoted) {
@@ -115,7 +115,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
       description = "Show resource fail counts by node; 'resource cleanup' resets them.")
   static void failCounts(
       @Mixin LiveSession session,
-      @Option(names = "--on", paramLabel = "NODE", description = "Show only this node's counts.")
+      @Option(names = "--on", paramLabel = "NODE", description = "Show only the counts of NODE.")
           String on,
       @Parameters(
               arity = "0..1",

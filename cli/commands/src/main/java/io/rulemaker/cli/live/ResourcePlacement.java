@@ -42,7 +42,7 @@ public final class ResourcePlacement extends ClusterChangeCommand {
               index = "1",
               arity = "0..1",
               paramLabel = "NODE",
-              description = "Remove only the constraints for this node.")
+              description = "Remove only the constraints for NODE.")
           String node,
       @Option(names = "--expired", description = "Remove only expired constraints.")
           boolean expired) {

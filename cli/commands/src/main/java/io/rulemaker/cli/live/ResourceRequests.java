@@ -68,7 +68,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
               index = "1",
               arity = "0..1",
               paramLabel = "NODE",
-              description = "Fail unless the resource runs only on this node.")
+              description = "Fail unless the resource runs only on NODE.")
           String node) {
     session.apply(ResourceChanges.restart(id, node));
   }
@@ -118,7 +118,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
         index = "1",
         arity = "0..1",
         paramLabel = "NODE",
-        description = "Clear only the history on this node.")
+        description = "Clear only the history on NODE.")
     private String positionalNode;
 
     @Option(

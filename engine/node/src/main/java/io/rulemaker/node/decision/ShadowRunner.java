@@ -76,7 +76,7 @@ public final class ShadowRunner {
   private synchronized void onExit(ShadowRequest request, ProcessOutcome outcome) {
     if (!outcome.succeeded()) {
       LOG.warn(
-          "Cannot evaluate decision {} with the shadow-mode policies: {} {}",
+          "Cannot evaluate decision {} with the shadow-mode policies: {}; stderr: {}",
           request.decision(),
           outcome.ending(),
           outcome.errors().strip());

@@ -63,7 +63,7 @@ public final class EventLogger {
         LOG.warn("{}: completed by device {}", fencing, result.device());
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
           && !result.remaining().isEmpty()) {
-        LOG.info("{}: another node must run the fence devices {}", fencing, result.remaining());
+        LOG.info("{}: fence devices {} cannot run on this node", fencing, result.remaining());
       } else {
         LOG.error("{}: failed: {}", fencing, result.reason());
       }

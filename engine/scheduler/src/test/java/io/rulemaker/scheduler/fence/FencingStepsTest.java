@@ -128,7 +128,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void notifiesSurvivingInstancesOfFencedInstance() {
+  void notifiesSurvivingCloneInstancesWhenNodeIsFenced() {
     assertSteps(
         """
         notify db on a, notify db on c, reboot b

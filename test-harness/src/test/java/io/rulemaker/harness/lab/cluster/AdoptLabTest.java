@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Adopts a cluster that runs the distribution's Pacemaker under systemd, then hands the cluster
- * back to Pacemaker. No process may restart, and every request of a client that polls every 10 ms
+ * back to Pacemaker. No resource may restart, and every request of a client that polls every 10 ms
  * must succeed.
  */
 @Tag("long")
