@@ -82,9 +82,18 @@ class WitnessServerTest {
       // Retry, because a request that cannot be sent immediately is dropped.
       while (answer == null) {
         link.ask(address, new WitnessVoteRequest(node, term, LEASE_MS, version, null, term));
-        answer = answers.poll(700, TimeUnit.MILLISECONDS);
+        answer = awaitResponse(term, 700);
       }
       return answer;
+    }
+
+    /** Returns the response for a term, or null. Skips late responses to retried requests. */
+    WitnessVoteResponse awaitResponse(long term, long timeoutMs) throws InterruptedException {
+      WitnessVoteResponse response;
+      do {
+        response = answers.poll(timeoutMs, TimeUnit.MILLISECONDS);
+      } while (response != null && response.term() != term);
+      return response;
     }
 
     @Override
@@ -129,7 +138,7 @@ class WitnessServerTest {
       Files.move(files, directory.resolve("gone"));
       ConfigurationVersion version = new ConfigurationVersion(0, 0, 1, 0);
       a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, version, null, 128));
-      assertNull(a.answers.poll(1, TimeUnit.SECONDS));
+      assertNull(a.awaitResponse(128, 1_000));
     }
   }
 
