@@ -23,10 +23,16 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -184,7 +190,20 @@ class IntegrationLinkTest {
 
   @Test
   void sendsAndReceivesThroughKafkaTopic() throws Exception {
-    assertRoundTrip(Kind.KAFKA, Map.of("brokers", SharedBroker.get().address(), "topic", "events"));
+    String brokers = SharedBroker.get().address();
+    createTopic(brokers, "events");
+    assertRoundTrip(Kind.KAFKA, Map.of("brokers", brokers, "topic", "events"));
+  }
+
+  /** Creates a topic and waits until the broker serves it, or the first send could fail. */
+  private static void createTopic(String brokers, String topic) throws Exception {
+    Map<String, Object> config = Map.of("bootstrap.servers", brokers);
+    try (Admin admin = Admin.create(config);
+        var consumer =
+            new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+      admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+      consumer.endOffsets(List.of(new TopicPartition(topic, 0)));
+    }
   }
 
   @Test
