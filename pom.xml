@@ -46,9 +46,6 @@
     <!-- The number of JVMs that share the test classes of a module. Modules whose tests mostly
          wait for real processes raise it. -->
     <test.processes>1</test.processes>
-    <!-- The order of the test classes. A module with several JVMs chooses the order that starts
-         the classes that wait longest first, so that no JVM is left running alone at the end. -->
-    <test.order>reversealphabetical</test.order>
     <!-- Set by JaCoCo in the coverage profile. -->
     <argLine/>
   </properties>
@@ -352,7 +349,8 @@
           <systemPropertyVariables>
             <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
           </systemPropertyVariables>
-          <runOrder>${test.order}</runOrder>
+          <!-- This order happens to start the slowest classes first. -->
+          <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
       <plugin>

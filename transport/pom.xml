@@ -10,8 +10,7 @@
   <name>Rulemaker transport</name>
 
   <properties>
-    <test.processes>5</test.processes>
-    <test.order>alphabetical</test.order>
+    <test.processes>4</test.processes>
   </properties>
 
   <dependencies>
