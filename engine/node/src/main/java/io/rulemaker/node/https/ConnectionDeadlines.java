@@ -90,10 +90,13 @@ final class ConnectionDeadlines extends Handler.Wrapper implements SelectorManag
     }
   }
 
-  /** Shuts the socket down rather than closing it, so that Jetty notices and cleans up. */
+  /**
+   * Shuts the socket down rather than closing it, so that Jetty notices and cleans up. The output
+   * goes first, because Jetty answers the end of the input with TLS alerts.
+   */
   private static void abort(SelectableChannel channel) {
     try {
-      ((SocketChannel) channel).shutdownInput().shutdownOutput();
+      ((SocketChannel) channel).shutdownOutput().shutdownInput();
     } catch (IOException e) {
       LOG.debug("Cannot abort an HTTPS connection that is already closed: {}", e.toString());
     }
