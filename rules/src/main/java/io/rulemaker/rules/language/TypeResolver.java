@@ -33,7 +33,9 @@ final class TypeResolver {
 
   /** The subpackages of the vocabulary. The first three are intended for user rules. */
   private static final List<String> SUBPACKAGES =
-      List.of("fact", "place", "demand", "observe", "act", "order", "fence", "control", "report");
+      List.of(
+          "fact", "place", "demand", "observe", "act", "order", "fence", "control", "report",
+          "event");
 
   private static final Set<String> JAVA_TYPE_NAMES =
       Set.of(

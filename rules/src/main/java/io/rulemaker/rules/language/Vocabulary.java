@@ -7,6 +7,15 @@ import io.rulemaker.rules.demand.FencingHold;
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.rules.event.NodeFenced;
+import io.rulemaker.rules.event.NodeJoined;
+import io.rulemaker.rules.event.NodeLeft;
+import io.rulemaker.rules.event.NodeLost;
+import io.rulemaker.rules.event.OperationFailed;
+import io.rulemaker.rules.event.ResourceMoved;
+import io.rulemaker.rules.event.ResourcePromoted;
+import io.rulemaker.rules.event.ResourceStarted;
+import io.rulemaker.rules.event.ResourceStopped;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.ConfiguredResource;
@@ -58,7 +67,16 @@ public final class Vocabulary {
           ClusterOption.class,
           TicketState.class,
           Quorum.class,
-          DecisionTime.class);
+          DecisionTime.class,
+          NodeJoined.class,
+          NodeLeft.class,
+          NodeLost.class,
+          NodeFenced.class,
+          OperationFailed.class,
+          ResourceStarted.class,
+          ResourceStopped.class,
+          ResourcePromoted.class,
+          ResourceMoved.class);
 
   /** The placement conclusions, drawn by both built-in and user policies. */
   static final List<Class<? extends Record>> PLACING =

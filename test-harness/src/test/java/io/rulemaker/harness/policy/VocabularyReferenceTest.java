@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class VocabularyReferenceTest {
   private static final Path REFERENCE = Path.of("../docs/reference/vocabulary.md");
   private static final Path SOURCES = Path.of("../rules/src/main/java");
-  private static final Pattern COMMENT = Pattern.compile("/\\*\\*(.*?)\\*/\\s*", Pattern.DOTALL);
+  private static final Pattern COMMENT =
+      Pattern.compile("/\\*\\*(.*?)\\*/\\s*(?:@.*?\\n)*", Pattern.DOTALL);
 
   @Test
   void referenceMatchesRecordDefinitions() throws IOException {

@@ -1,0 +1,16 @@
+package io.rulemaker.rules.event;
+
+import org.kie.api.definition.type.Expires;
+import org.kie.api.definition.type.Role;
+import org.kie.api.definition.type.Timestamp;
+
+/**
+ * A node left the cluster after a graceful shutdown.
+ *
+ * @param node the node
+ * @param timestamp the time of the event in milliseconds since 1970
+ */
+@Role(Role.Type.EVENT)
+@Timestamp("timestamp")
+@Expires(ClusterEvent.EXPIRY)
+public record NodeLeft(String node, long timestamp) implements ClusterEvent {}
