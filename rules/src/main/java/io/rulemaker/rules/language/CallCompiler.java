@@ -2,6 +2,7 @@ package io.rulemaker.rules.language;
 
 import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
 
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.language.Functions.Function;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Call;

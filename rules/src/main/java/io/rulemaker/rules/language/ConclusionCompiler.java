@@ -3,6 +3,9 @@ package io.rulemaker.rules.language;
 import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
 import static io.rulemaker.rules.language.Numbers.INFINITY;
 
+import io.rulemaker.rules.check.AllowedValues;
+import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
 import io.rulemaker.rules.demand.OrderDemand;

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Conclusion;
 import io.rulemaker.rules.language.Syntax.Expression;

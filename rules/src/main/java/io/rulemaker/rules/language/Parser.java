@@ -2,6 +2,8 @@ package io.rulemaker.rules.language;
 
 import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
 
+import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.language.Syntax.Call;
 import io.rulemaker.rules.language.Syntax.Conclusion;
 import io.rulemaker.rules.language.Syntax.Import;

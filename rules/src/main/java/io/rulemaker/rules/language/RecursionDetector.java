@@ -1,5 +1,6 @@
 package io.rulemaker.rules.language;
 
+import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.language.Syntax.Accumulate;
 import io.rulemaker.rules.language.Syntax.Condition;
 import io.rulemaker.rules.language.Syntax.Expression;

@@ -5,6 +5,7 @@ import static org.drools.model.Condition.Type.AND;
 import static org.drools.model.Condition.Type.EXISTS;
 import static org.drools.model.Condition.Type.NOT;
 
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.language.Syntax.Accumulate;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Conclusion;

@@ -2,6 +2,7 @@ package io.rulemaker.rules.language;
 
 import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
 
+import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.fact.FailCount;

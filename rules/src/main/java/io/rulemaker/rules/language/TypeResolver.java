@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.NodeKind;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -78,15 +79,6 @@ final class TypeResolver {
         problems.add(unknownImport(wanted));
       }
     }
-  }
-
-  /** Returns the record type with this simple name from any vocabulary package, if there is one. */
-  static Optional<Class<? extends Record>> record(String name) {
-    return SUBPACKAGES.stream()
-        .<Class<?>>map(part -> load(ROOT + part + "." + name))
-        .filter(type -> type != null && type.isRecord())
-        .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
-        .findFirst();
   }
 
   /** Returns whether the file overrides built-in rules. */

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.language;
 
+import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.language.Syntax.Name;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.language.Vocabulary;
+import io.rulemaker.rules.check.Vocabulary;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.rulemaker.rules.BuiltInTexts;
-import io.rulemaker.rules.language.Vocabulary;
+import io.rulemaker.rules.check.Vocabulary;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

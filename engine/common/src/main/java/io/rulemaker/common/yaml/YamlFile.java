@@ -24,7 +24,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
-import io.rulemaker.rules.language.WordSuggester;
+import io.rulemaker.rules.check.WordSuggester;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

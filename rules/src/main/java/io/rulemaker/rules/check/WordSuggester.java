@@ -1,4 +1,4 @@
-package io.rulemaker.rules.language;
+package io.rulemaker.rules.check;
 
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,7 +13,7 @@ public final class WordSuggester {
    * Returns {@code did you mean 'x'} if a known word is close enough, or the fallback text if none
    * is.
    */
-  static String proposal(String word, Collection<String> known, String otherwise) {
+  public static String proposal(String word, Collection<String> known, String otherwise) {
     return of(word, known).map(other -> "did you mean '" + other + "'").orElse(otherwise);
   }
 
@@ -47,7 +47,7 @@ public final class WordSuggester {
    * Returns the edit distance between two strings, counting insertions, deletions, substitutions
    * and transpositions.
    */
-  static int distance(String a, String b) {
+  public static int distance(String a, String b) {
     int[][] cost = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {
       for (int j = 0; j <= b.length(); j++) {

@@ -1,4 +1,4 @@
-package io.rulemaker.rules.language;
+package io.rulemaker.rules.check;
 
 import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
@@ -79,7 +79,7 @@ public final class Vocabulary {
           ResourceMoved.class);
 
   /** The placement conclusions, drawn by both built-in and user policies. */
-  static final List<Class<? extends Record>> PLACING =
+  public static final List<Class<? extends Record>> PLACING =
       List.of(
           LocationScore.class,
           NodeBan.class,
@@ -117,7 +117,32 @@ public final class Vocabulary {
           ClusterOption.class,
           DecisionTime.class);
 
+  static final String ROOT = "io.rulemaker.rules.";
+
+  /** The subpackages of {@link #ROOT} that contain facts and conclusions. */
+  static final List<String> SUBPACKAGES =
+      List.of("fact", "place", "demand", "event", "observe", "act", "order", "fence", "control");
+
   private Vocabulary() {}
+
+  /**
+   * Returns the vocabulary type with the given fully qualified name, or null. The class is not
+   * initialized.
+   */
+  static Class<?> load(String name) {
+    if (!name.matches("io\\.rulemaker\\.rules\\.[a-z]+(\\.[A-Z][A-Za-z]*){1,2}")
+        || !SUBPACKAGES.contains(name.substring(ROOT.length()).split("\\.")[0])) {
+      return null;
+    }
+    int outer = name.indexOf('.', ROOT.length()) + 1;
+    String binary = name.substring(0, outer) + name.substring(outer).replace('.', '$');
+    try {
+      return Class.forName(binary, false, Vocabulary.class.getClassLoader());
+    } catch (ClassNotFoundException | LinkageError e) {
+      // On a case-insensitive file system, a name with the wrong case causes a LinkageError.
+      return null;
+    }
+  }
 
   /** Returns the record with this simple name; empty if it is not part of the vocabulary. */
   public static Optional<Class<? extends Record>> named(String name) {
@@ -128,26 +153,38 @@ public final class Vocabulary {
 
   /** Like {@link #named}, but also finds records that only built-in rules and overrides use. */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
-    return named(name).or(() -> TypeResolver.record(name));
+    return named(name)
+        .or(
+            () ->
+                SUBPACKAGES.stream()
+                    .<Class<?>>map(part -> load(ROOT + part + "." + name))
+                    .filter(type -> type != null && type.isRecord())
+                    .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
+                    .findFirst());
   }
 
   /** Returns whether the named conclusion type affects how the status is interpreted. */
-  static boolean affectsStatus(String name) {
+  public static boolean affectsStatus(String name) {
     return STATUS_AFFECTING_CONCLUSIONS.stream().anyMatch(type -> isNamed(type, name));
   }
 
   /** Returns whether the named fact type is independent of the status. */
-  static boolean isConfigured(String name) {
+  public static boolean isConfigured(String name) {
     return CONFIGURATION_FACTS.stream().anyMatch(type -> isNamed(type, name));
   }
 
+  /** Returns whether rules in the given package override built-in ones. */
+  static boolean isBuiltInPackage(String packageName) {
+    return (packageName + ".").startsWith("io.rulemaker.policies.");
+  }
+
   /** Returns a type name without its package. */
-  static String simpleName(String name) {
+  public static String simpleName(String name) {
     return name.substring(name.lastIndexOf('.') + 1);
   }
 
   /** Returns whether a name is the simple or fully qualified name of a type. */
-  static boolean isNamed(Class<?> type, String name) {
+  public static boolean isNamed(Class<?> type, String name) {
     return name.equals(type.getSimpleName()) || name.equals(type.getName());
   }
 }

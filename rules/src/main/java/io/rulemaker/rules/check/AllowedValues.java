@@ -1,4 +1,4 @@
-package io.rulemaker.rules.language;
+package io.rulemaker.rules.check;
 
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.OrderDemand;
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The allowed values of string arguments in conclusions, by conclusion type and parameter. */
-final class AllowedValues {
+public final class AllowedValues {
   private static final List<String> ACTIONS = List.of("start", "stop", "promote", "demote");
 
   private static final List<String> ON_FAIL =
@@ -41,7 +41,7 @@ final class AllowedValues {
           "reload-agent");
 
   /** The allowed values in conclusions of user rules, matched case-insensitively. */
-  static final Map<String, List<String>> USER_RULE_VALUES =
+  public static final Map<String, List<String>> USER_RULE_VALUES =
       Map.of(
           key(OnFailDemand.class, "onFail"), ON_FAIL,
           key(OnFailDemand.class, "operation"), OPERATIONS,
@@ -77,7 +77,7 @@ final class AllowedValues {
   private AllowedValues() {}
 
   /** Returns the lookup key for a parameter of a conclusion type. */
-  static String key(Class<?> conclusion, String parameter) {
+  public static String key(Class<?> conclusion, String parameter) {
     return conclusion.getSimpleName() + "." + parameter;
   }
 
@@ -86,7 +86,7 @@ final class AllowedValues {
    *
    * @param literal whether the argument is a literal rather than a computed value
    */
-  static List<String> of(String key, boolean literal) {
+  public static List<String> of(String key, boolean literal) {
     List<String> ofBuiltIn = literal ? BUILT_IN_RULE_VALUES.get(key) : null;
     return ofBuiltIn != null ? ofBuiltIn : USER_RULE_VALUES.get(key);
   }

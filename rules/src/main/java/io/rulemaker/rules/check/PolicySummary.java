@@ -1,0 +1,134 @@
+package io.rulemaker.rules.check;
+
+import java.io.Serializable;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the rules of one policy file match and conclude. Types are given by their simple names.
+ * Declared types, functions, queries and parent rules are private to their file.
+ *
+ * @param file the file path, used in messages
+ * @param packageName the package that the file declares
+ * @param rules the rules in file order, including disabled ones. Queries and unmodified copies of
+ *     built-in rules are omitted.
+ * @param references the literal node and resource names in enabled rules
+ */
+public record PolicySummary(
+    String file, String packageName, List<Rule> rules, List<Reference> references)
+    implements Serializable {
+
+  /**
+   * One rule. Its conditions include those of parent rules, called queries and named windows.
+   *
+   * @param name the name in messages and overrides: the current name, if the file uses the former
+   *     name of a built-in rule
+   * @param declaredName the name in the file, which Drools uses
+   * @param line the line at which the rule begins
+   * @param enabled false if the rule has {@code enabled false}
+   * @param replacesBuiltIn whether the package has a built-in rule of this name
+   * @param annotations the names of the rule's annotations, without {@code @}
+   * @param matches the types that the conditions match, including declared types
+   * @param negates the matched types of which a new fact can make the conditions false
+   * @param dependsOn the vocabulary types that the rule matches directly or through declared types
+   * @param placementDependent whether the rule places a resource relative to where others run
+   */
+  public record Rule(
+      String name,
+      String declaredName,
+      int line,
+      boolean enabled,
+      boolean replacesBuiltIn,
+      Set<String> annotations,
+      Set<String> matches,
+      Set<String> negates,
+      Set<String> dependsOn,
+      List<Conclusion> conclusions,
+      boolean placementDependent)
+      implements Serializable {
+
+    /** Returns whether the rule is annotated with {@code EndangersData}. */
+    public boolean endangersData() {
+      return annotations.contains("EndangersData");
+    }
+
+    /** Returns the types that the rule inserts. */
+    public List<String> concludes() {
+      return conclusions.stream().map(Conclusion::type).distinct().toList();
+    }
+  }
+
+  /**
+   * A fact that a rule can insert. The checker rejects an insertion whose type it cannot determine.
+   *
+   * @param type a conclusion type or a declared type
+   * @param line the line of the insertion
+   * @param factory the name of the static method that creates the fact; empty for a constructor
+   * @param constants the literal and enum arguments, by parameter name. An absent parameter can
+   *     have any value.
+   * @param computed whether an argument can have a value that occurs in no matched fact
+   */
+  public record Conclusion(
+      String type, int line, String factory, Map<String, String> constants, boolean computed)
+      implements Serializable {}
+
+  /**
+   * A string literal that names a node or a resource.
+   *
+   * @param kind {@code node} or {@code resource}
+   */
+  public record Reference(String kind, String name, int line) implements Serializable {}
+
+  /** Returns whether the file overrides built-in rules rather than supplementing them. */
+  public boolean overridesBuiltIn() {
+    return Vocabulary.isBuiltInPackage(packageName);
+  }
+
+  /** Returns the rules that are not disabled. */
+  public List<Rule> enabledRules() {
+    return rules.stream().filter(Rule::enabled).toList();
+  }
+
+  /** Returns whether any enabled rule matches facts of the given type. */
+  public boolean matches(Class<?> fact) {
+    return enabledRules().stream().anyMatch(rule -> rule.matches().contains(fact.getSimpleName()));
+  }
+
+  /** Returns whether any supplementary rule matches placement conclusions. */
+  public boolean matchesOnPlacement() {
+    return !overridesBuiltIn() && Vocabulary.PLACING.stream().anyMatch(this::matches);
+  }
+
+  /** Returns whether a rule both depends on the status and changes how it is interpreted. */
+  public boolean needsStatusPass() {
+    return !overridesBuiltIn()
+        && enabledRules().stream()
+            .filter(rule -> !rule.dependsOn().stream().allMatch(Vocabulary::isConfigured))
+            .flatMap(rule -> rule.concludes().stream())
+            .anyMatch(Vocabulary::affectsStatus);
+  }
+
+  /**
+   * Reports the nodes and resources that the rules name but the cluster does not have, as {@code
+   * file:line: problem; remedy}.
+   */
+  public List<String> unknownNames(Collection<String> nodes, Collection<String> resources) {
+    return references.stream()
+        .flatMap(each -> unknown(each, each.kind().equals("node") ? nodes : resources).stream())
+        .toList();
+  }
+
+  private List<String> unknown(Reference reference, Collection<String> names) {
+    if (names.stream().anyMatch(reference.name()::equalsIgnoreCase)) {
+      return List.of();
+    }
+    String examples = String.join(", ", names.stream().sorted().limit(10).toList());
+    String fallback = examples.isEmpty() ? "configure it first" : "configured: " + examples;
+    String remedy = WordSuggester.proposal(reference.name(), names, fallback);
+    String problem =
+        "the cluster has no %s '%s'; %s".formatted(reference.kind(), reference.name(), remedy);
+    return List.of(new Diagnostic(reference.line(), problem).format(file));
+  }
+}
