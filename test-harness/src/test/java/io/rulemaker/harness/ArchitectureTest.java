@@ -70,6 +70,7 @@ class ArchitectureTest {
           "InputSeries",
           "RecordingWriter",
           // These classes write temporary or generated files.
+          "DiskCache",
           "Editor",
           "HostReport",
           "HostReports",

@@ -1,0 +1,22 @@
+package io.rulemaker.rules.compiler;
+
+/**
+ * Selects the compiler that this process uses for custom policies. The default is a {@link
+ * DroolsCompiler} in this process. Compiling DRL can run code, so an application that accepts
+ * untrusted policies selects a compiler in a confined process at startup.
+ */
+public final class PolicyCompilers {
+  private static volatile PolicyCompiler current = new MemoryCache(new DroolsCompiler());
+
+  private PolicyCompilers() {}
+
+  /** Uses the given compiler for all later compilations. */
+  public static void use(PolicyCompiler compiler) {
+    current = new MemoryCache(compiler);
+  }
+
+  /** Returns the selected compiler, behind a cache of the most recently used artifacts. */
+  public static PolicyCompiler current() {
+    return current;
+  }
+}
