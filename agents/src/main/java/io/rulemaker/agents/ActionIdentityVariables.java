@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Passes the identity of an action to its agent: {@code OCF_RESKEY_CRM_meta_epoch} is the leader's
+ * Passes the identity of an action to its agent: {@code OCF_RESKEY_CRM_meta_term} is the leader's
  * term, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its transition
  * (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a new action.
  */
@@ -17,7 +17,7 @@ public final class ActionIdentityVariables {
   public static OperationRequest marked(PerformOperation action) {
     OperationRequest request = action.request();
     Map<String, String> meta = new HashMap<>(request.meta());
-    meta.put("epoch", String.valueOf(action.term()));
+    meta.put("term", String.valueOf(action.term()));
     meta.put("transition_key", action.key().toString());
     return request.with(request.agent(), request.parameters(), meta);
   }

@@ -87,7 +87,7 @@ class LocalExecutorTest {
         new OperationRequest("web", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 0);
     marking.perform(new PerformOperation(new TransitionKey(3, 7, 0, "c"), 65, "n1", request));
     Map<String, String> environment = AgentEnvironment.ocf(AgentSettings.standard(), seen.get(0));
-    assertEquals("65", environment.get("OCF_RESKEY_CRM_meta_epoch"));
+    assertEquals("65", environment.get("OCF_RESKEY_CRM_meta_term"));
     assertEquals("3:7:0:c", environment.get("OCF_RESKEY_CRM_meta_transition_key"));
     assertEquals(List.of(request), reports.stream().map(r -> r.request()).toList());
   }

@@ -153,7 +153,8 @@ class AccessAttackTest {
               .machine("b")
               .answer(
                   AccessTest.by(
-                      "webmaster", new Command.Happen(new Event.AttributeChanged(node, "k", "1"))));
+                      "webmaster",
+                      new Command.SubmitEvent(new Event.AttributeChanged(node, "k", "1"))));
       assertTrue(reply instanceof Reply.Refused, node + ": " + reply);
     }
   }

@@ -196,7 +196,8 @@ class AccessReachTest {
   static Stream<Command> commands() {
     return Stream.of("terminate", "shutdown")
         .map(name -> new Event.AttributeChanged("c", name, "1"))
-        .flatMap(change -> Stream.of(new Command.Happen(change), new Command.Dampen(change, 10)));
+        .flatMap(
+            change -> Stream.of(new Command.SubmitEvent(change), new Command.Dampen(change, 10)));
   }
 
   /**
@@ -220,7 +221,8 @@ class AccessReachTest {
                   .answer(
                       AccessTest.by(
                           "host",
-                          new Command.Happen(new Event.AttributeChanged("c", "rack", "1")))))) {
+                          new Command.SubmitEvent(
+                              new Event.AttributeChanged("c", "rack", "1")))))) {
         assertInstanceOf(Reply.Done.class, reply, reply.toString());
       }
     } finally {

@@ -126,10 +126,10 @@ class AccessTest {
     commands.put("change the ACLs: admin", change(changed(shown, "p1", "kind", "write")));
     commands.put(
         "attribute of a writable node: webmaster admin",
-        new Command.Happen(new Event.AttributeChanged("b", "k", "v")));
+        new Command.SubmitEvent(new Event.AttributeChanged("b", "k", "v")));
     commands.put(
         "attribute of another node: admin",
-        new Command.Happen(new Event.AttributeChanged("c", "k", "v")));
+        new Command.SubmitEvent(new Event.AttributeChanged("c", "k", "v")));
     commands.put(
         "dampened attribute: webmaster admin",
         new Command.Dampen(new Event.AttributeChanged("b", "d", "v"), 100));
@@ -137,9 +137,11 @@ class AccessTest {
         "dampened attribute elsewhere: admin",
         new Command.Dampen(new Event.AttributeChanged("c", "d", "v"), 100));
     commands.put(
-        "clean up: admin", new Command.Happen(new Event.HistoryCleared("nothing", null, true)));
-    commands.put("ticket: admin", new Command.Happen(new Event.TicketChanged("t", true, null)));
-    commands.put("leave: ", new Command.Happen(new Event.ShutdownRequested("c")));
+        "clean up: admin",
+        new Command.SubmitEvent(new Event.HistoryCleared("nothing", null, true)));
+    commands.put(
+        "ticket: admin", new Command.SubmitEvent(new Event.TicketChanged("t", true, null)));
+    commands.put("leave: ", new Command.SubmitEvent(new Event.ShutdownRequested("c")));
     commands.put("fence: ", new Command.FenceNow("c", "off"));
     commands.put("confirm: ", new Command.ConfirmDown("c"));
     commands.put(
@@ -149,7 +151,7 @@ class AccessTest {
     commands.put("recover: ", new Command.Recover());
     commands.put("confirm a change: ", new Command.ConfirmChange());
     commands.put("collect diagnostics: ", new Command.GetDiagnostics("c", 0, 1, 0));
-    commands.put("record: ", new Command.Record(0, 0));
+    commands.put("record: ", new Command.GetRecording(0, 0));
     commands.put("history: ", new Command.GetVersions(null));
     commands.put("list incidents: ", new Command.GetIncidents(null));
     commands.put("query the state: ", new Command.Query());

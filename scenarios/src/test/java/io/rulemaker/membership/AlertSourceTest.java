@@ -81,7 +81,7 @@ class AlertSourceTest {
   @Test
   void doesNotRepeatAlertsAfterLeaderLoss() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    cluster.machine("a").answer(new Command.Happen(new Event.AttributeChanged("c", "k", "v")));
+    cluster.machine("a").answer(new Command.SubmitEvent(new Event.AttributeChanged("c", "k", "v")));
     cluster.machine("b").powerOff();
     cluster.settle();
     forget(cluster);
@@ -97,9 +97,9 @@ class AlertSourceTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     forget(cluster);
     Machine a = cluster.machine("a");
-    a.answer(new Command.Happen(new Event.AttributeChanged("b", "ping", "100")));
+    a.answer(new Command.SubmitEvent(new Event.AttributeChanged("b", "ping", "100")));
     cluster.settle();
-    a.answer(new Command.Happen(new Event.AttributeChanged("b", "ping", null)));
+    a.answer(new Command.SubmitEvent(new Event.AttributeChanged("b", "ping", null)));
     cluster.settle();
     for (Machine machine : cluster.machines.values()) {
       assertEquals(

@@ -207,7 +207,7 @@ class AwaitedExecutorsTest {
     while (!(x.answer(new Command.Query()) instanceof Reply.State)) {
       cluster.run(1);
     }
-    x.ask(new Command.Happen(new Event.ShutdownRequested("x")));
+    x.ask(new Command.SubmitEvent(new Event.ShutdownRequested("x")));
     for (int i = 0; i < 40_000 && x.left == null; i++) {
       cluster.run(1);
       assertTrue(cluster.nodesOf("db").size() < 2, cluster.describe());

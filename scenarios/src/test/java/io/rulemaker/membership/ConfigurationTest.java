@@ -203,7 +203,7 @@ class ConfigurationTest {
   void shutsDownFollowerGracefullyWithoutFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine leaver = cluster.machine("c");
-    leaver.answer(new Command.Happen(new Event.ShutdownRequested("c")));
+    leaver.answer(new Command.SubmitEvent(new Event.ShutdownRequested("c")));
     cluster.until(() -> leaver.left != null);
     assertTrue(leaver.left.startsWith("clean"), leaver.left);
     cluster.settle();
@@ -216,7 +216,7 @@ class ConfigurationTest {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine leader = cluster.machine("a");
     assertTrue(leader.running().contains("db") || leader.running().contains("power"));
-    leader.ask(new Command.Happen(new Event.ShutdownRequested("a")));
+    leader.ask(new Command.SubmitEvent(new Event.ShutdownRequested("a")));
     cluster.until(() -> leader.left != null);
     assertTrue(leader.left.startsWith("clean"), leader.left);
     assertEquals(Set.of(), leader.running());
@@ -230,7 +230,7 @@ class ConfigurationTest {
   void shutsDownAllMembersGracefully() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
-      machine.ask(new Command.Happen(new Event.ShutdownRequested(machine.name)));
+      machine.ask(new Command.SubmitEvent(new Event.ShutdownRequested(machine.name)));
     }
     cluster.until(() -> cluster.machines.values().stream().noneMatch(ScriptedCluster.Machine::up));
     assertEquals(List.of(), cluster.fenced);

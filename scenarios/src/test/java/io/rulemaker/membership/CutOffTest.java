@@ -39,7 +39,7 @@ class CutOffTest {
       assertNull(cluster.machine(name).state().leader(), cluster.describe());
       Reply.Refused refused =
           assertInstanceOf(
-              Reply.Refused.class, cluster.machine(name).answer(new Command.Happen(HAPPENED)));
+              Reply.Refused.class, cluster.machine(name).answer(new Command.SubmitEvent(HAPPENED)));
       assertTrue(refused.text().contains("is isolated"), refused.text());
       assertTrue(
           cluster.machine(name).state().notes().stream().anyMatch(n -> n.contains("is isolated")));

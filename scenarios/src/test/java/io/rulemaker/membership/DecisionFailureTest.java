@@ -28,7 +28,8 @@ class DecisionFailureTest {
   private static void triggerDecision(ScriptedCluster cluster, String node) {
     cluster
         .machine(node)
-        .ask(new Command.Happen(new Event.AttributeChanged(node, "any", "" + cluster.nowMs())));
+        .ask(
+            new Command.SubmitEvent(new Event.AttributeChanged(node, "any", "" + cluster.nowMs())));
   }
 
   private static PolicyRecord known(ScriptedCluster cluster, String node) {
@@ -108,7 +109,7 @@ class DecisionFailureTest {
     cluster.settle();
     assertEquals(WHY, known(cluster, "b").setAside("usable").why());
     cluster.virtual.simulatedPolicies().install("usable", DecisionOutcome.DECIDES);
-    cluster.machine("c").ask(new Command.Happen(new Event.HistoryCleared(null, null, true)));
+    cluster.machine("c").ask(new Command.SubmitEvent(new Event.HistoryCleared(null, null, true)));
     cluster.settle();
     assertEquals("usable", known(cluster, "b").good());
     assertEquals(List.of(), known(cluster, "b").setAside());
@@ -172,7 +173,9 @@ class DecisionFailureTest {
       assertFalse(cluster.machine(node).state().settled());
     }
     long asked =
-        cluster.machine("b").ask(new Command.Happen(new Event.AttributeChanged("b", "x", "1")));
+        cluster
+            .machine("b")
+            .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "x", "1")));
     cluster.run(ScriptedCluster.LEASE_MS);
     assertNull(cluster.machine("b").reply(asked), "the status does not change meanwhile");
     cluster.until(() -> cluster.machine("b").reply(asked) != null);

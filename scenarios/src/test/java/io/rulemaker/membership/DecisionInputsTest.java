@@ -51,7 +51,7 @@ class DecisionInputsTest {
   void savesConfigurationErrorsInErrorSeriesAndReportsThemOnce() {
     ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
     ScriptedCluster.Machine a = cluster.machine("a");
-    a.answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
+    a.answer(new Command.SubmitEvent(new Event.AttributeChanged("a", "k", "v")));
     cluster.settle();
     assertTrue(cluster.savedInputs.size() > 1);
     assertTrue(cluster.savedInputs.stream().allMatch(input -> input.series().equals("pe-error")));

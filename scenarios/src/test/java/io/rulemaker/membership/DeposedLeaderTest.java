@@ -61,7 +61,7 @@ class DeposedLeaderTest {
   private void setAttribute(String node, String attribute, String value) {
     cluster
         .machine("a")
-        .ask(new Command.Happen(new Event.AttributeChanged(node, attribute, value)));
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged(node, attribute, value)));
   }
 
   private boolean startsOnX(PerformOperation action) {

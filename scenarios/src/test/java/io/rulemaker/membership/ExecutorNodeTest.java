@@ -108,7 +108,7 @@ class ExecutorNodeTest {
     assertFalse(cluster.fenced.isEmpty());
     assertEquals(host.name, cluster.fenced.get(0).request().target());
     cluster.fencingWorks(true);
-    cluster.machine("a").answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
+    cluster.machine("a").answer(new Command.SubmitEvent(new Event.AttributeChanged("a", "k", "v")));
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
   }
 
@@ -215,7 +215,7 @@ class ExecutorNodeTest {
   void shutsDownGracefullyAfterResourcesAreStopped() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
-    Reply reply = host.answer(new Command.Happen(new Event.ShutdownRequested(host.name)));
+    Reply reply = host.answer(new Command.SubmitEvent(new Event.ShutdownRequested(host.name)));
     assertInstanceOf(Reply.Done.class, reply);
     cluster.until(() -> host.left != null);
     assertEquals("clean: its resources have stopped", host.left);
@@ -233,7 +233,7 @@ class ExecutorNodeTest {
     cluster.settle();
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS / 2);
-    Command leave = new Command.Happen(new Event.ShutdownRequested(host.name));
+    Command leave = new Command.SubmitEvent(new Event.ShutdownRequested(host.name));
     assertInstanceOf(Reply.Refused.class, host.answer(leave), "a leader may still return");
     assertEquals(Set.of(host.name), cluster.nodesOf("db"));
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS);
@@ -272,7 +272,7 @@ class ExecutorNodeTest {
     cluster.until(() -> performedOn(cluster, "x").size() == 1);
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
     cluster.run(2 * ScriptedCluster.ISOLATION_TIMEOUT_MS);
-    x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
+    x.answer(new Command.SubmitEvent(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null);
     assertEquals(1, x.running().size(), performedOn(cluster, "x").toString());
     assertTrue(x.left.startsWith("unclean: "), x.left);
@@ -305,7 +305,7 @@ class ExecutorNodeTest {
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5_000);
     assertEquals(Set.of("x"), cluster.nodesOf("db"), "no-quorum-policy is ignore");
-    x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
+    x.answer(new Command.SubmitEvent(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null);
     assertEquals(Set.of(), cluster.nodesOf("db"));
   }
@@ -341,7 +341,7 @@ class ExecutorNodeTest {
     Machine host = host(cluster);
     Machine other = other(cluster, host);
     assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
-    other.answer(new Command.Happen(new Event.ShutdownRequested(other.name)));
+    other.answer(new Command.SubmitEvent(new Event.ShutdownRequested(other.name)));
     cluster.until(() -> other.left != null);
     cluster.settle();
     assertEquals("a b c " + host.name, cluster.machine("b").disk().cib().get("nodes-up"));
@@ -370,7 +370,7 @@ class ExecutorNodeTest {
     cluster.startAll();
     cluster.settle();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
-    x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
+    x.answer(new Command.SubmitEvent(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null && cluster.nodesOf("db").equals(Set.of("y")));
     cluster.settle();
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));

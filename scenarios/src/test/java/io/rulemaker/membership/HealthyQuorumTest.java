@@ -183,7 +183,9 @@ class HealthyQuorumTest {
     start(3, DEVICE + DB_ON_N2);
     cluster.fencer().setBroken("n3", true);
     SimulatedMachine follower = cluster.machine("n3");
-    follower.service().ask(new Command.Happen(new Event.HistoryCleared(null, null, true)), r -> {});
+    follower
+        .service()
+        .ask(new Command.SubmitEvent(new Event.HistoryCleared(null, null, true)), r -> {});
     cluster.pass(100);
     Message response =
         cluster.network().lastMessageOfType(MemberMessage.ForwardResponse.class).orElseThrow();

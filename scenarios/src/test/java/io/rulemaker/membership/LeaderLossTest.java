@@ -26,7 +26,7 @@ class LeaderLossTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.nodesOf("db").iterator().next();
     assertEquals("a", place);
-    cluster.machine("c").answer(new Command.Happen(attribute("b", "colour", "red")));
+    cluster.machine("c").answer(new Command.SubmitEvent(attribute("b", "colour", "red")));
     long term = cluster.machine("b").state().term();
     cluster.performed.clear();
     cluster.machine("a").powerOff();
@@ -81,9 +81,9 @@ class LeaderLossTest {
     cluster.performed.clear();
     cluster.cut("a", "c"); // Actions sent to c are lost, but status updates still reach b.
     ScriptedCluster.Machine a = cluster.machine("a");
-    a.answer(new Command.Happen(attribute("c", "standby", "on")));
+    a.answer(new Command.SubmitEvent(attribute("c", "standby", "on")));
     cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
-    a.answer(new Command.Happen(attribute("c", "standby", null)));
+    a.answer(new Command.SubmitEvent(attribute("c", "standby", null)));
     cluster.run(10);
     a.powerOff();
     cluster.settle();

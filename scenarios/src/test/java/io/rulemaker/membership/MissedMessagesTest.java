@@ -29,9 +29,9 @@ class MissedMessagesTest {
     long term = leader.state().term();
     cluster.machine("b").freezeView(true);
     cluster.partition(List.of("a"), List.of("b"));
-    leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", "on")));
+    leader.ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "standby", "on")));
     cluster.until(() -> !leader.state().members().contains("b"));
-    leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", null)));
+    leader.ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "standby", null)));
     cluster.heal();
     cluster.machine("b").freezeView(false);
     cluster.settle();

@@ -158,7 +158,7 @@ class NodeRegistryTest {
     ScriptedCluster cluster = three();
     for (String leaver : List.of("c", "a")) {
       ScriptedCluster.Machine machine = cluster.machine(leaver);
-      machine.answer(new Command.Happen(new Event.ShutdownRequested(leaver)));
+      machine.answer(new Command.SubmitEvent(new Event.ShutdownRequested(leaver)));
       cluster.until(() -> machine.left != null);
       assertTrue(machine.left.startsWith("clean"), machine.left);
       assertFalse(
@@ -175,7 +175,7 @@ class NodeRegistryTest {
     cluster.startAll();
     cluster.settle();
     cluster.fencingWorks(false);
-    cluster.machine("b").answer(new Command.Happen(new Event.ShutdownRequested("b")));
+    cluster.machine("b").answer(new Command.SubmitEvent(new Event.ShutdownRequested("b")));
     for (int i = 0; i < 5_000 && !expectedDown(cluster.machine("a"), "b"); i++) {
       cluster.run(1);
     }
@@ -200,7 +200,7 @@ class NodeRegistryTest {
     // With its disk full, the leader cannot remove b from the registry.
     cluster.machine("a").diskWorks(false);
     ScriptedCluster.Machine b = cluster.machine("b");
-    b.answer(new Command.Happen(new Event.ShutdownRequested("b")));
+    b.answer(new Command.SubmitEvent(new Event.ShutdownRequested("b")));
     cluster.until(() -> b.left != null);
     assertTrue(b.left.startsWith("clean"), b.left);
     cluster.machine("a").diskWorks(true);
@@ -215,7 +215,7 @@ class NodeRegistryTest {
     ScriptedCluster.Machine a = cluster.machine("a");
     cluster.machine("b").diskWorks(false);
     cluster.machine("c").diskWorks(false);
-    a.answer(new Command.Happen(new Event.ShutdownRequested("a")));
+    a.answer(new Command.SubmitEvent(new Event.ShutdownRequested("a")));
     cluster.until(() -> a.left != null);
     assertTrue(a.left.startsWith("clean"), a.left);
   }

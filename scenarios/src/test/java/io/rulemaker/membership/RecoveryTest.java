@@ -73,7 +73,7 @@ class RecoveryTest {
     cluster.machine("c").powerOff();
     restore("a", cluster.machine("a").disk());
     cluster.run(30_000);
-    cluster.machine("a").ask(new Command.Happen(new Event.ShutdownRequested("a")));
+    cluster.machine("a").ask(new Command.SubmitEvent(new Event.ShutdownRequested("a")));
     cluster.run(1_000);
     assertFalse(cluster.machine("a").up());
   }

@@ -21,10 +21,10 @@ class StrangersTest {
     Event.AttributeChanged change = new Event.AttributeChanged("node3", "pingd", "100");
     for (Command command :
         List.of(
-            new Command.Happen(change),
+            new Command.SubmitEvent(change),
             new Command.Dampen(change, 1_000),
-            new Command.Happen(new Event.HistoryCleared("db", "node3", true)),
-            new Command.Happen(new Event.ShutdownRequested("node3")),
+            new Command.SubmitEvent(new Event.HistoryCleared("db", "node3", true)),
+            new Command.SubmitEvent(new Event.ShutdownRequested("node3")),
             new Command.FenceNow("node3", "off"),
             new Command.ConfirmDown("node3"))) {
       for (String asked : List.of("a", "b")) {

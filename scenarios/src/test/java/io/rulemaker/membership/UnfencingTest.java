@@ -81,7 +81,7 @@ class UnfencingTest {
     cluster.virtual.actualState().arm(new AgentFault("db", "c", "stop", 1, false, "", 1));
     cluster
         .machine("a")
-        .answer(new Command.Happen(new Event.AttributeChanged("c", "standby", "on")));
+        .answer(new Command.SubmitEvent(new Event.AttributeChanged("c", "standby", "on")));
     cluster.run(30_000);
     assertEquals(List.of("on done", "reboot done", "on done", "reboot done"), history("c"));
     assertFalse(cluster.nodesOf("db").contains("c"));

@@ -123,7 +123,7 @@ class VoterChangesTest {
     ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
     for (String leaver : List.of("c", "b")) {
       ScriptedCluster.Machine machine = cluster.machine(leaver);
-      machine.answer(new Command.Happen(new Event.ShutdownRequested(leaver)));
+      machine.answer(new Command.SubmitEvent(new Event.ShutdownRequested(leaver)));
       cluster.until(() -> machine.left != null);
       cluster.settle();
       assertTrue(isQuorate(cluster, "a"), cluster.describe());
@@ -141,7 +141,7 @@ class VoterChangesTest {
     cluster.machine("c").powerOff();
     cluster.settle();
     ScriptedCluster.Machine b = cluster.machine("b");
-    b.answer(new Command.Happen(new Event.ShutdownRequested("b")));
+    b.answer(new Command.SubmitEvent(new Event.ShutdownRequested("b")));
     cluster.until(() -> b.left != null);
     assertTrue(b.left.startsWith("clean"), b.left);
     cluster.settle();

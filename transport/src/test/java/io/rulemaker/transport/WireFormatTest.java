@@ -89,7 +89,7 @@ class WireFormatTest {
         new Effect.Note("a warning"),
         new Effect.TransitionEnded(17, TransitionRun.Outcome.COMPLETE),
         new Command.Query(),
-        new Command.Happen(new Event.AttributeChanged("web1", "master-db", "5")),
+        new Command.SubmitEvent(new Event.AttributeChanged("web1", "master-db", "5")),
         new Command.Dampen(new Event.AttributeChanged("web1", "pingd", "0"), 5000),
         new Command.FenceNow("web1", "off"),
         new Command.ConfirmDown("web1"),
@@ -101,7 +101,7 @@ class WireFormatTest {
         new Command.GetDiagnostics("web1", 5, 7, 0),
         new Reply.Chunk("YQ==", true),
         new Command.OnBehalfOf("alice", List.of("ops"), new Command.ConfirmDown("web1")),
-        new Command.Record(129, 7),
+        new Command.GetRecording(129, 7),
         new Command.GetVersions("0.7"),
         new Command.GetIncidents("2026-11-21T12:00:00Z"),
         new Reply.Incidents(
@@ -358,7 +358,7 @@ class WireFormatTest {
   void skipsUnknownMessageTypes() throws WireFormat.WireException {
     assertTrue(wire.read(bytes("{\"schema\":1,\"body\":{\"is\":\"MoonPhase\"}}")).isEmpty());
     byte[] within =
-        bytes("{\"schema\":1,\"body\":{\"is\":\"Happen\",\"event\":{\"is\":\"MoonPhase\"}}}");
+        bytes("{\"schema\":1,\"body\":{\"is\":\"SubmitEvent\",\"event\":{\"is\":\"MoonPhase\"}}}");
     assertTrue(wire.read(within).isEmpty());
   }
 

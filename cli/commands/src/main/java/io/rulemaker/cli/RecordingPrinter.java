@@ -73,7 +73,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     long term = segment.controller().term();
     entry("segments", segment.atMs())
         .put("leader", leader)
-        .put("epoch", term)
+        .put("term", term)
         .put("ownPolicies", custom);
     String rules = custom == 0 ? "" : ", with " + custom + " custom rules";
     detail(time(segment.atMs()) + "  " + leader + " is the leader in term " + term + rules);

@@ -33,7 +33,7 @@ public final class HistoryQueries {
   /**
    * A configuration change.
    *
-   * @param version the resulting version, {@code admin_epoch.epoch}
+   * @param version the resulting version, {@code admin_epoch.term}
    * @param what the description of the change
    * @param origin the program and user that made the change
    */
@@ -94,9 +94,9 @@ public final class HistoryQueries {
    * Returns the controller steps recorded after the position given in the previous reply. Pass 0
    * for both arguments in the first call.
    */
-  public Reply.Recorded recording(long epoch, long after) {
+  public Reply.Recorded recording(long term, long after) {
     caller.requireOperator();
-    return connection.ask(new Command.Record(epoch, after), Reply.Recorded.class);
+    return connection.ask(new Command.GetRecording(term, after), Reply.Recorded.class);
   }
 
   /**

@@ -51,7 +51,8 @@ public final class MemberChanges {
   /** Moves all resources off a node and stops its service. The node remains a member. */
   public static Change leave(String node) {
     return context -> {
-      Reply reply = context.connection().ask(new Command.Happen(new Event.ShutdownRequested(node)));
+      Reply reply =
+          context.connection().ask(new Command.SubmitEvent(new Event.ShutdownRequested(node)));
       if (reply instanceof Reply.Refused refused) {
         throw TRY_AGAIN.exception(refused.text());
       }

@@ -103,7 +103,8 @@ public final class NodeChanges {
 
   static void setTransient(
       ChangeContext context, String node, String name, String value, String description) {
-    context.submit(new Command.Happen(new Event.AttributeChanged(node, name, value)), description);
+    context.submit(
+        new Command.SubmitEvent(new Event.AttributeChanged(node, name, value)), description);
   }
 
   private static void requireNodes(Reply.State state, List<String> nodes) {

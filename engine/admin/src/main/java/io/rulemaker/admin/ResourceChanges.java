@@ -191,7 +191,7 @@ public final class ResourceChanges {
         Cibs.requireNode(cib, node);
       }
       context.submit(
-          new Command.Happen(new Event.HistoryCleared(id, node, failuresOnly)),
+          new Command.SubmitEvent(new Event.HistoryCleared(id, node, failuresOnly)),
           "Cleared the %s of %s%s"
               .formatted(
                   failuresOnly ? "failures" : "operation history",

@@ -43,7 +43,7 @@ public final class TicketChanges {
   private static void submit(
       ChangeContext context, String ticket, Boolean granted, Boolean standby, String verb) {
     context.submit(
-        new Command.Happen(new Event.TicketChanged(ticket, granted, standby)),
+        new Command.SubmitEvent(new Event.TicketChanged(ticket, granted, standby)),
         verb + " ticket " + ticket);
   }
 }

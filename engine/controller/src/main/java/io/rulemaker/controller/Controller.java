@@ -1,6 +1,5 @@
 package io.rulemaker.controller;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Score;
@@ -68,7 +67,7 @@ public final class Controller {
    * @param node its node, the designated controller
    * @param term its term, higher than that of any earlier leader
    */
-  public record Identity(String id, String node, @JsonProperty("epoch") long term) {
+  public record Identity(String id, String node, long term) {
     public Identity {
       Require.name(id, "id");
       Require.name(node, "node");

@@ -1,6 +1,5 @@
 package io.rulemaker.controller;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.value.Require;
 
 /**
@@ -11,8 +10,7 @@ import io.rulemaker.cib.value.Require;
  *     ignored
  * @param action the ID of the action whose result is awaited; 0 unless the kind is {@code ACTION}
  */
-public record ControllerTimer(
-    Kind kind, @JsonProperty("epoch") long term, long number, int action) {
+public record ControllerTimer(Kind kind, long term, long number, int action) {
   public ControllerTimer {
     Require.present(kind, "kind");
   }

@@ -1,6 +1,5 @@
 package io.rulemaker.membership;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
@@ -14,7 +13,7 @@ public sealed interface Command extends Message {
 
   /** Returns whether this command requests a graceful shutdown of the given node. */
   default boolean requestsShutdownOf(String node) {
-    return this instanceof Happen happen
+    return this instanceof SubmitEvent happen
         && happen.event() instanceof Event.ShutdownRequested request
         && request.node().equals(node);
   }
@@ -116,8 +115,8 @@ public sealed interface Command extends Message {
    * Injects an event: {@code AttributeChanged} (transient), {@code TicketChanged}, {@code
    * HistoryCleared} or {@code ShutdownRequested}. Clients cannot submit other events.
    */
-  record Happen(Event event) implements Command {
-    public Happen {
+  record SubmitEvent(Event event) implements Command {
+    public SubmitEvent {
       Require.present(event, "event");
       boolean allowed =
           event instanceof Event.AttributeChanged
@@ -273,9 +272,9 @@ public sealed interface Command extends Message {
    * @param term the term from the previous response; initially 0
    * @param after the number of the last line in the previous response; initially 0
    */
-  record Record(@JsonProperty("epoch") long term, long after) implements Command {
-    public Record {
-      Require.nonNegative(term, "epoch");
+  record GetRecording(long term, long after) implements Command {
+    public GetRecording {
+      Require.nonNegative(term, "term");
       Require.nonNegative(after, "after");
     }
   }

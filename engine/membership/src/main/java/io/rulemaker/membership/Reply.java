@@ -1,6 +1,5 @@
 package io.rulemaker.membership;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Recording;
@@ -76,7 +75,7 @@ public sealed interface Reply extends Message {
   record State(
       String node,
       String leader,
-      @JsonProperty("epoch") long term,
+      long term,
       boolean quorate,
       List<String> members,
       boolean settled,
@@ -190,12 +189,7 @@ public sealed interface Reply extends Message {
    * @param lines the lines in order; the first line of each term is {@code SegmentBegun}
    * @param settled whether no lines remain and the leader has no actions in progress
    */
-  record Recorded(
-      String leader,
-      @JsonProperty("epoch") long term,
-      long last,
-      List<Recording> lines,
-      boolean settled)
+  record Recorded(String leader, long term, long last, List<Recording> lines, boolean settled)
       implements Reply {
     public Recorded {
       lines = Require.all(lines, "lines");

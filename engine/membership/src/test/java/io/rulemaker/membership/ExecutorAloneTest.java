@@ -203,7 +203,7 @@ class ExecutorAloneTest {
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
             LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false));
-    Command command = new Command.Happen(new Event.ShutdownRequested("x"));
+    Command command = new Command.SubmitEvent(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
             .filter(

@@ -146,7 +146,9 @@ final class LoneExecutor {
   }
 
   void requestShutdown() {
-    step(new MemberInput.ClientRequest(1, new Command.Happen(new Event.ShutdownRequested("x"))));
+    step(
+        new MemberInput.ClientRequest(
+            1, new Command.SubmitEvent(new Event.ShutdownRequested("x"))));
   }
 
   void permitLeave() {

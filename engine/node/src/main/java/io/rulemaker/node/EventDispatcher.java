@@ -15,8 +15,8 @@ record EventDispatcher(Integrations integrations, AlertRunner alerts, BooleanSup
     implements TimelineRecorder.Listener {
 
   @Override
-  public void onStep(long epoch, long step, Recording line, List<TimelineEvent> newEvents) {
-    integrations.onStep(epoch, step, line, newEvents);
+  public void onStep(long term, long step, Recording line, List<TimelineEvent> newEvents) {
+    integrations.onStep(term, step, line, newEvents);
   }
 
   @Override

@@ -56,7 +56,7 @@ final class ServiceShutdown {
   private static void requestShutdown(
       String node, MemberLoop loop, NodeTimers timers, int attempt) {
     loop.ask(
-        new Command.Happen(new Event.ShutdownRequested(node)),
+        new Command.SubmitEvent(new Event.ShutdownRequested(node)),
         reply -> {
           if (reply instanceof Reply.Refused refused) {
             if (attempt % REJECTIONS_PER_LOG_LINE == 1) {

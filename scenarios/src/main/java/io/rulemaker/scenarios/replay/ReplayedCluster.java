@@ -202,7 +202,7 @@ final class ReplayedCluster {
   /** Shuts down a node gracefully, stopping its resources first, and powers it off. */
   void leave(String node) {
     SimulatedMachine machine = cluster.machine(node);
-    machine.service().ask(new Command.Happen(new Event.ShutdownRequested(node)), reply -> {});
+    machine.service().ask(new Command.SubmitEvent(new Event.ShutdownRequested(node)), reply -> {});
     settle();
     long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     while (machine.serves() && cluster.next(endMs)) {
@@ -213,7 +213,7 @@ final class ReplayedCluster {
   }
 
   void injectEvent(Event event) {
-    ask(new Command.Happen(event));
+    ask(new Command.SubmitEvent(event));
   }
 
   /** Waits for a leader, sends it a command, and waits for the reply. */

@@ -127,7 +127,7 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
       Event event = new Event.AttributeChanged(SELF, "bench", String.valueOf(sentNanos));
       self.ask(
           SELF,
-          new Command.Happen(event),
+          new Command.SubmitEvent(event),
           reply -> {
             latencies[number] = System.nanoTime() - sentNanos;
             rejected.addAndGet(reply instanceof Reply.Done ? 0 : 1);

@@ -188,17 +188,17 @@ public final class InputFuzzer {
     String resource = rng.percent(50) ? null : "r1";
     return switch (rng.between(0, 10)) {
       case 0 -> new Command.Query();
-      case 1 -> new Command.Record(rng.between(0, 5), rng.between(0, 5));
-      case 2 -> new Command.Happen(new Event.TicketChanged("t", true, null));
-      case 3 -> new Command.Happen(new Event.HistoryCleared(resource, null, true));
+      case 1 -> new Command.GetRecording(rng.between(0, 5), rng.between(0, 5));
+      case 2 -> new Command.SubmitEvent(new Event.TicketChanged("t", true, null));
+      case 3 -> new Command.SubmitEvent(new Event.HistoryCleared(resource, null, true));
       case 4 -> new Command.Dampen(change("n1", name), 1_000);
       case 5 -> new Command.ConfirmDown("n1");
       case 6 -> new Command.ChangeConfiguration("0.1", new Element("configuration"), "x", "y");
       case 7 -> new Command.FenceNow("nosuch", "off");
       case 8 ->
           new Command.OnBehalfOf(
-              "ann", List.of("ops"), new Command.Happen(change(shortened(node), name)));
-      default -> new Command.Happen(change(shortened(node), name));
+              "ann", List.of("ops"), new Command.SubmitEvent(change(shortened(node), name)));
+      default -> new Command.SubmitEvent(change(shortened(node), name));
     };
   }
 

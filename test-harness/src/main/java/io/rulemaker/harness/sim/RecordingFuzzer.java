@@ -50,7 +50,10 @@ record RecordingFuzzer(
 
   private Reply.Recorded page(long epoch, long after) {
     Reply[] answer = new Reply[1];
-    cluster.leader().service().ask(new Command.Record(epoch, after), reply -> answer[0] = reply);
+    cluster
+        .leader()
+        .service()
+        .ask(new Command.GetRecording(epoch, after), reply -> answer[0] = reply);
     cluster.pass(1_000);
     if (answer[0] instanceof Reply.Recorded page) {
       return page;

@@ -247,7 +247,7 @@ final class SimulatedOperator {
   }
 
   private void injectEvent(Event event) {
-    ask(TraceFormatter.of(event), new Command.Happen(event), reply -> {});
+    ask(TraceFormatter.of(event), new Command.SubmitEvent(event), reply -> {});
   }
 
   /** Queries the state of a random member and passes it to {@code then} after a delay. */

@@ -86,7 +86,7 @@ final class TicketFaults {
         .pick(running)
         .service()
         .ask(
-            new Command.Happen(event),
+            new Command.SubmitEvent(event),
             reply -> {
               cluster.trace().log("operator", () -> event + ": " + reply);
               if (reply instanceof Reply.Done) {

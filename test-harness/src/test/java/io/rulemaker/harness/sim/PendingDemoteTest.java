@@ -59,7 +59,7 @@ class PendingDemoteTest {
   }
 
   private void setAttribute(String node, String name, String value) {
-    Command command = new Command.Happen(new Event.AttributeChanged(node, name, value));
+    Command command = new Command.SubmitEvent(new Event.AttributeChanged(node, name, value));
     cluster.leader().service().ask(command, reply -> {});
     cluster.pass(10_000);
   }

@@ -133,7 +133,7 @@ class RecordedSimulationTest {
         random
             .pick(serving)
             .service()
-            .ask(new Command.Record(term, last), reply -> answered(question, reply));
+            .ask(new Command.GetRecording(term, last), reply -> answered(question, reply));
       }
       cluster.time().after(PAUSE_MS, this::ask);
     }

@@ -77,7 +77,7 @@ Fencing History:
   void printsStatusAsJsonAndXml() throws IOException {
     JsonNode json = new ObjectMapper().readTree(ok("status", "--output-as=json"));
     assertEquals("n1", json.get("leader").asText());
-    assertEquals(65, json.get("epoch").asInt());
+    assertEquals(65, json.get("term").asInt());
     assertEquals("0.5.3", json.get("version").asText());
     assertEquals(3, json.get("nodes").size());
     assertEquals("no space left", json.get("failures").get(0).get("exitreason").asText());
@@ -170,8 +170,8 @@ Fencing History:
   void standbyUntilRestartSetsTransientAttribute() {
     ok("node", "standby", "n2", "--until-restart");
     assertEquals(
-        new Command.Happen(new Event.AttributeChanged("n2", "standby", "on")),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.AttributeChanged("n2", "standby", "on")),
+        onlyCommand(Command.SubmitEvent.class));
   }
 
   @Test
@@ -183,13 +183,13 @@ Fencing History:
     cluster.receivedCommands.clear();
     ok("attribute", "--node=n2", "load=5");
     assertEquals(
-        new Command.Happen(new Event.AttributeChanged("n2", "load", "5")),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.AttributeChanged("n2", "load", "5")),
+        onlyCommand(Command.SubmitEvent.class));
     cluster.receivedCommands.clear();
     ok("attribute", "pingd=");
     assertEquals(
-        new Command.Happen(new Event.AttributeChanged("n1", "pingd", null)),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.AttributeChanged("n1", "pingd", null)),
+        onlyCommand(Command.SubmitEvent.class));
   }
 
   @Test
@@ -261,13 +261,13 @@ Fencing History:
     assertEquals("T\trevoked\n", ok("ticket", "list"));
     ok("ticket", "grant", "T");
     assertEquals(
-        new Command.Happen(new Event.TicketChanged("T", true, null)),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.TicketChanged("T", true, null)),
+        onlyCommand(Command.SubmitEvent.class));
     cluster.receivedCommands.clear();
     ok("ticket", "standby", "T");
     assertEquals(
-        new Command.Happen(new Event.TicketChanged("T", null, true)),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.TicketChanged("T", null, true)),
+        onlyCommand(Command.SubmitEvent.class));
     assertTrue(refused(105, "ticket", "revoke", "U").contains("'U'"));
     ok("ticket", "revoke", "U", "--force");
   }

@@ -264,13 +264,13 @@ class ResourceCommandsTest extends LiveConnectionTest {
   void cleanupAndRefreshSendHistoryClearedEvents() {
     ok("resource", "cleanup", "db", "n2");
     assertEquals(
-        new Command.Happen(new Event.HistoryCleared("db", "n2", true)),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.HistoryCleared("db", "n2", true)),
+        onlyCommand(Command.SubmitEvent.class));
     cluster.receivedCommands.clear();
     ok("resource", "refresh");
     assertEquals(
-        new Command.Happen(new Event.HistoryCleared(null, null, false)),
-        onlyCommand(Command.Happen.class));
+        new Command.SubmitEvent(new Event.HistoryCleared(null, null, false)),
+        onlyCommand(Command.SubmitEvent.class));
     refused(105, "resource", "cleanup", "nothing");
     refused(105, "resource", "cleanup", "db", "n9");
   }

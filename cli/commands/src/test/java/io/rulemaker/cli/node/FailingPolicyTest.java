@@ -64,7 +64,7 @@ class FailingPolicyTest {
   }
 
   private void inject(Event event) throws IOException {
-    assertEquals(Reply.Done.class, node.ask(new Command.Happen(event)).getClass());
+    assertEquals(Reply.Done.class, node.ask(new Command.SubmitEvent(event)).getClass());
   }
 
   @Test

@@ -182,7 +182,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
         assertEquals(200, response.statusCode(), response + ": " + response.body());
       }
     }
-    Command webhook = new Command.Happen(new AttributeChanged("n1", "alert-celsius", "41"));
+    Command webhook = new Command.SubmitEvent(new AttributeChanged("n1", "alert-celsius", "41"));
     assertEquals(
         List.of(webhook, webhook), cluster.receivedCommands, "the versioned path and its alias");
   }

@@ -50,7 +50,7 @@ public final class Preview implements LiveConnection {
     if (command instanceof Command.GetVersions
         || command instanceof Command.GetDiagnostics
         || command instanceof Command.GetIncidents
-        || command instanceof Command.Record) {
+        || command instanceof Command.GetRecording) {
       return live.ask(command);
     }
     if (state == null) {
@@ -103,7 +103,7 @@ public final class Preview implements LiveConnection {
   private static Event event(Command command) {
     if (command instanceof Command.ChangeConfiguration change) {
       return new Event.ConfigurationChanged(change.configuration(), change.what(), change.origin());
-    } else if (command instanceof Command.Happen happen) {
+    } else if (command instanceof Command.SubmitEvent happen) {
       return happen.event();
     } else if (command instanceof Command.Dampen dampen) {
       return dampen.change();

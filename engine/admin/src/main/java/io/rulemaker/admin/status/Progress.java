@@ -9,24 +9,24 @@ import java.util.regex.Pattern;
  * The position of the last event delivered to an integration. Controller steps have the same
  * numbers on every member, so a new leader can resume where the previous one stopped.
  *
- * @param epoch the term of the leader whose step was last delivered; 0 for none
+ * @param term the term of the leader whose step was last delivered; 0 for none
  * @param line the number of that step
  * @param index the index of the event within the step
  * @param incident the ID of the last delivered {@link Incident}; empty for none
  */
-public record Progress(long epoch, long line, int index, String incident) {
+public record Progress(long term, long line, int index, String incident) {
   public static final Progress NONE = new Progress(0, 0, 0, "");
 
   private static final Comparator<Progress> BY_STEP =
-      Comparator.comparingLong(Progress::epoch)
+      Comparator.comparingLong(Progress::term)
           .thenComparingLong(Progress::line)
           .thenComparingInt(Progress::index);
   private static final Pattern WRITTEN =
       Pattern.compile("(\\d{1,18})-(\\d{1,18})-(\\d{1,9})/([0-9TZ:.-]{0,40})");
 
   /** Creates a position for the event at {@code index} within a controller step. */
-  public static Progress at(long epoch, long line, int index) {
-    return new Progress(epoch, line, index, "");
+  public static Progress at(long term, long line, int index) {
+    return new Progress(term, line, index, "");
   }
 
   /** Returns whether the event at the given position has been delivered. */
@@ -38,12 +38,12 @@ public record Progress(long epoch, long line, int index, String incident) {
   public Progress and(Progress other) {
     Progress later = BY_STEP.compare(other, this) > 0 ? other : this;
     String last = other.incident.compareTo(incident) > 0 ? other.incident : incident;
-    return new Progress(later.epoch, later.line, later.index, last);
+    return new Progress(later.term, later.line, later.index, last);
   }
 
   /** Returns the text form that {@link #parse} reads. */
   public String text() {
-    return epoch + "-" + line + "-" + index + "/" + incident;
+    return term + "-" + line + "-" + index + "/" + incident;
   }
 
   /** Parses the text form; returns {@link #NONE} if it is invalid. */

@@ -26,7 +26,7 @@ public final class StatusDocuments {
     json.put("cluster", cluster.options().clusterName)
         .put("node", state.node())
         .put("leader", state.leader())
-        .put("epoch", state.term())
+        .put("term", state.term())
         .put("quorate", state.quorate())
         .put("settled", state.settled())
         .put("version", CibVersion.of(state.cib()).toString())

@@ -99,7 +99,7 @@ public final class Access {
     if (command instanceof Command.Dampen dampen) {
       return targetOf(status, dampen.change());
     }
-    if (command instanceof Command.Happen happen) {
+    if (command instanceof Command.SubmitEvent happen) {
       if (happen.event() instanceof Event.AttributeChanged event) {
         return targetOf(status, event);
       }

@@ -364,7 +364,8 @@ public final class ExecutorNode implements Participant {
         Event request = new Event.ShutdownRequested(settings.node());
         out.send(
             leader,
-            new MemberMessage.ForwardRequest(INTERNAL_REQUEST_ID, new Command.Happen(request)));
+            new MemberMessage.ForwardRequest(
+                INTERNAL_REQUEST_ID, new Command.SubmitEvent(request)));
       }
     }
   }

@@ -88,7 +88,7 @@ public final class CommandHandler {
       replication.request(change, null, client);
     } else if (command instanceof Command.ConfirmChange) {
       replication.confirm(client);
-    } else if (command instanceof Command.Happen happen) {
+    } else if (command instanceof Command.SubmitEvent happen) {
       inject(happen.event(), client);
     } else if (command instanceof Command.Dampen request) {
       dampening.delay(request.change(), request.delayMs(), client);
@@ -100,7 +100,7 @@ public final class CommandHandler {
       memberChanges.add(request.members(), client);
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
-    } else if (command instanceof Command.Record record) {
+    } else if (command instanceof Command.GetRecording record) {
       client.accept(control.recorder().page(record.term(), record.after(), loop.isSettled()));
     } else {
       client.accept(invalid("the leader does not support the command '" + command + "'"));
@@ -142,7 +142,7 @@ public final class CommandHandler {
       return request.node();
     } else if (command instanceof Command.ConfirmDown confirmation) {
       return confirmation.node();
-    } else if (command instanceof Command.Happen happen) {
+    } else if (command instanceof Command.SubmitEvent happen) {
       return nodeOf(happen.event());
     }
     return null;

@@ -215,7 +215,7 @@ final class Role {
       candidacy.timer().recordLeaderFound();
       candidacy.reset();
       if (self.isLeaving()) {
-        Command shutdown = new Command.Happen(new Event.ShutdownRequested(self.name()));
+        Command shutdown = new Command.SubmitEvent(new Event.ShutdownRequested(self.name()));
         out.send(leader, new MemberMessage.ForwardRequest(-1, shutdown));
       }
     }

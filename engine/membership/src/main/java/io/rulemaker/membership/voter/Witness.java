@@ -1,6 +1,6 @@
 package io.rulemaker.membership.voter;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonAlias;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.WitnessMessage.Refusal;
@@ -31,13 +31,13 @@ public final class Witness {
    */
   public record WitnessState(
       String witness,
-      @JsonProperty("epoch") long term,
+      @JsonAlias("epoch") long term,
       String holder,
       long leaseMs,
       ConfigurationVersion kept) {
     public WitnessState {
       Require.name(witness, "witness");
-      Require.term(term, "epoch");
+      Require.term(term, "term");
       Require.nonNegative(leaseMs, "leaseMs");
       Require.present(kept, "kept");
     }

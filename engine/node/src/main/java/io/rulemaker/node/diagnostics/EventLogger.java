@@ -126,7 +126,7 @@ public final class EventLogger {
     } else if (command instanceof Command.ChangeConfiguration change) {
       LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.origin());
     } else if (!(command instanceof Command.Query
-        || command instanceof Command.Record
+        || command instanceof Command.GetRecording
         || command instanceof Command.GetIncidents)) {
       LOG.info("Command requested{}: {}", by, command);
     }

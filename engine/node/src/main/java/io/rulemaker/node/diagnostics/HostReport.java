@@ -126,7 +126,7 @@ public final class HostReport {
     StringBuilder text = new StringBuilder();
     text.append("version: ").append(Version.number()).append('\n');
     text.append("node: ").append(state.node()).append('\n');
-    text.append("leader: ").append(state.leader()).append(", epoch ").append(state.term());
+    text.append("leader: ").append(state.leader()).append(", term ").append(state.term());
     text.append("\nquorate: ").append(state.quorate()).append('\n');
     text.append("connected: ").append(String.join(" ", state.members())).append('\n');
     text.append("settled: ").append(state.settled()).append('\n');

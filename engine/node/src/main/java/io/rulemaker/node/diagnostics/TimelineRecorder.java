@@ -145,7 +145,7 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private void poll() throws InterruptedException {
     try {
-      if (!(member.await(new Command.Record(term, lastStep), RESPONSE_TIMEOUT_MS)
+      if (!(member.await(new Command.GetRecording(term, lastStep), RESPONSE_TIMEOUT_MS)
           instanceof Reply.Recorded page)) {
         Thread.sleep(POLL_INTERVAL_MS);
         return;

@@ -138,7 +138,7 @@ record HttpsApi(
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }
     for (AttributeChanged change : changes) {
-      connection(http.user()).ask(new Command.Happen(change), Reply.Done.class);
+      connection(http.user()).ask(new Command.SubmitEvent(change), Reply.Done.class);
     }
     http.sendJson(Map.of("attributesSet", changes.size()));
   }

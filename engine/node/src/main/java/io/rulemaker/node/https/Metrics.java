@@ -105,7 +105,7 @@ final class Metrics {
     }
     gauge("leader_known", "Whether this node is connected to a leader.")
         .flag(state.leader() != null);
-    gauge("leader_epoch", "Term of the leader; increases with each election.").value(state.term());
+    gauge("leader_term", "Term of the leader; increases with each election.").value(state.term());
     gauge("settled", "Whether the cluster is idle, with no pending actions.").flag(state.settled());
     gauge("members_in_touch", "Number of members connected to this node, including itself.")
         .value(state.members().size());

@@ -44,7 +44,7 @@ public final class Integrations implements AutoCloseable {
   private final Map<String, String> published = new HashMap<>();
   private boolean sending;
   private boolean queryPending;
-  private long epoch;
+  private long term;
 
   /** Creates the manager. {@code resetPriority} removes real-time priority from a thread. */
   public Integrations(
@@ -66,16 +66,16 @@ public final class Integrations implements AutoCloseable {
 
   /** Queues the events of a controller step. Step numbers are the same on all members. */
   public synchronized void onStep(
-      long stepEpoch, long step, Recording line, List<TimelineEvent> events) {
-    boolean newTerm = stepEpoch != epoch;
-    epoch = stepEpoch;
+      long stepTerm, long step, Recording line, List<TimelineEvent> events) {
+    boolean newTerm = stepTerm != term;
+    term = stepTerm;
     Iterator<Decided> decisions = decisions(line).iterator();
     for (int i = 0; i < events.size(); i++) {
       TimelineEvent each = events.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
       // Each recording segment repeats the "became leader" event, so send it only once per term.
       if (newTerm || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
-        add(Notification.of(cluster, Progress.at(stepEpoch, step, i), each, decided));
+        add(Notification.of(cluster, Progress.at(stepTerm, step, i), each, decided));
       }
     }
   }
@@ -179,7 +179,8 @@ public final class Integrations implements AutoCloseable {
       String before = state == null ? published.remove(id) : published.put(id, state);
       if (!Objects.equals(state, before)) {
         String name = IntegrationStates.ATTRIBUTE_PREFIX + id;
-        member.ask(new Command.Happen(new AttributeChanged(node, name, state, true)), reply -> {});
+        member.ask(
+            new Command.SubmitEvent(new AttributeChanged(node, name, state, true)), reply -> {});
       }
     }
   }
@@ -189,7 +190,7 @@ public final class Integrations implements AutoCloseable {
     LiveConnection connection = member.connection();
     List<String> nodes = IncomingMessageMapper.nodes(connection.state().cib());
     for (AttributeChanged change : IncomingMessageMapper.read(integration, message, nodes)) {
-      connection.ask(new Command.Happen(change), Reply.Done.class);
+      connection.ask(new Command.SubmitEvent(change), Reply.Done.class);
     }
   }
 

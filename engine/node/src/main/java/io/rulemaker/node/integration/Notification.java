@@ -25,7 +25,7 @@ record Notification(
 
   /** Creates a notification for a cluster event or decision. */
   static Notification of(String cluster, Progress position, TimelineEvent event, Decided decided) {
-    String id = position.epoch() + "-" + position.line() + "-" + position.index();
+    String id = position.term() + "-" + position.line() + "-" + position.index();
     String kind = event.kind().name().toLowerCase(Locale.ROOT);
     ObjectNode json = json(cluster, id, kind, event.atMs(), event.text());
     if (!event.subject().isEmpty()) {

@@ -103,7 +103,7 @@ final class AgentChanges {
 
   /** Clears the failures of a resource on a node. Not retried. */
   Result cleanUp(String resource, String node) {
-    Command command = new Command.Happen(new Event.HistoryCleared(resource, node, true));
+    Command command = new Command.SubmitEvent(new Event.HistoryCleared(resource, node, true));
     admin.apply(context -> context.submit(command, "Cleaned up"), ChangeOptions.DEFAULT);
     return Result.OK;
   }
@@ -135,7 +135,7 @@ final class AgentChanges {
       // Send the update even if the value is unchanged, because it must replace any pending update.
       context.submit(new Command.Dampen(event, update.delayMs()), describe(update, value));
     } else if (!Objects.equals(before, value)) {
-      context.submit(new Command.Happen(event), describe(update, value));
+      context.submit(new Command.SubmitEvent(event), describe(update, value));
     }
   }
 

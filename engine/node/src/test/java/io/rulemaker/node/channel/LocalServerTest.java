@@ -48,7 +48,7 @@ class LocalServerTest {
             "n1",
             user ->
                 (command, answer) -> {
-                  if (command instanceof Command.Record) {
+                  if (command instanceof Command.GetRecording) {
                     answer.accept(new Reply.Done(user));
                   } else if (command instanceof Command.ConfirmDown down) {
                     answer.accept(new Reply.Done("confirmed " + down.node()));
@@ -98,7 +98,8 @@ class LocalServerTest {
   void identifiesClientUser() throws IOException {
     try (LiveClient client = LiveClient.connect(socket)) {
       assertEquals(
-          new Reply.Done(System.getProperty("user.name")), client.ask(new Command.Record(0, 0)));
+          new Reply.Done(System.getProperty("user.name")),
+          client.ask(new Command.GetRecording(0, 0)));
     }
   }
 

@@ -54,7 +54,7 @@ class TimelineRecorderTest {
         directory.resolve("incidents"),
         1_000,
         (command, answer) ->
-            answer.accept(command instanceof Command.Record ? next() : cluster.ask(command)),
+            answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
         PolicySet::builtIn,
         () -> BEGIN_MS + 100_000,
         listener);

@@ -154,7 +154,7 @@ class AccessGateTest {
    */
   @Test
   void forwardsCommandWithUserNameAndGroups() throws Exception {
-    Command request = new Command.Happen(new Event.AttributeChanged("n2", "ping", "1"));
+    Command request = new Command.SubmitEvent(new Event.AttributeChanged("n2", "ping", "1"));
     ask("bob", request);
     ask("zoe", request);
     ask("root", request);

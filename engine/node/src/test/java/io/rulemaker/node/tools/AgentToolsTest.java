@@ -156,7 +156,7 @@ class AgentToolsTest {
       commands.clear();
       assertEquals(new ToolOutput(0, ""), run(call));
       assertEquals(
-          List.of(new Command.Happen(new Event.AttributeChanged("n1", "master-db", "10"))),
+          List.of(new Command.SubmitEvent(new Event.AttributeChanged("n1", "master-db", "10"))),
           commands);
     }
   }
@@ -172,7 +172,8 @@ class AgentToolsTest {
   void removesPromotionScore() throws Exception {
     assertEquals(new ToolOutput(0, ""), run("crm_attribute", "--promotion", "-D"));
     assertEquals(
-        List.of(new Command.Happen(new Event.AttributeChanged("n1", "master-db", null))), commands);
+        List.of(new Command.SubmitEvent(new Event.AttributeChanged("n1", "master-db", null))),
+        commands);
   }
 
   @Test
@@ -182,8 +183,8 @@ class AgentToolsTest {
         new ToolOutput(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value+=INFINITY"));
     assertEquals(
         List.of(
-            new Command.Happen(new Event.AttributeChanged("n1", "master-db", "6")),
-            new Command.Happen(new Event.AttributeChanged("n1", "master-db", "INFINITY"))),
+            new Command.SubmitEvent(new Event.AttributeChanged("n1", "master-db", "6")),
+            new Command.SubmitEvent(new Event.AttributeChanged("n1", "master-db", "INFINITY"))),
         commands);
   }
 
@@ -318,7 +319,8 @@ class AgentToolsTest {
     };
     assertEquals(new ToolOutput(0, ""), run(set));
     assertEquals(
-        List.of(new Command.Happen(new Event.AttributeChanged("n1", "lsn", "7", true))), commands);
+        List.of(new Command.SubmitEvent(new Event.AttributeChanged("n1", "lsn", "7", true))),
+        commands);
   }
 
   @Test

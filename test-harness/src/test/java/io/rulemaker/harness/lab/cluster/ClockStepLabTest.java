@@ -58,7 +58,7 @@ class ClockStepLabTest {
         assertBanLasts20Seconds(offset);
       }
 
-      assertEquals(before.path("epoch"), cluster.status().path("epoch"));
+      assertEquals(before.path("term"), cluster.status().path("term"));
       assertTrue(cluster.status().path("quorate").asBoolean());
     }
   }

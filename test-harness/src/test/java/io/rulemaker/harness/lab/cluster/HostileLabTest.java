@@ -134,7 +134,7 @@ class HostileLabTest {
           .append(" led by ")
           .append(status.path("leader").asText())
           .append(" in ")
-          .append(status.path("epoch").asText())
+          .append(status.path("term").asText())
           .append(", service ")
           .append(cluster.lab().run(host, "pgrep", "-f", "node run --config").strip())
           .append("; ");

@@ -75,7 +75,7 @@ class LinksLabTest {
   }
 
   private static String leader() throws LabException {
-    return cluster.status().path("leader").asText() + cluster.status().path("epoch").asText();
+    return cluster.status().path("leader").asText() + cluster.status().path("term").asText();
   }
 
   private static String log(String host) throws LabException {
