@@ -1,4 +1,5 @@
 package io.rulemaker.admin;
+import io.rulemaker.cib.value.InstanceIds;
 
 import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 
@@ -157,7 +158,7 @@ public final class Adoption {
         if (primitive.config.fenceDevice()) {
           continue;
         }
-        String id = primitive.id.replaceFirst(":\\d+$", "");
+        String id = InstanceIds.stripInstanceNumber(primitive.id);
         Map<String, Role> known = places.computeIfAbsent(id, each -> new TreeMap<>());
         ActiveNodes.of(primitive)
             .forEach((node, role) -> known.merge(node, role, (a, b) -> a.above(b) ? a : b));

@@ -1,4 +1,5 @@
 package io.rulemaker.node.tools;
+import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.common.Cibs;
@@ -140,7 +141,5 @@ record ResourceTool(String node, Admin admin, AgentChanges changes) {
     }
   }
 
-  private static String stripInstanceNumber(String id) {
-    return id.replaceFirst(":\\d+$", "");
-  }
+  
 }
