@@ -1,4 +1,5 @@
 package io.rulemaker.scheduler.constraint;
+import io.rulemaker.cib.value.Integers;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
@@ -95,18 +96,10 @@ public final class OrderConstraints {
     }
     String minimum = clone.config.meta("clone-min");
     if (minimum != null) {
-      return leadingInteger(minimum);
+      return Integers.count(minimum, 0);
     }
     String requireAll = constraint.get("require-all");
     return requireAll == null || Booleans.isTrue(requireAll) ? 0 : 1;
-  }
-
-  private static int leadingInteger(String text) {
-    int value = 0;
-    for (int i = 0; i < text.length() && Character.isDigit(text.charAt(i)); i++) {
-      value = Math.min(value * 10 + text.charAt(i) - '0', 1_000_000);
-    }
-    return value;
   }
 
   /** Converts one side of a constraint that names a tag or template to a resource set. */

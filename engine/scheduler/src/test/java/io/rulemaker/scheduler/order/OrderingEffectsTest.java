@@ -24,6 +24,16 @@ class OrderingEffectsTest {
   }
 
   @Test
+  void readsCloneMinWithSign() {
+    String meta =
+        "<meta_attributes id='m'><nvpair id='n' name='clone-min' value='+3'/></meta_attributes>";
+    String clone = "<clone id='c'>" + meta + primitive("A") + "</clone>";
+    String order = "<rsc_order id='o' first='c' then='B'/>";
+    Decided decided = Decided.of(clone + primitive("B"), order, "-A", "-B");
+    assertFalse(decided.graph().contains("B_start_0"), "two nodes cannot run three instances");
+  }
+
+  @Test
   void optionalOrderingDoesNotBlockDependent() {
     Decided decided =
         Decided.of(
