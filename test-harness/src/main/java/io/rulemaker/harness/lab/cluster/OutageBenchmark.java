@@ -63,8 +63,9 @@ public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Rando
         report.accept(
             "  run " + run + ": " + outage.milliseconds() + " ms, next page: " + outage.page());
       }
-      for (String violation : addresses.findOverlappingOwners(begin)) {
-        report.accept("  NOT SAFE: " + violation);
+      List<String> violations = addresses.findOverlappingOwners(begin);
+      if (!violations.isEmpty()) {
+        throw new LabException("split brain: " + String.join("; ", violations));
       }
     }
     return new DurationStatistics(outages);
