@@ -1,5 +1,4 @@
 package io.rulemaker.admin;
-import io.rulemaker.cib.value.InstanceIds;
 
 import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 
@@ -12,6 +11,7 @@ import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;

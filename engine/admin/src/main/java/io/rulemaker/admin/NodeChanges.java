@@ -88,6 +88,13 @@ public final class NodeChanges {
     };
   }
 
+  /** Sets the transient attributes that an external system reported through an integration. */
+  public static Change setReportedAttributes(List<Event.AttributeChanged> attributes) {
+    return context ->
+        attributes.forEach(
+            each -> context.submit(new Command.SubmitEvent(each), "Set " + each.name()));
+  }
+
   /**
    * Fails if the node is a connected member, because the cluster would immediately add the deleted
    * node again.

@@ -8,7 +8,10 @@ import static org.eclipse.jetty.http.HttpStatus.BAD_REQUEST_400;
 import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.SchedulerQueries;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
@@ -137,9 +140,10 @@ record HttpsApi(
     } catch (IllegalArgumentException e) {
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }
-    for (AttributeChanged change : changes) {
-      connection(http.user()).ask(new Command.SubmitEvent(change), Reply.Done.class);
-    }
+    // A sender may set only the attributes that the integration maps, and its ACLs still apply.
+    Caller sender = new Caller(http.user().name(), Caller.Role.OPERATOR);
+    new Admin(connection(http.user()), sender)
+        .apply(NodeChanges.setReportedAttributes(changes), ChangeOptions.DEFAULT);
     http.sendJson(Map.of("attributesSet", changes.size()));
   }
 

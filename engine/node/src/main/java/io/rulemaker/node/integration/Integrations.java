@@ -1,6 +1,9 @@
 package io.rulemaker.node.integration;
 
-import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.NodeChanges;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.admin.status.Progress;
 import io.rulemaker.analysis.history.TimelineBuilder;
@@ -187,11 +190,10 @@ public final class Integrations implements AutoCloseable {
 
   /** Handles an incoming message; throws if the message cannot be applied. */
   private void receive(Integration integration, String message) {
-    LiveConnection connection = member.connection();
-    List<String> nodes = IncomingMessageMapper.nodes(connection.state().cib());
-    for (AttributeChanged change : IncomingMessageMapper.read(integration, message, nodes)) {
-      connection.ask(new Command.SubmitEvent(change), Reply.Done.class);
-    }
+    Admin admin = new Admin(member.connection(), Caller.local());
+    List<String> nodes = IncomingMessageMapper.nodes(admin.state().cib());
+    List<AttributeChanged> changes = IncomingMessageMapper.read(integration, message, nodes);
+    admin.apply(NodeChanges.setReportedAttributes(changes), ChangeOptions.DEFAULT);
   }
 
   @Override

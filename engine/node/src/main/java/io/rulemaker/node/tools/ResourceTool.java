@@ -1,4 +1,5 @@
 package io.rulemaker.node.tools;
+
 import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
 
 import io.rulemaker.admin.Admin;
@@ -140,6 +141,4 @@ record ResourceTool(String node, Admin admin, AgentChanges changes) {
       return Cibs.observe(admin.state().cib());
     }
   }
-
-  
 }

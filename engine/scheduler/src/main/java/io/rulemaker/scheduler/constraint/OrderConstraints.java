@@ -1,8 +1,8 @@
 package io.rulemaker.scheduler.constraint;
-import io.rulemaker.cib.value.Integers;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Clone;
