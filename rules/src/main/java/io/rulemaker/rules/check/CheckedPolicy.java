@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of checking one policy file. Messages have the form {@code file:line: problem; remedy}
- * and are sorted by line.
+ * The result of checking one policy file. Diagnostics are sorted by line.
  *
  * @param problems the errors that make the file unusable
  * @param warnings the findings about valid but suspicious rules
@@ -13,7 +12,7 @@ import java.util.Optional;
  * @param summary what the rules match and conclude; complete only if there are no problems
  */
 public record CheckedPolicy(
-    List<String> problems,
-    List<String> warnings,
+    List<Diagnostic> problems,
+    List<Diagnostic> warnings,
     Optional<ParsedPolicy> parsed,
     PolicySummary summary) {}

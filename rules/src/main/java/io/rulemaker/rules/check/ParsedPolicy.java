@@ -9,13 +9,12 @@ import org.drools.drl.ast.descr.PackageDescr;
 /**
  * The syntax trees of a policy file that has no syntax errors.
  *
- * @param file the file path, used in messages
  * @param text the DRL source that was parsed
  * @param descriptor the tree of the DRL parser, which keeps embedded code as text
  * @param code the parsed form of that code. Annotation values, rule attributes, window parameters
  *     and the arguments of enum constants are only in the descriptor.
  */
-public record ParsedPolicy(String file, String text, PackageDescr descriptor, List<Code> code) {
+public record ParsedPolicy(String text, PackageDescr descriptor, List<Code> code) {
   /** Holds the file line of a code fragment's first line, on the root of its tree. */
   static final DataKey<Integer> FIRST_LINE = new DataKey<>() {};
 

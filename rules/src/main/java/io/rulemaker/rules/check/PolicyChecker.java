@@ -1,6 +1,5 @@
 package io.rulemaker.rules.check;
 
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Finds the mistakes in user policies, without compiling or running them. */
@@ -10,20 +9,9 @@ public final class PolicyChecker {
   /**
    * Checks one file.
    *
-   * @param file the file path, used in messages
    * @param builtInTexts returns the source text of the built-in rules of a package
    */
-  public static CheckedPolicy check(String file, String text, UnaryOperator<String> builtInTexts) {
-    throw new UnsupportedOperationException();
-  }
-
-  /**
-   * Checks files that are valid individually for duplicate rule names and for rules that trigger
-   * each other forever.
-   *
-   * @return the errors, as {@code file:line: problem; remedy}
-   */
-  public static List<String> checkTogether(List<PolicySummary> policies) {
+  public static CheckedPolicy check(String text, UnaryOperator<String> builtInTexts) {
     throw new UnsupportedOperationException();
   }
 }

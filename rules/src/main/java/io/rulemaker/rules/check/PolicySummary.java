@@ -1,6 +1,5 @@
 package io.rulemaker.rules.check;
 
-import java.io.Serializable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,15 +9,14 @@ import java.util.Set;
  * What the rules of one policy file match and conclude. Types are given by their simple names.
  * Declared types, functions, queries and parent rules are private to their file.
  *
- * @param file the file path, used in messages
  * @param packageName the package that the file declares
+ * @param declaredTypes the types that the file declares
  * @param rules the rules in file order, including disabled ones. Queries and unmodified copies of
  *     built-in rules are omitted.
  * @param references the literal node and resource names in enabled rules
  */
 public record PolicySummary(
-    String file, String packageName, List<Rule> rules, List<Reference> references)
-    implements Serializable {
+    String packageName, Set<String> declaredTypes, List<Rule> rules, List<Reference> references) {
 
   /**
    * One rule. Its conditions include those of parent rules, called queries and named windows.
@@ -30,7 +28,8 @@ public record PolicySummary(
    * @param enabled false if the rule has {@code enabled false}
    * @param replacesBuiltIn whether the package has a built-in rule of this name
    * @param annotations the names of the rule's annotations, without {@code @}
-   * @param matches the types that the conditions match, including declared types
+   * @param matches the types that the conditions match, including declared types. A pattern on a
+   *     supertype, such as {@code ClusterEvent}, counts for each subtype.
    * @param negates the matched types of which a new fact can make the conditions false
    * @param dependsOn the vocabulary types that the rule matches directly or through declared types
    * @param placementDependent whether the rule places a resource relative to where others run
@@ -46,8 +45,7 @@ public record PolicySummary(
       Set<String> negates,
       Set<String> dependsOn,
       List<Conclusion> conclusions,
-      boolean placementDependent)
-      implements Serializable {
+      boolean placementDependent) {
 
     /** Returns whether the rule is annotated with {@code EndangersData}. */
     public boolean endangersData() {
@@ -71,15 +69,14 @@ public record PolicySummary(
    * @param computed whether an argument can have a value that occurs in no matched fact
    */
   public record Conclusion(
-      String type, int line, String factory, Map<String, String> constants, boolean computed)
-      implements Serializable {}
+      String type, int line, String factory, Map<String, String> constants, boolean computed) {}
 
   /**
    * A string literal that names a node or a resource.
    *
    * @param kind {@code node} or {@code resource}
    */
-  public record Reference(String kind, String name, int line) implements Serializable {}
+  public record Reference(String kind, String name, int line) {}
 
   /** Returns whether the file overrides built-in rules rather than supplementing them. */
   public boolean overridesBuiltIn() {
@@ -110,17 +107,14 @@ public record PolicySummary(
             .anyMatch(Vocabulary::affectsStatus);
   }
 
-  /**
-   * Reports the nodes and resources that the rules name but the cluster does not have, as {@code
-   * file:line: problem; remedy}.
-   */
-  public List<String> unknownNames(Collection<String> nodes, Collection<String> resources) {
+  /** Reports the nodes and resources that the rules name but the cluster does not have. */
+  public List<Diagnostic> unknownNames(Collection<String> nodes, Collection<String> resources) {
     return references.stream()
         .flatMap(each -> unknown(each, each.kind().equals("node") ? nodes : resources).stream())
         .toList();
   }
 
-  private List<String> unknown(Reference reference, Collection<String> names) {
+  private List<Diagnostic> unknown(Reference reference, Collection<String> names) {
     if (names.stream().anyMatch(reference.name()::equalsIgnoreCase)) {
       return List.of();
     }
@@ -129,6 +123,6 @@ public record PolicySummary(
     String remedy = WordSuggester.proposal(reference.name(), names, fallback);
     String problem =
         "the cluster has no %s '%s'; %s".formatted(reference.kind(), reference.name(), remedy);
-    return List.of(new Diagnostic(reference.line(), problem).format(file));
+    return List.of(new Diagnostic(reference.line(), problem));
   }
 }
