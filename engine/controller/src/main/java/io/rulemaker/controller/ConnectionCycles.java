@@ -1,11 +1,11 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -19,13 +19,13 @@ final class ConnectionCycles {
   private ConnectionCycles() {}
 
   /** Returns a graph in which no stop or demote waits for the connection to another node. */
-  static TransitionGraph removeFrom(TransitionGraph graph, Cluster cluster) {
+  static TransitionGraph removeFrom(TransitionGraph graph, Collection<ObservedNode> nodes) {
     Map<Integer, String> connectedNodes = new HashMap<>();
-    for (Node node : cluster.nodes) {
-      if (node.isRemoteNode()) {
+    for (ObservedNode node : nodes) {
+      if (node.remoteNode()) {
         graph.actions().stream()
-            .filter(action -> action.key().equals(node.name + "_" + Task.START + "_0"))
-            .forEach(start -> connectedNodes.put(start.id(), node.name));
+            .filter(action -> action.key().equals(node.name() + "_" + Task.START + "_0"))
+            .forEach(start -> connectedNodes.put(start.id(), node.name()));
       }
     }
     return new TransitionGraph(

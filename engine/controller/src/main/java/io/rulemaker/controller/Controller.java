@@ -47,7 +47,7 @@ public final class Controller {
   private final List<String> causes = new ArrayList<>();
 
   private Settings settings = new Settings(Options.DEFAULT);
-  private Decision decision;
+  private TransitionPlan decision;
   private PendingDecision pendingDecision;
   private TransitionRun transition;
   private OperationHistoryWriter records;
@@ -120,7 +120,7 @@ public final class Controller {
     controller.results.restore(from.failedFencings());
     from.causes().forEach(controller::requestDecision);
     if (before != null) {
-      controller.decision = before;
+      controller.decision = TransitionPlan.of(before);
       controller.settings = new Settings(before.cluster().options());
     }
     return controller;
@@ -165,7 +165,7 @@ public final class Controller {
   }
 
   /** Returns the last decision, or null before the first. */
-  public Decision decision() {
+  public TransitionPlan decision() {
     return decision;
   }
 
@@ -207,7 +207,7 @@ public final class Controller {
   }
 
   /** Applies an asynchronously computed decision, continuing the step that requested it. */
-  public Effects decided(Decision result) {
+  public Effects decided(TransitionPlan result) {
     Step step = new Step(pendingDecision.atMs());
     executeDecision(result, step);
     advance(step);
@@ -316,27 +316,27 @@ public final class Controller {
     causes.clear();
     Decision result = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
     if (result != null) {
-      executeDecision(result, step);
+      executeDecision(TransitionPlan.of(result), step);
     }
   }
 
-  private void executeDecision(Decision result, Step step) {
+  private void executeDecision(TransitionPlan result, Step step) {
     List<String> reasons = pendingDecision.causes();
     isRetryForUnexecutedActions = reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
     pendingDecision = null;
     timer.decided();
     decision = result;
-    settings = new Settings(decision.cluster().options());
+    settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
     transitions++;
     TransitionGraph graph = decision.graph();
     if (isRetryForUnexecutedActions) {
-      graph = ConnectionCycles.removeFrom(graph, decision.cluster());
+      graph = ConnectionCycles.removeFrom(graph, decision.nodes().values());
     }
     transition = new TransitionRun(PromotionBarrier.addTo(graph), settings.limits());
     records =
         new OperationHistoryWriter(
-            cib, new ActionNames(decision.cluster()), problem -> step.add(new Note(problem)));
-    step.add(new Decided(transitions, reasons, decision.summary().lines(), transition.actions()));
+            cib, new ActionNames(decision.resourceNames()), problem -> step.add(new Note(problem)));
+    step.add(new Decided(transitions, reasons, decision.summary(), transition.actions()));
   }
 
   private void end(Step step) {

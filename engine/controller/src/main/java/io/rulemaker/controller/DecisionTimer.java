@@ -2,7 +2,6 @@ package io.rulemaker.controller;
 
 import io.rulemaker.controller.ControllerTimer.Kind;
 import io.rulemaker.controller.Effect.SetTimer;
-import io.rulemaker.scheduler.Decision;
 
 /**
  * Schedules the controller's decisions. Sets the timers that batch events (L-2, transition-delay),
@@ -69,7 +68,7 @@ final class DecisionTimer {
   }
 
   /** Sets a timer to retry a failed decision, with exponential backoff. */
-  void scheduleRetry(Settings settings, Decision last, Step step) {
+  void scheduleRetry(Settings settings, TransitionPlan last, Step step) {
     scheduleRecheck(
         settings,
         last,
@@ -81,14 +80,14 @@ final class DecisionTimer {
   /**
    * Sets a timer to re-evaluate an idle cluster, because time-based rules may change the result.
    */
-  void scheduleRecheck(Settings settings, Decision last, Step step) {
+  void scheduleRecheck(Settings settings, TransitionPlan last, Step step) {
     scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }
 
-  private void scheduleRecheck(Settings settings, Decision last, long maxDelayMs, Step step) {
+  private void scheduleRecheck(Settings settings, TransitionPlan last, long maxDelayMs, Step step) {
     long delayMs =
         settings.recheckMs() == 0 ? maxDelayMs : Math.min(maxDelayMs, settings.recheckMs());
-    long recheckAt = last == null ? 0 : last.cluster().recheckAt();
+    long recheckAt = last == null ? 0 : last.recheckAt();
     if (recheckAt > 0) {
       delayMs = Math.min(delayMs, Math.max(1000, recheckAt * 1000 - step.nowMs()));
     }

@@ -181,8 +181,8 @@ final class ResultProcessor {
     if (controller.decision() == null) {
       return; // Remote nodes are not known until the first decision.
     }
-    var node = controller.decision().cluster().nodes.named(name);
-    if (node != null && node.isRemoteNode()) {
+    var node = controller.decision().node(name);
+    if (node != null && node.remoteNode()) {
       cib.nodeState(name).set("node_fenced", Long.toString(step.nowSeconds()));
     }
   }

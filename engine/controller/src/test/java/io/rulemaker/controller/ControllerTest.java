@@ -24,7 +24,9 @@ import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -287,15 +289,21 @@ class ControllerTest extends ControllerSteps {
 
   @Test
   void storesPrivateAttributeWithoutTriggeringDecision() {
-    cluster(false);
+    Deque<Decision> made = new ArrayDeque<>();
+    cluster(
+        false,
+        snapshot -> {
+          made.push(new Scheduler(PolicySet.builtIn()).schedule(snapshot));
+          return made.peek();
+        });
     run();
     Effects quiet = step(new Event.AttributeChanged("n1", "lsn", "7", true));
     assertEquals(List.of(), quiet.of(Effect.Decided.class));
     assertTrue(controller.idle());
     assertEquals(
         1, step(new Event.AttributeChanged("n1", "x", "1")).of(Effect.Decided.class).size());
-    assertEquals("1", controller.decision().cluster().nodes.get(0).attribute("x"));
-    assertNull(controller.decision().cluster().nodes.get(0).attribute("lsn"));
+    assertEquals("1", made.peek().cluster().nodes.get(0).attribute("x"));
+    assertNull(made.peek().cluster().nodes.get(0).attribute("lsn"));
     assertTrue(CibWriter.write(controller.cib()).contains("name=\"lsn\" value=\"7\""));
   }
 

@@ -1,10 +1,10 @@
 package io.rulemaker.membership;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.ResilienceSummary;
-import io.rulemaker.scheduler.Decision;
 import java.util.List;
 
 /** The inputs of a member. */
@@ -28,7 +28,7 @@ public sealed interface MemberInput {
   record StoreFailed(long writeId, String reason) implements MemberInput {}
 
   /** Delivers the decision requested by {@link MemberOutput.Decide}. */
-  record Decided(long requestId, Decision decision) implements MemberInput {}
+  record Decided(long requestId, TransitionPlan decision) implements MemberInput {}
 
   /**
    * No decision could be made for {@link MemberOutput.Decide}; its snapshot is no longer in use.

@@ -8,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -22,6 +23,7 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -52,7 +54,7 @@ final class ReplayedCluster {
 
   private final VirtualCluster cluster;
   private final Consumer<String> notes;
-  private final Map<Decision, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
+  private final Map<TransitionGraph, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
   private final Set<Problem> reportedProblems = new HashSet<>();
   private final Element initial;
   private MemberDocument backup;
@@ -108,17 +110,17 @@ final class ReplayedCluster {
     Decision decision =
         cluster.scheduler().decide(session.observe(snapshot, recording), ScoreListener.NONE);
     OscillationDetector.check(snapshot, decision);
-    reasons.put(decision, ExplainedEffect.of(decision, new Explainer(decision, recording)));
+    reasons.put(decision.graph(), ExplainedEffect.of(decision, new Explainer(decision, recording)));
     return decision;
   }
 
   /** Returns the reasons for a decision and reports any new policy problems. */
-  List<ExplainedEffect> reasonsOf(Decision decision) {
+  List<ExplainedEffect> reasonsOf(TransitionPlan decision) {
     decisions++;
-    decision.cluster().problems.stream()
+    decision.problems().stream()
         .filter(problem -> problem.isCausedByPolicy() && reportedProblems.add(problem))
         .forEach(problem -> notes.accept(problem.toString()));
-    return reasons.remove(decision);
+    return reasons.remove(decision.graph());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rulemaker.scenarios.virtual;
 
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.rules.PolicyFailure;
@@ -31,7 +32,8 @@ record SimulatedDecider(SimulatedService service, Controller.Decider decider) {
     PolicySet rules = service.machine().cluster().simulatedPolicies().written(request.policies());
     Controller.Decider chosen = rules == null ? decider : new Scheduler(rules)::schedule;
     try {
-      return new MemberInput.Decided(request.requestId(), chosen.decide(request.snapshot()));
+      return new MemberInput.Decided(
+          request.requestId(), TransitionPlan.of(chosen.decide(request.snapshot())));
     } catch (PolicyFailure e) {
       return failure(request, e.getMessage());
     }

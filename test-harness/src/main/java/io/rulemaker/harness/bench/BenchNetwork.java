@@ -3,6 +3,7 @@ package io.rulemaker.harness.bench;
 import io.rulemaker.agents.LocalExecutor;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Executor;
@@ -326,7 +327,9 @@ final class BenchNetwork implements AutoCloseable {
     }
 
     private void decide(MemberOutput.Decide request) {
-      step(new MemberInput.Decided(request.requestId(), scheduler.decide(request.snapshot())));
+      step(
+          new MemberInput.Decided(
+              request.requestId(), TransitionPlan.of(scheduler.decide(request.snapshot()))));
     }
 
     /** Sends a message to one participant, or to all in the view if {@code to} is null. */

@@ -168,7 +168,7 @@ public final class Simulation {
   private boolean applyDecision(Decision decision) {
     listeners.forEach(SimulationListener::executing);
     StatusDocument status = new StatusDocument(cib);
-    ActionNames names = new ActionNames(decision.cluster());
+    ActionNames names = new ActionNames(ActionNames.resourceNames(decision.cluster()));
     HistoryEffects effects = new HistoryEffects(status, names, this::error);
     ExecutionFailures failures = new ExecutionFailures(request.failingOperations(), this::error);
     TransitionRun.Outcome outcome =

@@ -8,14 +8,21 @@ import java.util.Set;
 
 /** Formats resource names and action descriptions during a transition (SO-31). */
 public final class ActionNames {
-  private final Set<String> known = new HashSet<>();
+  private final Set<String> known;
+
+  /** Creates a formatter for a cluster with the given {@link #resourceNames}. */
+  public ActionNames(Set<String> known) {
+    this.known = known;
+  }
 
   /** Collects the resource names known to the scheduler: ids and history ids. */
-  public ActionNames(Cluster cluster) {
+  public static Set<String> resourceNames(Cluster cluster) {
+    Set<String> names = new HashSet<>();
     for (Resource resource : cluster.resourcesById.values()) {
-      known.add(resource.id);
-      known.add(resource.historyId());
+      names.add(resource.id);
+      names.add(resource.historyId());
     }
+    return names;
   }
 
   /** Returns the name of an action's resource: its id if that is known, otherwise its long id. */

@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.port.OperationResult;
@@ -20,7 +21,6 @@ import io.rulemaker.membership.leader.executors.StartBarrier;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.model.Node;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -73,8 +73,8 @@ final class ActionDispatcher {
     if (startBarrier.deferIfEarly(action)) {
       return;
     }
-    Node target = control.nodeNamed(action.request().node());
-    String node = target != null && target.isRemoteNode() ? action.request().node() : action.node();
+    ObservedNode target = control.nodeNamed(action.request().node());
+    String node = target != null && target.remoteNode() ? action.request().node() : action.node();
     if (!control.fences() || replication.isRegistered(node)) {
       dispatch(action);
       return;

@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
@@ -9,7 +10,6 @@ import io.rulemaker.membership.executor.ConnectionAgent;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.RegistrationBarrier;
-import io.rulemaker.scheduler.model.Node;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,13 +46,13 @@ final class ExecutorActionRouter {
   }
 
   /** Sends or queues an action that involves an executor. Returns false for all other actions. */
-  boolean route(PerformOperation action, Node node) {
+  boolean route(PerformOperation action, ObservedNode node) {
     String connection = action.request().resource();
     if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(action.request())) {
       attempts.computeIfAbsent(connection, n -> new ArrayList<>()).add(action);
       return true;
     }
-    if (node == null || !node.isRemoteNode()) {
+    if (node == null || !node.remoteNode()) {
       return false;
     }
     String name = action.request().node();

@@ -1,13 +1,13 @@
 package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.status.StatusPublisher;
-import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
 import java.util.HashMap;
 import java.util.List;
@@ -79,7 +79,7 @@ final class ProbedExecutors {
   }
 
   private boolean isProbed(String name) {
-    Node node = controller.decision().cluster().nodes.named(name);
+    ObservedNode node = controller.decision().node(name);
     boolean historyDiscarded = publisher.lastProcessedReport(name, registered.instance(name)) > 0;
     return historyDiscarded && node != null && node.online() && !node.unclean();
   }

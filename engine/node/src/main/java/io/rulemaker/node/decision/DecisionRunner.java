@@ -2,6 +2,7 @@ package io.rulemaker.node.decision;
 
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
@@ -155,7 +156,7 @@ public final class DecisionRunner implements AutoCloseable {
     private MemberInput compute(MemberOutput.Decide request) {
       try {
         Decision decision = decide(request.snapshot(), policies.get(request.policies()));
-        return new MemberInput.Decided(request.requestId(), decision);
+        return new MemberInput.Decided(request.requestId(), TransitionPlan.of(decision));
       } catch (PolicyException e) {
         return new MemberInput.DecisionFailed(request.requestId(), String.join("; ", e.problems()));
       } catch (PolicyFailure e) {

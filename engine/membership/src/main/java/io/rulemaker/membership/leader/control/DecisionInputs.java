@@ -3,13 +3,12 @@ package io.rulemaker.membership.leader.control;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
-import io.rulemaker.scheduler.summary.OperatorHints;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -49,10 +48,10 @@ public final class DecisionInputs {
    *
    * @return the configuration problems and hints that the previous decision did not have
    */
-  List<String> decided(Decision decision) {
-    List<Problem> problems = List.copyOf(decision.cluster().problems);
+  List<String> decided(TransitionPlan decision) {
+    List<Problem> problems = decision.problems();
     String series = series(problems, decision);
-    String limit = decision.cluster().options().texts.get(series + "-series-max");
+    String limit = decision.properties().get(series + "-series-max");
     queued.add(
         new MemberOutput.SaveInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
     List<String> notes = new ArrayList<>();
@@ -60,7 +59,7 @@ public final class DecisionInputs {
         .filter(problem -> !reportedProblems.contains(problem))
         .forEach(problem -> notes.add(problem.toString()));
     reportedProblems = problems;
-    List<String> current = OperatorHints.of(decision.cluster());
+    List<String> current = decision.hints();
     current.stream().filter(hint -> !hints.contains(hint)).forEach(notes::add);
     hints = current;
     return notes;
@@ -72,7 +71,7 @@ public final class DecisionInputs {
     out.add(new MemberOutput.SaveInput(decision, next.series(), next.limit(), next.cib()));
   }
 
-  private static String series(List<Problem> problems, Decision decision) {
+  private static String series(List<Problem> problems, TransitionPlan decision) {
     if (problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR)) {
       return ERROR;
     }

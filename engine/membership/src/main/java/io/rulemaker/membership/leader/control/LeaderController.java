@@ -5,6 +5,8 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
@@ -19,7 +21,6 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.model.Node;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -104,8 +105,7 @@ public final class LeaderController {
 
   /** Returns whether fencing is enabled, as of the last decision. */
   public boolean fences() {
-    return controller.decision() == null
-        || controller.decision().cluster().options().fencingEnabled;
+    return controller.decision() == null || controller.decision().fencingEnabled();
   }
 
   /**
@@ -115,25 +115,25 @@ public final class LeaderController {
   public String noQuorumPolicy() {
     return controller.decision() == null
         ? null
-        : controller.decision().cluster().noQuorumPolicy().name().toLowerCase(Locale.ROOT);
+        : controller.decision().noQuorumPolicy().name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns whether nodes are unfenced when they join; null before the first decision. */
   public Boolean usesStorageFencing() {
-    Decision last = controller.decision();
-    return last == null ? null : fences() && last.cluster().unfencingInUse();
+    TransitionPlan last = controller.decision();
+    return last == null ? null : fences() && last.unfencingInUse();
   }
 
   /** Returns whether the named node is started by a resource, according to the last decision. */
   public boolean isLaunchedByResource(String name) {
-    Node node = nodeNamed(name);
-    return node != null && node.connection() != null;
+    ObservedNode node = nodeNamed(name);
+    return node != null && node.hasConnection();
   }
 
   /** Returns a node as of the last decision; null if it is unknown or there was no decision. */
-  public Node nodeNamed(String name) {
-    Decision last = controller.decision();
-    return last == null ? null : last.cluster().nodes.named(name);
+  public ObservedNode nodeNamed(String name) {
+    TransitionPlan last = controller.decision();
+    return last == null ? null : last.node(name);
   }
 
   /** Returns the nodes whose shutdown has been requested since they last started or were fenced. */
@@ -211,7 +211,7 @@ public final class LeaderController {
     return userPolicies;
   }
 
-  public Effects resumeWith(Decision decision) {
+  public Effects resumeWith(TransitionPlan decision) {
     inputs.decided(decision).forEach(this::note);
     Effects effects = controller.decided(decision);
     recorder.decided(decision, effects);

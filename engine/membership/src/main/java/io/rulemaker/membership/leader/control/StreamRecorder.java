@@ -7,11 +7,11 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
 import io.rulemaker.membership.core.MemberContext;
-import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -97,7 +97,7 @@ public final class StreamRecorder {
   }
 
   /** Records a completed decision and finishes its step. */
-  void decided(Decision decision, Effects effects) {
+  void decided(TransitionPlan decision, Effects effects) {
     Effect.Decided effect = effects.of(Effect.Decided.class).get(0);
     if (isRecording()) {
       decisions.add(

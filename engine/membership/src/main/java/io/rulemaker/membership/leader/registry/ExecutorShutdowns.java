@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -14,8 +15,6 @@ import io.rulemaker.membership.executor.ConnectionAgent;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.UnprobedExecutors;
 import io.rulemaker.membership.lease.Term;
-import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +41,7 @@ public final class ExecutorShutdowns {
    * The executors that are shutting down, each mapped to the last decision made before its shutdown
    * request.
    */
-  private final Map<String, Decision> leaving = new HashMap<>();
+  private final Map<String, TransitionPlan> leaving = new HashMap<>();
 
   /** The executors whose shutdown is deferred until their resources can be moved. */
   private final Set<String> deferredShutdowns = new HashSet<>();
@@ -115,9 +114,8 @@ public final class ExecutorShutdowns {
   }
 
   private boolean isConnected(String node) {
-    Decision last = control.controller().decision();
-    Resource connection = last == null ? null : last.cluster().resourcesById.get(node);
-    return connection != null && !connection.seen.activeOn.isEmpty();
+    TransitionPlan last = control.controller().decision();
+    return last != null && last.activeResources().contains(node);
   }
 
   public void recordLeaving(String node) {
@@ -126,7 +124,7 @@ public final class ExecutorShutdowns {
 
   /** Permits executors to leave once their connections are stopped. */
   public void releaseStopped() {
-    Decision last = control.controller().decision();
+    TransitionPlan last = control.controller().decision();
     if (!control.controller().idle() || last == null) {
       return;
     }

@@ -1,0 +1,97 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.summary.OperatorHints;
+import io.rulemaker.scheduler.transition.TransitionGraph;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The part of a {@link Decision} that a leader needs to execute it. Unlike a decision, a plan has
+ * no reference to the scheduler's working set, so it can be computed in another process. All
+ * components must be plain data that can be converted to JSON and back.
+ *
+ * @param summary the lines of the transition summary
+ * @param properties the configured cluster properties, by name
+ * @param recheckAt the latest time for the next decision, in epoch seconds; 0 if there is none
+ * @param nodes the nodes, by name in lower case
+ * @param resourceNames the ids and history ids of all resources
+ * @param activeResources the ids of the resources that are active before the transition
+ * @param hints the conditions that require an operator, one line each
+ */
+public record TransitionPlan(
+    TransitionGraph graph,
+    List<String> summary,
+    Map<String, String> properties,
+    boolean fencingEnabled,
+    boolean unfencingInUse,
+    QuorumPolicy noQuorumPolicy,
+    long recheckAt,
+    Map<String, ObservedNode> nodes,
+    Set<String> resourceNames,
+    Set<String> activeResources,
+    List<Problem> problems,
+    List<String> hints) {
+
+  /**
+   * A node as the scheduler saw it.
+   *
+   * @param remoteNode whether it is a remote node, rather than a cluster node or a guest
+   * @param hasConnection whether a resource connects the cluster to it
+   */
+  public record ObservedNode(
+      String name, boolean remoteNode, boolean hasConnection, boolean online, boolean unclean) {
+
+    private static ObservedNode of(Node node) {
+      return new ObservedNode(
+          node.name, node.isRemoteNode(), node.connection() != null, node.online(), node.unclean());
+    }
+  }
+
+  /** Extracts the plan from a decision. */
+  public static TransitionPlan of(Decision decision) {
+    Cluster cluster = decision.cluster();
+    Map<String, ObservedNode> nodes = new LinkedHashMap<>();
+    for (Node node : cluster.nodes) {
+      nodes.computeIfAbsent(key(node.name), name -> ObservedNode.of(cluster.nodes.named(name)));
+    }
+    Set<String> active = new HashSet<>();
+    cluster.resourcesById.forEach(
+        (id, resource) -> {
+          if (!resource.seen.activeOn.isEmpty()) {
+            active.add(id);
+          }
+        });
+    return new TransitionPlan(
+        decision.graph(),
+        decision.summary().lines(),
+        cluster.options().texts,
+        cluster.options().fencingEnabled,
+        cluster.unfencingInUse(),
+        cluster.noQuorumPolicy(),
+        cluster.recheckAt(),
+        nodes,
+        ActionNames.resourceNames(cluster),
+        active,
+        List.copyOf(cluster.problems),
+        OperatorHints.of(cluster));
+  }
+
+  /** Returns the node with the given name, ignoring case, or null if there is none. */
+  public ObservedNode node(String name) {
+    return name == null ? null : nodes.get(key(name));
+  }
+
+  private static String key(String node) {
+    return node.toLowerCase(Locale.ROOT);
+  }
+}
