@@ -9,7 +9,7 @@
   </parent>
   <artifactId>rulemaker-common</artifactId>
   <name>Rulemaker common</name>
-  <description>File, YAML and command-line utilities</description>
+  <description>File, process, YAML and command-line utilities</description>
 
   <dependencies>
     <dependency>
@@ -27,6 +27,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
     </dependency>
   </dependencies>
 
