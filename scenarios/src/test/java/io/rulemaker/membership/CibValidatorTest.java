@@ -37,6 +37,24 @@ class CibValidatorTest {
   }
 
   @Test
+  void rejectsPatternsThatWouldExhaustMemory() {
+    String pattern = "((a{999})\\Q\\E{999})\\Q\\E{999}";
+    Element cib = cib();
+    Element constraints = cib.child("configuration").getOrCreateChild("constraints");
+    Element location = constraints.add("rsc_location", "l").set("node", "n1").set("score", "1");
+    location.set("rsc-pattern", pattern);
+    assertRejected("rsc-pattern of <rsc_location> 'l' is too complex", cib);
+
+    location.set("rsc-pattern", "^db[0-9]{1,3}$");
+    assertEquals(Optional.empty(), CibValidator.problem(cib));
+
+    Element topology = cib.child("configuration").getOrCreateChild("fencing-topology");
+    Element level = topology.add("fencing-level", "f").set("index", "1").set("devices", "db");
+    level.set("target-pattern", pattern);
+    assertRejected("target-pattern of <fencing-level> 'f' is too complex", cib);
+  }
+
+  @Test
   void rejectsMissingConfigurationAndUnknownSchema() {
     assertRejected("no configuration", new Element("cib"));
     assertRejected("no configuration", new Element("x"));

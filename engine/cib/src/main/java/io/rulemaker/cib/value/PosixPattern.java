@@ -20,15 +20,25 @@ public final class PosixPattern {
    */
   private static final int MAX_LENGTH = 4_000;
 
+  /**
+   * The constructs that hide which element a repetition applies to: quoted text, repeated inline
+   * flags, and a range that ends where a character class begins. None of them is valid in POSIX.
+   */
+  private static final Pattern AMBIGUOUS = Pattern.compile("\\\\Q|\\(\\?[a-zA-Z-]*\\)[*+?{]|-\\[:");
+
+  /** A bracket expression, in which parentheses and braces are ordinary characters. */
+  private static final Pattern BRACKETS =
+      Pattern.compile("\\[\\^?\\]?(?:\\[:\\^?[a-z]+:\\]|\\\\.|[^\\]])*\\]", Pattern.DOTALL);
+
   private final Pattern pattern;
 
   private PosixPattern(Pattern pattern) {
     this.pattern = pattern;
   }
 
-  /** Compiles an expression. Returns null if it is invalid or too long. */
+  /** Compiles an expression. Returns null if it is invalid or too complex. */
   public static PosixPattern compile(String expression, boolean ignoreCase) {
-    if (expression.length() > MAX_LENGTH || length(expression) > MAX_LENGTH) {
+    if (isTooComplex(expression)) {
       return null;
     }
     int flags =
@@ -38,6 +48,16 @@ public final class PosixPattern {
     } catch (PatternSyntaxException | StackOverflowError e) {
       return null;
     }
+  }
+
+  /**
+   * Returns whether compiling an expression could take too much memory: it is too long with its
+   * repetitions expanded, or uses a construct whose expansion cannot be determined.
+   */
+  public static boolean isTooComplex(String expression) {
+    return expression.length() > MAX_LENGTH
+        || AMBIGUOUS.matcher(expression).find()
+        || length(expression) > MAX_LENGTH;
   }
 
   /**
@@ -64,7 +84,8 @@ public final class PosixPattern {
       } else if (c == '\\') {
         i++;
       } else if (c == '[') {
-        i = Math.max(i, expression.indexOf(']', i + 2));
+        Matcher brackets = BRACKETS.matcher(expression.substring(i));
+        i += brackets.lookingAt() ? brackets.end() - 1 : 0;
       }
       group[0] += part;
       group[1] = c == '{' ? group[1] + part : part;

@@ -75,10 +75,18 @@ class PosixPatternTest {
         "((a{100}){100}){100}",
         "((((x{9}){9}){9}){9}){9}",
         "(a{1,1000}){1,1000}",
-        "([^]a]{100}b){100}"
+        "([^]a]{100}b){100}",
+        "(a{100})\\Q\\E{100}",
+        "(a{100})(?i){100}",
+        "(a{100}[^](]){100}",
+        "(a{100}[[:alpha:](]){100}",
+        "(a{100}[a\\](]){100}",
+        "(a{100}[!-[:alpha:]b){100}[a]",
+        "(a{100}\\Q(\\E){100}"
       })
   void rejectsExpressionWithExcessiveRepetition(String expression) {
     assertNull(pattern(expression));
+    assertTrue(PosixPattern.isTooComplex(expression));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.value.PosixPattern;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Require.InvalidFieldException;
 import io.rulemaker.rules.PolicySet;
@@ -50,6 +51,7 @@ public final class CibValidator {
       checkSections(configuration);
       checkNodes(configuration);
       configuration.walk(CibValidator::checkSize);
+      configuration.walk(CibValidator::checkPatterns);
       return Optional.empty();
     } catch (InvalidFieldException | CibException e) {
       return Optional.of(e.getMessage());
@@ -69,6 +71,17 @@ public final class CibValidator {
   private static void checkOperation(Element element) {
     if (element.is("op") && element.get("name") != null) {
       Require.name(element.get("name"), "name of <op> '" + element.get("id", "") + "'");
+    }
+  }
+
+  private static void checkPatterns(Element element) {
+    for (String attribute : List.of("rsc-pattern", "target-pattern")) {
+      if (element.has(attribute) && PosixPattern.isTooComplex(element.get(attribute))) {
+        throw new InvalidFieldException(
+            ("%s of <%s> '%s' is too complex; use a shorter POSIX extended regular expression"
+                    + " with smaller repetition counts")
+                .formatted(attribute, element.name(), element.get("id", "")));
+      }
     }
   }
 
