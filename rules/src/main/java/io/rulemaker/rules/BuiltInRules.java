@@ -1,10 +1,12 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.fact.Subject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.drools.model.Model;
 import org.drools.model.impl.ModelImpl;
 import org.drools.modelcompiler.KieBaseBuilder;
@@ -27,17 +29,52 @@ final class BuiltInRules {
   private final Map<Phase, KieBase> reduced;
 
   private final UserPolicies overrides;
-  private final Map<Phase, KieBase> overridden = new ConcurrentHashMap<>();
-  private final Map<Question, Answers> answers = new ConcurrentHashMap<>();
+  private final Map<Phase, KieBase> overridden;
+  private final Map<Question, Answers> answers;
+
+  /** The overrides' view of the cluster in the current decision; null outside decisions. */
+  private final InformedRules informed;
+
+  private final Supplier<List<Subject>> subjects;
 
   private record Question(Phase phase, Record shape, Class<?> answer) {}
 
   /** The conclusions for one query fact, and the rule that derived each conclusion. */
-  record Answers(List<?> facts, List<Derivation> rules) {}
+  record Answers(List<?> facts, List<Derivation> rules) {
+    static Answers of(Conclusions conclusions, Class<?> type) {
+      List<?> facts = List.copyOf(conclusions.of(type));
+      return new Answers(facts, facts.stream().map(conclusions::derivationOf).toList());
+    }
+  }
 
   BuiltInRules(Map<Phase, KieBase> reduced, UserPolicies overrides) {
     this.reduced = reduced;
     this.overrides = overrides;
+    this.overridden = new ConcurrentHashMap<>();
+    this.answers = new ConcurrentHashMap<>();
+    this.informed = null;
+    this.subjects = List::of;
+  }
+
+  /** Creates a view that shares the knowledge bases and cached conclusions of {@code rules}. */
+  private BuiltInRules(
+      BuiltInRules rules, InformedRules informed, Supplier<List<Subject>> subjects) {
+    this.reduced = rules.reduced;
+    this.overrides = rules.overrides;
+    this.overridden = rules.overridden;
+    this.answers = rules.answers;
+    this.informed = informed;
+    this.subjects = subjects;
+  }
+
+  BuiltInRules withClusterFacts(Supplier<List<Object>> facts) {
+    return overrides == null
+        ? this
+        : new BuiltInRules(this, new InformedRules(overrides, facts), List::of);
+  }
+
+  BuiltInRules about(Supplier<List<Subject>> subjects) {
+    return informed == null ? this : new BuiltInRules(this, informed, subjects);
   }
 
   /** Returns the policies that override built-in rules, or null if there are none. */
@@ -66,15 +103,16 @@ final class BuiltInRules {
 
   /** Returns the conclusions of one type that follow from a single fact, and caches them. */
   Answers ask(Phase phase, Record shape, Class<?> answer, BooleanSupplier cancelled) {
+    if (informed != null && informed.covers(phase)) {
+      return informed.ask(phase, shape, subjects, answer, () -> open(phase, cancelled, false));
+    }
     Question question = new Question(phase, shape, answer);
     Answers cached = answers.get(question);
     if (cached == null) {
       if (answers.size() >= MAX_ANSWERS) {
         answers.clear();
       }
-      Conclusions conclusions = run(phase, List.of(shape), cancelled, false);
-      List<?> facts = List.copyOf(conclusions.of(answer));
-      cached = new Answers(facts, facts.stream().map(conclusions::derivationOf).toList());
+      cached = Answers.of(run(phase, List.of(shape), cancelled, false), answer);
       answers.put(question, cached);
     }
     return cached;
@@ -85,14 +123,16 @@ final class BuiltInRules {
    * overrides.
    */
   Conclusions run(Phase phase, List<?> facts, BooleanSupplier cancelled, boolean keepMatches) {
-    try (PolicySession session =
-        isOverridden(phase)
-            ? overrides.open(base(phase), cancelled, keepMatches)
-            : new PolicySession(
-                base(phase), Derivation::ofBuiltIn, () -> Runnable::run, keepMatches)) {
+    try (PolicySession session = open(phase, cancelled, keepMatches)) {
       session.change(List.of(), facts);
       return session.conclusions();
     }
+  }
+
+  private PolicySession open(Phase phase, BooleanSupplier cancelled, boolean keepMatches) {
+    return isOverridden(phase)
+        ? overrides.open(base(phase), cancelled, keepMatches)
+        : new PolicySession(base(phase), Derivation::ofBuiltIn, () -> Runnable::run, keepMatches);
   }
 
   private KieBase base(Phase phase) {

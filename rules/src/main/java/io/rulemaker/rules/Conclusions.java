@@ -82,6 +82,11 @@ public final class Conclusions {
     return all.stream().findFirst();
   }
 
+  /** Returns the number of conclusions of all types. */
+  int size() {
+    return derivations.size();
+  }
+
   /** Passes each conclusion with its rule to a consumer. */
   public void each(BiConsumer<Object, Derivation> consumer) {
     derivations.forEach(consumer);

@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.fact.Subject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.kie.api.definition.rule.Rule;
@@ -144,6 +146,29 @@ public final class PolicySet {
    */
   public PolicySet withCancellation(BooleanSupplier cancelled) {
     return new PolicySet(builtIn, user, factOrder, cancelled, listener);
+  }
+
+  /**
+   * Returns a copy for one decision, in which {@link #ask} gives overrides of built-in rules the
+   * facts about the cluster. The copy is not thread-safe.
+   *
+   * @param facts called at most once, and only if an override matches such facts
+   */
+  public PolicySet withClusterFacts(Supplier<List<Object>> facts) {
+    return withRules(builtIn.withClusterFacts(facts));
+  }
+
+  /**
+   * Returns a copy in which {@link #ask} tells overrides what the question is about.
+   *
+   * @param subjects called only if an override matches {@link Subject}
+   */
+  public PolicySet about(Supplier<List<Subject>> subjects) {
+    return withRules(builtIn.about(subjects));
+  }
+
+  private PolicySet withRules(BuiltInRules rules) {
+    return rules == builtIn ? this : new PolicySet(rules, user, factOrder, cancelled, listener);
   }
 
   /** Returns the names of the built-in rules of a phase, sorted. */

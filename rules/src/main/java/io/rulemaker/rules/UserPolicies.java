@@ -252,6 +252,14 @@ public final class UserPolicies {
         fact, type -> policies.stream().anyMatch(policy -> policy.matches(type)));
   }
 
+  /** Returns whether an override of the built-in rules of a phase matches facts of a type. */
+  boolean match(Phase phase, Class<? extends Record> fact) {
+    return match(fact)
+        && policies.stream()
+            .anyMatch(
+                policy -> policy.packageName().equals(phase.packageName()) && policy.matches(fact));
+  }
+
   public Set<Derivation> rules() {
     return new HashSet<>(derivations.values());
   }

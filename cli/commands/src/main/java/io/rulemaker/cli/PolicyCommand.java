@@ -19,7 +19,8 @@ import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.policy.PolicyTestFile;
-import io.rulemaker.scheduler.config.ConfigurationReader;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,8 +75,8 @@ final class PolicyCommand {
     } else {
       Element cib = ClusterReader.read(cluster, Status.NODES_UP);
       SchemaUpgrade.upgrade(cib, output.console::error);
-      Cluster configured = new Cluster(cib, Cibs.nowSeconds(), policies);
-      ConfigurationReader.read(configured);
+      Cluster configured =
+          new Scheduler(policies).readConfiguration(new ClusterSnapshot(cib, Cibs.nowSeconds()));
       EffectivePolicies.warnings(configured).forEach(output.console::error);
     }
     int rules = policies.user().orElseThrow().size();

@@ -15,6 +15,7 @@ import io.rulemaker.scheduler.place.Assignment;
 import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.scheduler.place.NodeCriteria;
 import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.policy.UserPolicyRun;
 import io.rulemaker.scheduler.policy.UserRules;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
@@ -57,7 +58,17 @@ public final class Scheduler {
 
   /** Creates the empty working set for a decision. */
   Cluster newCluster(ClusterSnapshot snapshot, PlacementRecorder recorder) {
-    return new Cluster(snapshot.cib(), snapshot.now(), policies, recorder);
+    PolicySet informed =
+        policies.withClusterFacts(
+            () -> UserFacts.forOverrides(snapshot.cib(), snapshot.now(), policies));
+    return new Cluster(snapshot.cib(), snapshot.now(), informed, recorder);
+  }
+
+  /** Reads only the configuration, without applying supplementary user rules. */
+  public Cluster readConfiguration(ClusterSnapshot snapshot) {
+    Cluster cluster = newCluster(snapshot, PlacementRecorder.NONE);
+    ConfigurationReader.read(cluster);
+    return cluster;
   }
 
   /** Fills a working set from configuration and status, and returns it. */

@@ -23,11 +23,14 @@ import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.FailCount;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
+import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.NodeUptime;
 import io.rulemaker.rules.fact.Quorum;
 import io.rulemaker.rules.fact.ResourceMeta;
 import io.rulemaker.rules.fact.ResourceParameter;
+import io.rulemaker.rules.fact.ResourceUtilization;
 import io.rulemaker.rules.fact.Running;
+import io.rulemaker.rules.fact.Subject;
 import io.rulemaker.rules.fact.TicketState;
 import io.rulemaker.rules.place.ColocationConstraint;
 import io.rulemaker.rules.place.ColocationPreference;
@@ -53,9 +56,11 @@ public final class Vocabulary {
       List.of(
           ClusterNode.class,
           NodeAttribute.class,
+          NodeCapacity.class,
           ConfiguredResource.class,
           ResourceMeta.class,
           ResourceParameter.class,
+          ResourceUtilization.class,
           Running.class,
           FailCount.class,
           LocationConstraint.class,
@@ -77,6 +82,9 @@ public final class Vocabulary {
           ResourceStopped.class,
           ResourcePromoted.class,
           ResourceMoved.class);
+
+  /** The facts that only overrides of built-in rules receive, in addition to {@link #FACTS}. */
+  public static final List<Class<? extends Record>> OVERRIDE_FACTS = List.of(Subject.class);
 
   /** The placement conclusions, drawn by both built-in and user policies. */
   public static final List<Class<? extends Record>> PLACING =
@@ -114,6 +122,7 @@ public final class Vocabulary {
           ConfiguredResource.class,
           ResourceMeta.class,
           ResourceParameter.class,
+          ResourceUtilization.class,
           ClusterOption.class,
           DecisionTime.class);
 

@@ -1,12 +1,9 @@
 package io.rulemaker.rules.demand;
 
 /**
- * The reaction to a failed operation, overriding the configured {@code on-fail}. Derived from the
- * configuration only, before failures are read: rules that conclude it match configuration facts,
- * not {@code Running} or {@code FailCount}.
+ * The reaction to a failed operation, overriding the configured {@code on-fail}.
  *
- * @param resource a primitive; for a clone, the id of the cloned primitive without an instance
- *     number
+ * @param resource the resource; for a group or clone, the reaction applies to each primitive in it
  * @param operation the operation name, such as {@code monitor}
  * @param onFail {@code ignore block stop restart standby fence demote migrate restart-container}
  */

@@ -1,8 +1,7 @@
 package io.rulemaker.rules.demand;
 
 /**
- * The behavior without quorum, overriding the configured {@code no-quorum-policy}. Derived from the
- * configuration only.
+ * The behavior without quorum, overriding the configured {@code no-quorum-policy}.
  *
  * @param policy {@code stop freeze ignore demote fence}
  */

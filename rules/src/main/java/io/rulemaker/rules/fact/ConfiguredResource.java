@@ -1,7 +1,8 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A configured resource.
+ * A configured resource. Groups, clones, bundles, members and instances each have a fact. Use
+ * {@code parent == ""} to match each service once, and {@code agent} to match primitives.
  *
  * @param id the resource id; instance ids include the instance number ({@code web:0})
  * @param kind the resource type
@@ -16,6 +17,8 @@ package io.rulemaker.rules.fact;
  *     migration-threshold}); 0 for no limit
  * @param collective the clone, if the resource is one of its interchangeable instances or part of
  *     one; otherwise empty
+ * @param implied whether this is a cloned resource under its configured id ({@code web}), which
+ *     stands for its instances
  */
 public record ConfiguredResource(
     String id,
@@ -26,4 +29,29 @@ public record ConfiguredResource(
     boolean managed,
     int stickiness,
     int migrationThreshold,
-    String collective) {}
+    String collective,
+    boolean implied) {
+  /** Creates a fact that is not implied. */
+  public ConfiguredResource(
+      String id,
+      ResourceKind kind,
+      String agent,
+      String parent,
+      int priority,
+      boolean managed,
+      int stickiness,
+      int migrationThreshold,
+      String collective) {
+    this(
+        id,
+        kind,
+        agent,
+        parent,
+        priority,
+        managed,
+        stickiness,
+        migrationThreshold,
+        collective,
+        false);
+  }
+}

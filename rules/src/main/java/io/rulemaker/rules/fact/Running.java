@@ -1,14 +1,36 @@
 package io.rulemaker.rules.fact;
 
+import java.util.List;
+
 /**
- * A resource that is active on a node. If the resource was lost with its node, this fact records
- * its last location until it runs again.
+ * A resource that is active on a node. A group or clone runs on each node on which a part of it
+ * runs. If the resource was lost with its node, this fact records its last location until it runs
+ * again; add {@code !lost} to match only resources that are active now.
  *
- * @param resource the primitive
+ * @param resource the primitive or clone instance ({@code db:0}); in an implied fact, the group,
+ *     clone, bundle or cloned resource ({@code db})
  * @param node the node
- * @param role the role in which it runs
- * @param failed whether it has failed on the node
+ * @param role the role in which it runs; the highest role of its parts
+ * @param failed whether it, or a part of it, has failed on the node
  * @param lost whether it was lost with the node and is not running anywhere
+ * @param partOf the other names that include this resource, such as {@code db} and {@code db-clone}
+ *     for {@code db:0}
+ * @param implied whether the fact summarizes the facts about members or instances
  */
 public record Running(
-    String resource, String node, ResourceRole role, boolean failed, boolean lost) {}
+    String resource,
+    String node,
+    ResourceRole role,
+    boolean failed,
+    boolean lost,
+    List<String> partOf,
+    boolean implied) {
+  public Running {
+    partOf = partOf == null ? List.of() : List.copyOf(partOf);
+  }
+
+  /** Creates the fact for a top-level primitive. */
+  public Running(String resource, String node, ResourceRole role, boolean failed, boolean lost) {
+    this(resource, node, role, failed, lost, List.of(), false);
+  }
+}

@@ -3,6 +3,7 @@ package io.rulemaker.rules.language;
 import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
 
 import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Conclusion;
@@ -37,7 +38,8 @@ final class RelativePlacementLint {
    */
   private static boolean isRunning(Pattern pattern) {
     return Vocabulary.isNamed(Running.class, pattern.type())
-        || Vocabulary.isNamed(Stickiness.class, pattern.type());
+        || Vocabulary.isNamed(Stickiness.class, pattern.type())
+        || Vocabulary.isNamed(NodeCapacity.class, pattern.type());
   }
 
   /** Returns the source text of a conclusion's first argument, the resource to place. */

@@ -5,6 +5,7 @@ import static org.drools.model.Condition.Type.AND;
 import static org.drools.model.Condition.Type.EXISTS;
 import static org.drools.model.Condition.Type.NOT;
 
+import io.rulemaker.rules.check.ImpliedFacts;
 import io.rulemaker.rules.check.WordSuggester;
 import io.rulemaker.rules.language.Syntax.Accumulate;
 import io.rulemaker.rules.language.Syntax.Binary;
@@ -177,6 +178,15 @@ final class RuleCompiler {
       if (constraint.test() != null) {
         addConstraint(matched, fact, constraint.test(), within);
       }
+    }
+    List<String> written =
+        pattern.constraints().stream()
+            .filter(each -> each.test() != null)
+            .map(each -> sourceOf(each.test()))
+            .toList();
+    for (String added : ImpliedFacts.restrictions(type.getSimpleName(), written)) {
+      Expression test = new ExpressionParser(new TokenCursor(PolicyLexer.of(added))).expression();
+      addConstraint(matched, fact, test, within);
     }
     if (!matches.facts().isEmpty()) {
       // This constraint is always true. It exists to charge each join to the evaluation budget.

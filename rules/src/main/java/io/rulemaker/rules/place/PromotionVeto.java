@@ -1,9 +1,9 @@
 package io.rulemaker.rules.place;
 
 /**
- * Prevents promotion of all instances of a promotable clone.
+ * Prevents the promotion of a promotable clone, and demotes its promoted instances.
  *
- * @param resource the clone
+ * @param resource the clone, bundle or cloned resource; an instance id affects only that instance
  * @param source the originating rule or policy, shown in explanations
  */
 public record PromotionVeto(String resource, String source) {}

@@ -34,6 +34,13 @@ class MigrationThresholdPolicyTest extends PolicyTest {
     given(db(3, "dbs"), failed(5, false)).derives(new NodeBan("dbs", "n1", NodeBan.FAIL_LIMIT));
   }
 
+  @Test
+  void doesNotBanGroupForTheSumOfItsMembersFailures() {
+    ConfiguredResource group =
+        new ConfiguredResource("g", ResourceKind.GROUP, "", "", 0, true, 0, 3, "");
+    given(group, new FailCount("g", "n1", 3, false, true)).derivesNo(NodeBan.class);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "dbs"})
   void doesNotBanBelowThresholdOrForIgnoredOrUnrelatedFailures(String collective) {

@@ -6,6 +6,7 @@ import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.ResourceKind;
 import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests resource stickiness (specification PL-14). */
@@ -35,5 +36,11 @@ class StickinessPolicyTest extends PolicyTest {
     given(db(true, 5), on("n1", true)).derivesNo(Stickiness.class);
     given(db(true, -5), on("n1", false)).derivesNo(Stickiness.class);
     given(db(true, 0), on("n1", false)).derivesNo(Stickiness.class);
+  }
+
+  @Test
+  void leavesStickinessOfGroupsAndClonesToTheirParts() {
+    Running summary = new Running("db", "n1", ResourceRole.STARTED, false, false, List.of(), true);
+    given(db(true, 5), summary).derivesNo(Stickiness.class);
   }
 }

@@ -70,6 +70,9 @@ class VocabularyReferenceTest {
     for (Class<? extends Record> fact : Vocabulary.FACTS) {
       append(text, fact);
     }
+    for (Class<? extends Record> fact : Vocabulary.OVERRIDE_FACTS) {
+      append(text, fact);
+    }
     text.append("## What rules conclude\n\n");
     for (Class<? extends Record> demand : Vocabulary.CONCLUSION_TYPES) {
       append(text, demand);
@@ -85,6 +88,9 @@ class VocabularyReferenceTest {
     text.append("`import ").append(type.getName()).append(";`\n\n");
     text.append(whole.text()).append("\n\n");
     table(text, type.getRecordComponents(), whole.parameters());
+    if (!Vocabulary.CONCLUSION_TYPES.contains(type)) {
+      return; // Policies cannot create facts.
+    }
     for (Matcher shorter = constructors(name).matcher(source); shorter.find(); ) {
       text.append("`new ").append(name).append('(').append(names(shorter.group(1))).append(")`: ");
       text.append(Comment.before(shorter.group(), source).text()).append("\n\n");

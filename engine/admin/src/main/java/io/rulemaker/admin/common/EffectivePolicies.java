@@ -9,6 +9,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public final class EffectivePolicies {
     }
     List<String> nodes = cluster.nodes.stream().map(node -> node.name).toList();
     List<String> warnings = new ArrayList<>(custom.warnings());
-    warnings.addAll(custom.unknownNames(nodes, cluster.resourcesById.keySet()));
+    warnings.addAll(custom.unknownNames(nodes, ResourceNames.all(cluster)));
     return warnings;
   }
 }

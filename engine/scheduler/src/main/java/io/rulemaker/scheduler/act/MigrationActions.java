@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 
@@ -32,7 +33,9 @@ final class MigrationActions {
             resource.seen.startPending(),
             current.unclean(),
             resource.placement.assigned().unclean());
-    return !cluster.policies.ask(Phase.ACT, candidate, MayMigrate.class).isEmpty();
+    return !Subjects.about(cluster, resource, current)
+        .ask(Phase.ACT, candidate, MayMigrate.class)
+        .isEmpty();
   }
 
   /**

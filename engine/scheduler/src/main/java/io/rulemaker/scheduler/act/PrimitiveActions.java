@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Placement;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.ActionFactory;
 import java.util.List;
 import java.util.Locale;
@@ -109,7 +110,8 @@ final class PrimitiveActions {
     } else if (resource.isMultipleActive()) {
       String policy = resource.config.multipleActive().name().toLowerCase(Locale.ROOT);
       StopInstances response =
-          cluster.policies.askOne(Phase.ACT, new ActiveTwice(policy), StopInstances.class);
+          Subjects.about(cluster, resource, null)
+              .askOne(Phase.ACT, new ActiveTwice(policy), StopInstances.class);
       if (response != null) {
         needStop = true;
         if (response.keepExpected()) {

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.config;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.observe.FailedOperation;
 import io.rulemaker.rules.observe.FailureReaction;
 import io.rulemaker.scheduler.model.Cluster;
@@ -12,6 +13,7 @@ import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Subjects;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -81,6 +83,7 @@ public final class OperationSettings {
     Map<String, String> meta = meta(cluster, resource, definition, task, intervalMs);
     String onFail =
         policyOnFail(cluster, resource, task)
+            .or(() -> inheritedPolicyOnFail(cluster, resource, task, definition))
             .orElse(meta.getOrDefault("on-fail", ""))
             .toLowerCase(Locale.ROOT);
     FailureReaction reaction = reaction(cluster, resource, task, intervalMs, onFail);
@@ -89,6 +92,20 @@ public final class OperationSettings {
     }
     OnFail response = parseOnFail(reaction.reaction());
     return new FailureResponse(response, roleAfterFailure(resource, task, response));
+  }
+
+  /**
+   * Returns the reaction that a demote without its own {@code on-fail} inherits from a policy about
+   * the monitor (CF-55). Otherwise a failed demote during recovery would replace that reaction. A
+   * failed demote is never ignored in this way, because the instance may still be promoted.
+   */
+  private static Optional<String> inheritedPolicyOnFail(
+      Cluster cluster, Primitive resource, String task, OperationDefinition definition) {
+    if (Task.of(task) != Task.DEMOTE || definition != null && definition.xml().has("on-fail")) {
+      return Optional.empty();
+    }
+    return policyOnFail(cluster, resource, Task.MONITOR.toString())
+        .filter(onFail -> !onFail.equals("demote") && !onFail.equals("ignore"));
   }
 
   private static FailureReaction reaction(
@@ -103,9 +120,10 @@ public final class OperationSettings {
             resource.config.remoteConnection() && resource.launcher() == null && !startOrProbe,
             resource.isManaged(),
             cluster.options().fencingEnabled);
+    PolicySet policies = Subjects.about(cluster, resource, null);
     return onFail.isEmpty()
-        ? cluster.policies.answer(Phase.OBSERVE, failed, FailureReaction.class)
-        : cluster.policies.askOne(Phase.OBSERVE, failed, FailureReaction.class);
+        ? policies.answer(Phase.OBSERVE, failed, FailureReaction.class)
+        : policies.askOne(Phase.OBSERVE, failed, FailureReaction.class);
   }
 
   private static OnFail parseOnFail(String onFail) {

@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.observe.Management;
 import io.rulemaker.rules.observe.ManagementSetting;
 import io.rulemaker.rules.observe.Requirement;
@@ -19,6 +20,7 @@ import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Subjects;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +33,7 @@ final class ResourceSettings {
   private final AgentName agent;
   private final Resource parent;
   private final Map<String, String> meta;
+  private final PolicySet policies;
 
   private ResourceSettings(
       Cluster cluster, Element definition, AgentName agent, Resource parent, String number) {
@@ -39,6 +42,8 @@ final class ResourceSettings {
     this.agent = agent;
     this.parent = parent;
     this.meta = MetaTable.of(cluster, definition, agent, parent, number);
+    String id = number == null ? definition.id() : definition.id() + ":" + number;
+    this.policies = Subjects.aboutNew(cluster, id, parent);
   }
 
   /**
@@ -123,7 +128,7 @@ final class ResourceSettings {
     if (given && Booleans.parse(managed).isEmpty()) {
       invalid("is-managed", "use true or false; the resource is unmanaged until this is fixed");
     }
-    return cluster.policies.answer(
+    return policies.answer(
         Phase.OBSERVE,
         new ManagementSetting(
             given && !Booleans.isTrue(managed),
@@ -137,13 +142,13 @@ final class ResourceSettings {
     Requirement required =
         text == null
             ? null
-            : cluster.policies.askOne(
+            : policies.askOne(
                 Phase.OBSERVE, setting(text.toLowerCase(Locale.ROOT)), Requirement.class);
     if (required == null) {
       if (text != null) {
         invalid("requires", "use nothing, quorum, fencing or unfencing");
       }
-      required = cluster.policies.answer(Phase.OBSERVE, setting(""), Requirement.class);
+      required = policies.answer(Phase.OBSERVE, setting(""), Requirement.class);
     }
     if (text != null
         && needs(required) == ActionPrerequisite.FENCING

@@ -11,6 +11,11 @@ import io.rulemaker.rules.order.Strictness;
 import io.rulemaker.rules.order.SymmetricOrder;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Subjects;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * The strictness and symmetry of an ordering constraint, as determined by the policies (OG-4 to
@@ -21,14 +26,32 @@ import io.rulemaker.scheduler.model.Kind;
 record OrderingSemantics(Strictness strictness, boolean symmetric) {
   /** Returns the semantics given by a constraint's own attributes. */
   static OrderingSemantics of(Cluster cluster, Element constraint) {
-    return of(cluster.policies, constraint, constraint.get("symmetrical"));
+    return of(policies(cluster, constraint), constraint, constraint.get("symmetrical"));
   }
 
   /** Returns the semantics of a resource set, which inherits attributes from its constraint. */
   static OrderingSemantics ofSet(Cluster cluster, Element constraint, Element set) {
     boolean own = set.has("kind") || set.has("score");
     String symmetrical = set.get("symmetrical", constraint.get("symmetrical"));
-    return of(cluster.policies, own ? set : constraint, symmetrical);
+    return of(policies(cluster, constraint), own ? set : constraint, symmetrical);
+  }
+
+  private static PolicySet policies(Cluster cluster, Element constraint) {
+    return Subjects.aboutAll(cluster, () -> resources(cluster, constraint));
+  }
+
+  private static List<Resource> resources(Cluster cluster, Element constraint) {
+    List<String> ids = new ArrayList<>();
+    ids.add(constraint.get("first"));
+    ids.add(constraint.get("then"));
+    for (Element set : constraint.children("resource_set")) {
+      set.children("resource_ref").forEach(reference -> ids.add(reference.id()));
+    }
+    return ids.stream()
+        .flatMap(id -> cluster.expand(id).stream())
+        .map(cluster::named)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private static OrderingSemantics of(PolicySet policies, Element source, String symmetrical) {

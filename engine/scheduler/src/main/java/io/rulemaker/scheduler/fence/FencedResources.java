@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayList;
@@ -79,7 +80,9 @@ final class FencedResources {
               action.is(Task.START),
               !always && affected.resource.placement.allowed().contains(target),
               !always && isUnknownOn(affected.resource, target));
-      WaitForFencing wait = cluster.policies.askOne(Phase.FENCE, situation, WaitForFencing.class);
+      WaitForFencing wait =
+          Subjects.about(cluster, action.resource, target)
+              .askOne(Phase.FENCE, situation, WaitForFencing.class);
       if (wait != null) {
         // GUEST_OK keeps this link even if it makes a launcher wait for its guest's fencing.
         int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);

@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 import io.rulemaker.scheduler.request.Orderings;
@@ -28,7 +29,8 @@ public final class FencingActions {
             .anyMatch(Resource::isManaged);
     for (Node node : cluster.nodes) {
       NodeFate fate =
-          cluster.policies.askOne(Phase.FENCE, condition(cluster, node, managed), NodeFate.class);
+          Subjects.about(cluster, node)
+              .askOne(Phase.FENCE, condition(cluster, node, managed), NodeFate.class);
       if (fate == null) {
         continue;
       }

@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,7 +55,9 @@ final class NodeShutdown {
             stop.node().maintenance(),
             resource.isManaged(),
             resource.isBlocked());
-    return !cluster.policies.ask(Phase.FENCE, situation, HoldShutdown.class).isEmpty();
+    return !Subjects.about(cluster, resource, stop.node())
+        .ask(Phase.FENCE, situation, HoldShutdown.class)
+        .isEmpty();
   }
 
   private List<Action> stopsOn(Node node) {

@@ -50,6 +50,7 @@ public final class Assignment {
     }
     waiting.forEach(resource -> run.assign(resource, null, true));
     cluster.primitives().forEach(Assignment::chooseRole);
+    run.finish();
   }
 
   private static boolean isConnection(Resource resource) {

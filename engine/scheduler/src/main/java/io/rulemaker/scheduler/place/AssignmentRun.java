@@ -58,6 +58,13 @@ final class AssignmentRun implements AutoCloseable {
     }
   }
 
+  /** Completes the pass after all resources have been assigned. */
+  void finish() {
+    if (planned != null) {
+      planned.reportUnknownNames();
+    }
+  }
+
   boolean recording() {
     return recorder != PlacementRecorder.NONE;
   }

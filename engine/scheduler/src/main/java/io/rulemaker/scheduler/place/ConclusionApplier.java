@@ -13,13 +13,16 @@ import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Discovery;
+import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.FenceRequests;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,11 +41,41 @@ final class ConclusionApplier {
    * does not exist.
    */
   Resource resource(String source, String id) {
-    Resource resource = cluster.resource(id);
+    Resource resource = ResourceNames.target(cluster, id);
     if (resource == null) {
       reportUnknown(source, "resource", id);
     }
     return resource;
+  }
+
+  /**
+   * Returns the resources that a ban affects. Like {@link #resource}, except that a member of a
+   * cloned group stands for its own instances, so that the preceding members can run.
+   */
+  List<Resource> banned(String source, String id) {
+    Resource resource = resource(source, id);
+    if (resource == null) {
+      return List.of();
+    }
+    List<Resource> named = ResourceNames.resolve(cluster, id);
+    return named.get(0).parent instanceof Group ? named : List.of(resource);
+  }
+
+  /**
+   * Returns the clone or instance whose promotion a conclusion about a resource affects. Reports a
+   * warning and returns null if the resource cannot be promoted.
+   */
+  private Resource promotable(String source, Resource resource) {
+    Resource part = resource instanceof Bundle bundle ? bundle.inner() : resource;
+    if (part != null && part.isInPromotableClone()) {
+      return part.parent instanceof Group ? part.parent : part;
+    }
+    cluster.warn(
+        null,
+        "%s affects the promotion of '%s', which is not promotable; the conclusion has no effect"
+            .formatted(source, resource),
+        "restrict the rule to promotable clones");
+    return null;
   }
 
   /**
@@ -82,6 +115,10 @@ final class ConclusionApplier {
   void addLocation(LocationScore location) {
     String source = source(location, location.source());
     Resource resource = resource(source, location.resource());
+    boolean fromUser = cluster.userConclusions.derivationOf(location) != null;
+    if (resource != null && fromUser && location.role() == RoleFilter.PROMOTED) {
+      resource = promotable(source, resource);
+    }
     if (resource == null) {
       return;
     }
@@ -92,8 +129,7 @@ final class ConclusionApplier {
         scores.put(node, Score.clamp(score.getValue()));
       }
     }
-    if (cluster.userConclusions.derivationOf(location) != null
-        && location.role() != RoleFilter.PROMOTED) {
+    if (fromUser && location.role() != RoleFilter.PROMOTED) {
       // User rules often score every node, but a bundle node may run only its bundle's resources.
       scores.keySet().removeIf(Node::isBundleNode);
     }
@@ -156,8 +192,10 @@ final class ConclusionApplier {
 
   /** Makes a resource unmanaged and blocked (T-4). */
   void leaveAlone(LeaveAlone demand) {
-    Resource resource = resource(source(demand, demand.source()), demand.resource());
-    if (resource != null) {
+    if (resource(source(demand, demand.source()), demand.resource()) == null) {
+      return;
+    }
+    for (Resource resource : ResourceNames.resolve(cluster, demand.resource())) {
       for (Primitive primitive : resource.primitives()) {
         primitive.placement.markUnmanaged();
         primitive.placement.block();
@@ -169,8 +207,9 @@ final class ConclusionApplier {
   void vetoPromotion(PromotionVeto veto) {
     String source = source(veto, veto.source());
     Resource resource = resource(source, veto.resource());
-    if (resource != null) {
-      resource.placement.vetoPromotion(source);
+    Resource promotable = resource == null ? null : promotable(source, resource);
+    if (promotable != null) {
+      promotable.placement.vetoPromotion(source);
     }
   }
 

@@ -13,6 +13,8 @@ import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.scheduler.constraint.OrderConstraints;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Tasks;
 import java.util.Comparator;
 import java.util.List;
@@ -107,11 +109,16 @@ public final class Constraints {
         cluster,
         new Element("rsc_order")
             .set("id", cluster.userConclusions.derivationOf(order).toString())
-            .set("first", order.first())
+            .set("first", targetId(order.first()))
             .set("first-action", order.firstAction())
-            .set("then", order.then())
+            .set("then", targetId(order.then()))
             .set("then-action", order.thenAction())
             .set("kind", order.kind())
             .set("symmetrical", String.valueOf(symmetrical)));
+  }
+
+  private String targetId(String name) {
+    Resource target = ResourceNames.target(cluster, name);
+    return target == null ? name : target.id;
   }
 }

@@ -8,7 +8,9 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,11 @@ import java.util.TreeMap;
 final class NegativePreferences {
   private static final String SOURCE = "offset so that policy penalties do not ban the node";
 
+  /** A member's score includes the penalties of its group, which must be offset before its own. */
+  private static final Comparator<Resource> OUTERMOST_FIRST =
+      Comparator.comparingInt((Resource resource) -> ResourceNames.enclosing(resource).size())
+          .thenComparing(resource -> resource.id);
+
   private NegativePreferences() {}
 
   /**
@@ -31,24 +38,20 @@ final class NegativePreferences {
    * applied.
    */
   static void compensateScores(Cluster cluster, List<LocationScore> scores) {
-    Map<String, Map<String, Integer>> penalties = new TreeMap<>();
+    Map<Resource, Map<String, Integer>> penalties = new TreeMap<>(OUTERMOST_FIRST);
     for (LocationScore location : scores) {
+      Resource resource = ResourceNames.target(cluster, location.resource());
       for (Map.Entry<String, Integer> entry : location.scores().entrySet()) {
         int score = entry.getValue();
-        if (score < 0 && score > -Score.INFINITY && location.role() == RoleFilter.ANY) {
+        boolean penalty = score < 0 && score > -Score.INFINITY && location.role() == RoleFilter.ANY;
+        if (penalty && resource != null) {
           penalties
-              .computeIfAbsent(location.resource(), id -> new HashMap<>())
+              .computeIfAbsent(resource, each -> new HashMap<>())
               .merge(entry.getKey(), score, Score::add);
         }
       }
     }
-    penalties.forEach(
-        (id, byNode) -> {
-          Resource resource = cluster.resource(id);
-          if (resource != null) {
-            raise(cluster, resource, byNode);
-          }
-        });
+    penalties.forEach((resource, byNode) -> raise(cluster, resource, byNode));
   }
 
   private static void raise(Cluster cluster, Resource resource, Map<String, Integer> penalties) {

@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.Stickiness;
@@ -12,8 +13,11 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Applies locations, shutdown locks, stickiness, failure bans and exclusive discovery to node
@@ -44,9 +48,37 @@ public final class NodeCriteria {
   /** Applies stickiness and bans. */
   static void apply(Cluster cluster, Conclusions conclusions) {
     ConclusionApplier applier = new ConclusionApplier(cluster);
-    sorted(conclusions, Stickiness.class, BY_STICKINESS)
+    withoutRepeatedStickiness(cluster, conclusions)
         .forEach(stickiness -> applyStickiness(cluster, applier, stickiness));
     sorted(conclusions, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, applier, ban));
+  }
+
+  /**
+   * Returns the stickiness to apply, sorted. A group or clone passes its stickiness on to its
+   * parts, so it is omitted if the same rule also makes one of those parts stay on the node.
+   */
+  private static List<Stickiness> withoutRepeatedStickiness(
+      Cluster cluster, Conclusions conclusions) {
+    List<Stickiness> all = sorted(conclusions, Stickiness.class, BY_STICKINESS);
+    if (cluster.policies.user().isEmpty()) {
+      return all;
+    }
+    record Key(Derivation rule, String resource, String node) {}
+    Set<Key> covered = new HashSet<>();
+    for (Stickiness each : all) {
+      Resource part = cluster.resource(each.resource());
+      if (part != null) {
+        ResourceNames.enclosing(part)
+            .forEach(
+                name -> covered.add(new Key(conclusions.derivationOf(each), name, each.node())));
+      }
+    }
+    return all.stream()
+        .filter(
+            each ->
+                !covered.contains(
+                    new Key(conclusions.derivationOf(each), each.resource(), each.node())))
+        .toList();
   }
 
   private static <T> List<T> sorted(Conclusions conclusions, Class<T> type, Comparator<T> order) {
@@ -80,17 +112,11 @@ public final class NodeCriteria {
 
   private static void applyBan(Cluster cluster, ConclusionApplier applier, NodeBan ban) {
     String source = applier.source(ban, ban.source());
-    Resource resource = applier.resource(source, ban.resource());
-    if (resource == null) {
-      return;
-    }
-    if (ban.node().isEmpty()) {
-      NodeScores.ban(cluster, resource, null, source);
-      return;
-    }
-    Node node = applier.node(source, ban.node());
-    if (node != null) {
-      NodeScores.ban(cluster, resource, node, source);
+    for (Resource resource : applier.banned(source, ban.resource())) {
+      Node node = ban.node().isEmpty() ? null : applier.node(source, ban.node());
+      if (node != null || ban.node().isEmpty()) {
+        NodeScores.ban(cluster, resource, node, source);
+      }
     }
   }
 

@@ -3,24 +3,23 @@ package io.rulemaker.scheduler.place;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySession;
-import io.rulemaker.rules.fact.ResourceRole;
+import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Applies user policy constraints that depend on where other resources run, such as "at most two in
@@ -36,19 +35,35 @@ public final class PlacementDependentConstraints implements AutoCloseable {
   private final AssignmentRun run;
   private final Cluster cluster;
   private final PolicySession session;
-  private final Map<String, List<Running>> running = new HashMap<>();
   private final Set<Resource> applied = new HashSet<>();
 
-  private PlacementDependentConstraints(
-      AssignmentRun run, PolicySession session, Collection<?> facts) {
+  /** The {@code Running} facts in the session, by top-level resource. */
+  private final Map<Resource, List<Object>> running = new HashMap<>();
+
+  /** Null if no rule matches the capacity of nodes. */
+  private final CapacityFacts capacity;
+
+  private PlacementDependentConstraints(AssignmentRun run) {
     this.run = run;
     this.cluster = run.cluster;
-    this.session = session;
+    List<Object> facts = UserFacts.of(cluster);
     for (Object fact : facts) {
       if (fact instanceof Running there) {
-        running.computeIfAbsent(there.resource(), id -> new ArrayList<>(1)).add(there);
+        running.computeIfAbsent(topOf(there.resource()), top -> new ArrayList<>(1)).add(there);
       }
     }
+    this.capacity =
+        facts.removeIf(NodeCapacity.class::isInstance) ? new CapacityFacts(cluster) : null;
+    if (capacity != null) {
+      facts.addAll(capacity.facts());
+    }
+    this.session = cluster.policies.openUser(facts);
+  }
+
+  /** Returns the top-level resource that includes a name, or null if the name is unknown. */
+  private Resource topOf(String name) {
+    Resource target = ResourceNames.target(cluster, name);
+    return target == null ? null : target.rootIncludingBundle();
   }
 
   /** Returns whether a user conclusion is applied during assignment rather than before it. */
@@ -71,8 +86,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
         .orElse(true)) {
       return null;
     }
-    List<Object> facts = UserFacts.of(cluster);
-    return new PlacementDependentConstraints(run, cluster.policies.openUser(facts), facts);
+    return new PlacementDependentConstraints(run);
   }
 
   /**
@@ -82,12 +96,14 @@ public final class PlacementDependentConstraints implements AutoCloseable {
   boolean isBannedEverywhere(Resource resource) {
     Set<String> banned = new HashSet<>();
     for (NodeBan ban : session.conclusions().of(NodeBan.class)) {
-      if (ban.resource().equals(resource.id)) {
+      if (topOf(ban.resource()) == resource) {
         banned.add(ban.node());
       }
     }
-    return !banned.isEmpty()
-        && cluster.nodes.stream().allMatch(node -> !node.available() || banned.contains(node.name));
+    return banned.contains("")
+        || !banned.isEmpty()
+            && cluster.nodes.stream()
+                .allMatch(node -> !node.available() || banned.contains(node.name));
   }
 
   /** Applies the current constraints for a top-level resource that is about to be assigned. */
@@ -95,14 +111,21 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     if (!applied.add(resource)) {
       return;
     }
-    Set<String> ids = resource.subtree().stream().map(part -> part.id).collect(Collectors.toSet());
-    Conclusions all = session.conclusions();
+    charge(resource, false);
+    apply(conclusionsAbout(resource));
+  }
+
+  private Conclusions conclusionsAbout(Resource top) {
     Conclusions about = new Conclusions();
     about.addIf(
-        all,
+        session.conclusions(),
         (conclusion, rule) ->
             appliesDuringAssignment(cluster, conclusion, rule)
-                && ids.contains(resourceOf(conclusion)));
+                && topOf(resourceOf(conclusion)) == top);
+    return about;
+  }
+
+  private void apply(Conclusions about) {
     cluster.userConclusions.addAll(about);
     ConclusionApplier applier = new ConclusionApplier(cluster);
     int known = cluster.locations.size();
@@ -126,31 +149,34 @@ public final class PlacementDependentConstraints implements AutoCloseable {
         : ((Stickiness) conclusion).resource();
   }
 
-  /** Updates the {@code Running} facts of a top-level resource that has just been assigned. */
+  /** Updates the facts about a top-level resource that has just been assigned. */
   void after(Resource resource) {
-    List<Running> gone = new ArrayList<>();
-    List<Running> now = new ArrayList<>();
-    for (Primitive primitive : resource.primitives()) {
-      List<Running> before = running.getOrDefault(primitive.id, List.of());
-      List<Running> after = planned(primitive);
-      if (!before.equals(after)) {
-        gone.addAll(before);
-        now.addAll(after);
-        running.put(primitive.id, after);
-      }
+    List<Object> planned = new ArrayList<>();
+    resource.primitives().forEach(primitive -> planned.addAll(ResourceFacts.planned(primitive)));
+    planned.addAll(CollectiveFacts.of(cluster, resource, planned));
+    List<Object> previous = running.getOrDefault(resource, List.of());
+    if (!Set.copyOf(previous).equals(Set.copyOf(planned))) {
+      running.put(resource, planned);
+      session.change(previous, planned);
     }
-    if (!gone.isEmpty() || !now.isEmpty()) {
-      session.change(gone, now);
-    }
+    charge(resource, true);
   }
 
-  private static List<Running> planned(Primitive primitive) {
-    if (primitive.placement.assigned() == null || primitive.placement.nextRole() == Role.STOPPED) {
-      return List.of();
+  /** Charges a resource's utilization to its assigned nodes, or to no node. */
+  private void charge(Resource resource, boolean assigned) {
+    if (capacity == null) {
+      return;
     }
-    ResourceRole role = ResourceFacts.role(primitive.placement.nextRole());
-    return List.of(
-        new Running(primitive.id, primitive.placement.assigned().name, role, false, false));
+    for (Primitive primitive : resource.primitives()) {
+      Node node = assigned ? primitive.placement.assigned() : null;
+      capacity.charge(primitive, node == null ? List.of() : List.of(node));
+    }
+    capacity.publish(session);
+  }
+
+  /** Reports the conclusions that were never applied because they name no known resource. */
+  void reportUnknownNames() {
+    apply(conclusionsAbout(null));
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Subjects;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -129,6 +130,8 @@ final class PromotionScores {
             activeOn.contains(node),
             knownByPart.get(part(instance)).contains(node),
             instance.placement.allowed().scoreOrBanned(node) >= 0);
-    return !cluster.policies.ask(Phase.PLACE, shape, PromotionScoreCounts.class).isEmpty();
+    return !Subjects.about(cluster, instance, node)
+        .ask(Phase.PLACE, shape, PromotionScoreCounts.class)
+        .isEmpty();
   }
 }

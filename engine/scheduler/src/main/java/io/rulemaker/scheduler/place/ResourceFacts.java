@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.place;
 
+import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
+
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.FailCount;
@@ -12,11 +14,16 @@ import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Builds the facts about a resource. Built-in rules and user policies see the same facts. */
 final class ResourceFacts {
@@ -45,8 +52,55 @@ final class ResourceFacts {
   static List<Running> running(Primitive primitive) {
     ResourceRole role = role(primitive.role());
     return primitive.seen.activeOn.stream()
-        .map(node -> new Running(primitive.id, node.name, role, primitive.hasFailed(), false))
+        .map(node -> running(primitive, node, role, primitive.hasFailed(), false))
         .toList();
+  }
+
+  /** Returns the fact for a primitive that was lost with its node. */
+  static Running lost(Primitive primitive, Node node) {
+    return running(primitive, node, ResourceRole.STARTED, false, true);
+  }
+
+  /** Returns the fact for a primitive's assigned node; empty if it will be stopped. */
+  static List<Running> planned(Primitive primitive) {
+    Node node = primitive.placement.assigned();
+    Role role = primitive.placement.nextRole();
+    return node == null || role == Role.STOPPED
+        ? List.of()
+        : List.of(running(primitive, node, role(role), false, false));
+  }
+
+  private static Running running(
+      Primitive primitive, Node node, ResourceRole role, boolean failed, boolean lost) {
+    return new Running(
+        primitive.id, node.name, role, failed, lost, ResourceNames.enclosing(primitive), false);
+  }
+
+  /**
+   * Returns the fail counts of all primitives of a top-level resource. The instances of an
+   * anonymous clone share one count per node, so the facts of all but one instance are implied. If
+   * an instance is active on the node, it is the one.
+   */
+  List<FailCount> failuresOfParts(Resource top) {
+    if (failedOn.isEmpty()) {
+      return List.of();
+    }
+    List<FailCount> all = new ArrayList<>();
+    top.primitives().forEach(primitive -> all.addAll(failures(primitive)));
+    all.sort(Comparator.comparing(failure -> !isActive(failure)));
+    Set<Map.Entry<String, String>> counted = new HashSet<>();
+    all.replaceAll(
+        each ->
+            cluster.resource(each.resource()).isUnique()
+                    || counted.add(Map.entry(stripInstanceNumber(each.resource()), each.node()))
+                ? each
+                : new FailCount(each.resource(), each.node(), each.count(), each.ignored(), true));
+    return all;
+  }
+
+  private boolean isActive(FailCount failure) {
+    Node node = cluster.nodes.named(failure.node());
+    return cluster.resource(failure.resource()).seen.activeOn.contains(node);
   }
 
   /** Returns the primitive's positive fail counts, except those about to be cleared. */
@@ -67,7 +121,7 @@ final class ResourceFacts {
   }
 
   /** Converts the role of an active resource to the role type used in rule facts. */
-  static ResourceRole role(Role role) {
+  private static ResourceRole role(Role role) {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;
       case UNPROMOTED -> ResourceRole.UNPROMOTED;

@@ -69,6 +69,10 @@ final class RoleSelection {
     addLocations(instance, instance, node);
     addLocations(instance, clone, node);
     applyColocations(instance);
+    if (instance.placement.promotionVeto() != null) {
+      instance.placement.setPriority(-Score.INFINITY);
+      run.recorder.contributed(instance, node, -Score.INFINITY, instance.placement.promotionVeto());
+    }
   }
 
   private int agentScore(Resource instance, Node node) {

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.place;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.fact.ClusterNode;
@@ -7,20 +8,16 @@ import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
+import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.NodeKind;
 import io.rulemaker.rules.fact.NodeUptime;
 import io.rulemaker.rules.fact.Quorum;
-import io.rulemaker.rules.fact.ResourceMeta;
-import io.rulemaker.rules.fact.ResourceParameter;
-import io.rulemaker.rules.fact.ResourceRole;
-import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.fact.TicketState;
 import io.rulemaker.rules.place.ColocationConstraint;
 import io.rulemaker.rules.place.LocationConstraint;
 import io.rulemaker.rules.place.NodeHealth;
 import io.rulemaker.rules.place.TicketConstraint;
 import io.rulemaker.scheduler.config.ConfigurationReader;
-import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -31,7 +28,6 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Converts the state of a cluster to the facts that user policies match. */
 public final class UserFacts {
@@ -54,6 +50,7 @@ public final class UserFacts {
   private final boolean observed;
   private final LastKnownLocations lastKnown;
   private final ResourceFacts failures;
+  private final ConfigurationFacts configuration;
 
   private UserFacts(Cluster cluster, PolicySet policies, boolean all, boolean observed) {
     this.policies = policies.user().orElse(null);
@@ -62,6 +59,7 @@ public final class UserFacts {
     this.observed = observed;
     this.lastKnown = new LastKnownLocations(cluster);
     this.failures = observed ? new ResourceFacts(cluster) : null;
+    this.configuration = new ConfigurationFacts(cluster, this::matched, facts);
   }
 
   /** Returns the facts of a cluster for which only the configuration has been read. */
@@ -78,6 +76,17 @@ public final class UserFacts {
     ConfigurationReader.read(seen);
     StatusReader.readSharedStatus(seen, cluster);
     return new UserFacts(seen, cluster.policies, false, true).collect();
+  }
+
+  /**
+   * Returns the facts for overrides of built-in rules. Overrides take part in reading the
+   * configuration and status, so their facts are read beforehand with the unmodified rules.
+   */
+  public static List<Object> forOverrides(Element cib, long now, PolicySet policies) {
+    Cluster seen = new Cluster(cib, now, PolicySet.builtIn());
+    ConfigurationReader.read(seen);
+    StatusReader.read(seen);
+    return new UserFacts(seen, policies, false, true).collect();
   }
 
   /** Returns the facts of a cluster whose configuration and status have been read. */
@@ -101,7 +110,10 @@ public final class UserFacts {
   private List<Object> collectCommon() {
     addClusterFacts();
     cluster.nodes.forEach(this::addNode);
-    cluster.resources.forEach(top -> top.subtree().forEach(this::addResource));
+    cluster.resources.forEach(this::addTree);
+    if (observed && matched(NodeCapacity.class)) {
+      facts.addAll(new CapacityFacts(cluster).facts());
+    }
     return facts;
   }
 
@@ -155,33 +167,26 @@ public final class UserFacts {
     return node.isGuest() ? NodeKind.GUEST : NodeKind.REMOTE;
   }
 
-  private void addResource(Resource resource) {
-    facts.add(ResourceFacts.configured(cluster, resource));
-    if (matched(ResourceMeta.class)) {
-      Map<String, String> meta = resource.config.meta();
-      meta.forEach((name, value) -> facts.add(new ResourceMeta(resource.id, name, value)));
+  private void addTree(Resource top) {
+    top.subtree().forEach(configuration::add);
+    if (!observed) {
+      return;
     }
-    if (resource instanceof Primitive primitive) {
-      addPrimitive(primitive);
-    }
-  }
-
-  private void addPrimitive(Primitive primitive) {
-    if (matched(ResourceParameter.class)) {
-      Parameters.of(cluster, primitive, null)
-          .forEach((name, value) -> facts.add(new ResourceParameter(primitive.id, name, value)));
-    }
-    if (observed) {
+    int first = facts.size();
+    for (Primitive primitive : top.primitives()) {
       facts.addAll(ResourceFacts.running(primitive));
-      facts.addAll(failures.failures(primitive));
       addHistoryFacts(primitive);
+    }
+    facts.addAll(failures.failuresOfParts(top));
+    if (top.isCollective()) {
+      facts.addAll(CollectiveFacts.of(cluster, top, facts.subList(first, facts.size())));
     }
   }
 
   private void addHistoryFacts(Primitive primitive) {
     Node lost = primitive.seen.active() ? null : lastKnown.findLostHost(primitive);
     if (lost != null) {
-      facts.add(new Running(primitive.id, lost.name, ResourceRole.STARTED, false, true));
+      facts.add(ResourceFacts.lost(primitive, lost));
     }
     LastKnownLocations.StateChange start =
         matched(LastStart.class) ? lastKnown.lastStart(primitive) : null;

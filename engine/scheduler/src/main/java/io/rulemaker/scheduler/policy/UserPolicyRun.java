@@ -11,8 +11,6 @@ import io.rulemaker.rules.demand.QuorumDemand;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
-import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.PlacementDependentConstraints;
 import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.request.FenceRequests;
@@ -50,9 +48,10 @@ public final class UserPolicyRun {
             UserRules.of(cluster).afterConfiguration(),
             ahead ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
     run.each(QuorumDemand.class, run::applyQuorum);
-    run.each(FailureLimit.class, run::applyFailureLimit);
-    run.each(CapacityDemand.class, run::applyCapacity);
-    run.each(OnFailDemand.class, run::applyOnFail);
+    ResourceDemands demands = new ResourceDemands(cluster, run.conclusions);
+    run.each(FailureLimit.class, demands::apply);
+    run.each(CapacityDemand.class, demands::apply);
+    run.each(OnFailDemand.class, demands::apply);
   }
 
   /**
@@ -79,34 +78,6 @@ public final class UserPolicyRun {
 
   private void applyQuorum(QuorumDemand demand) {
     cluster.noQuorumPolicy(QuorumPolicy.valueOf(demand.policy().toUpperCase(Locale.ROOT)));
-  }
-
-  private void applyFailureLimit(FailureLimit limit) {
-    Resource resource = cluster.resource(limit.resource());
-    if (resource == null) {
-      unknown(limit, "resource", limit.resource());
-      return;
-    }
-    for (Primitive primitive : resource.primitives()) {
-      cluster.policyThresholds.put(primitive, limit.threshold());
-    }
-  }
-
-  private void applyCapacity(CapacityDemand demand) {
-    if (cluster.resource(demand.resource()) instanceof Primitive primitive) {
-      primitive.config.utilization().put(demand.attribute(), demand.amount());
-    } else {
-      unknown(demand, "primitive", demand.resource());
-    }
-  }
-
-  private void applyOnFail(OnFailDemand demand) {
-    if (cluster.resource(demand.resource()) == null
-        && cluster.resource(demand.resource() + ":0") == null) {
-      unknown(demand, "resource", demand.resource());
-      return;
-    }
-    cluster.policyOnFail.put(demand.resource() + "/" + demand.operation(), demand.onFail());
   }
 
   private void applyFencingHold(FencingHold hold) {

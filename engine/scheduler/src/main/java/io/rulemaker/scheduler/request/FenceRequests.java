@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Subjects;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -108,7 +109,7 @@ public final class FenceRequests {
             quorumSuffices,
             cluster.options().fenceRemoteWithoutQuorum,
             !quorumSuffices && node.isRemoteNode() && hasOfflineHost(node));
-    return !cluster.policies.ask(Phase.FENCE, target, CanBeFenced.class).isEmpty();
+    return !Subjects.about(cluster, node).ask(Phase.FENCE, target, CanBeFenced.class).isEmpty();
   }
 
   /** Returns whether the guest's launcher is active on an offline node that cannot be fenced. */

@@ -6,6 +6,7 @@ import io.rulemaker.rules.fence.PriorityDelayTarget;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Subjects;
 
 /**
  * Computes the priority fencing delay, which gives the node with the higher-priority resources a
@@ -28,7 +29,10 @@ final class PriorityDelay {
       return;
     }
     PriorityDelayTarget target = describe(cluster, fencing.node());
-    boolean delayed = !cluster.policies.ask(Phase.FENCE, target, DelayFencing.class).isEmpty();
+    boolean delayed =
+        !Subjects.about(cluster, fencing.node())
+            .ask(Phase.FENCE, target, DelayFencing.class)
+            .isEmpty();
     fencing.meta.put(META, Long.toString(delayed ? delayMs / 1000 : 0));
   }
 

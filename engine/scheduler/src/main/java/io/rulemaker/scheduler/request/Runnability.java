@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Subjects;
 import java.util.Locale;
 
 /** Determines whether a resource action is currently runnable on its node (AC-5). */
@@ -50,15 +51,16 @@ final class Runnability {
     Resource resource = action.resource;
     Role role = resource.role();
     QuorumVerdict verdict =
-        cluster.policies.askOne(
-            Phase.ACT,
-            new QuorumNeed(
-                cluster.quorate,
-                cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT),
-                resource.primitives().stream().allMatch(primitive -> primitive.seen.active()),
-                resource.nextRole().above(role),
-                role.above(Role.STARTED)),
-            QuorumVerdict.class);
+        Subjects.about(cluster, resource, action.node())
+            .askOne(
+                Phase.ACT,
+                new QuorumNeed(
+                    cluster.quorate,
+                    cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT),
+                    resource.primitives().stream().allMatch(primitive -> primitive.seen.active()),
+                    resource.nextRole().above(role),
+                    role.above(Role.STARTED)),
+                QuorumVerdict.class);
     switch (verdict.permission()) {
       case RUN -> action.allow();
       case BLOCK -> action.forbid();

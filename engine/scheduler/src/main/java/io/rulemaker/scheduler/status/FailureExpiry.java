@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.model.DeferredCheck;
 import io.rulemaker.scheduler.model.FailureAttributes.Failures;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.ActionFactory;
 
 /** Determines when failures expire and which fail counts are cleared as a result (ST-43, ST-44). */
@@ -37,12 +38,15 @@ final class FailureExpiry {
     }
     RecordedFailure failure = describe(resource, node, entry, expired, failedToStart);
     FailCountObsolete obsolete =
-        cluster.policies.askOne(Phase.OBSERVE, failure, FailCountObsolete.class);
+        Subjects.about(cluster, resource, node)
+            .askOne(Phase.OBSERVE, failure, FailCountObsolete.class);
     if (obsolete != null) {
       ActionFactory.clearFailCount(cluster, resource, node, obsolete.reason());
     }
     return expired
-        && cluster.policies.askOne(Phase.OBSERVE, failure, FailureStillCounts.class) == null;
+        && Subjects.about(cluster, resource, node)
+                .askOne(Phase.OBSERVE, failure, FailureStillCounts.class)
+            == null;
   }
 
   private RecordedFailure describe(

@@ -15,6 +15,7 @@ import io.rulemaker.scheduler.config.NvSets;
 import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.FenceRequests;
 import java.util.HashMap;
 import java.util.Locale;
@@ -102,7 +103,7 @@ final class NodeStateReader {
         cluster.options().fencingEnabled
             ? describe(node, times, state)
             : new UnfencedNodeState(times.member(), times.controllerUp(), node.expectedUp());
-    if (!cluster.policies.ask(Phase.OBSERVE, situation, NodeJoining.class).isEmpty()) {
+    if (!Subjects.about(cluster, node).ask(Phase.OBSERVE, situation, NodeJoining.class).isEmpty()) {
       node.standBy(false);
       node.pending(true);
       cluster.requestRecheckAt(pendingDeadline(times));
@@ -123,7 +124,8 @@ final class NodeStateReader {
   }
 
   private void fenceFor(Node node, Record situation) {
-    FenceReason reason = cluster.policies.askOne(Phase.OBSERVE, situation, FenceReason.class);
+    FenceReason reason =
+        Subjects.about(cluster, node).askOne(Phase.OBSERVE, situation, FenceReason.class);
     if (reason != null) {
       FenceRequests.request(cluster, node, reason.text(), reason.priorityDelay());
     }

@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 
@@ -70,14 +71,15 @@ final class ResourceState {
   private void handleLostNode(Primitive resource, Node node) {
     Primitive connection = node.connection();
     LossResponse response =
-        cluster.policies.askOne(
-            Phase.OBSERVE,
-            new LostNode(
-                node.isGuest(),
-                node.isRemoteNode(),
-                connection != null && connection.hasFailed(),
-                cluster.options().fencingEnabled),
-            LossResponse.class);
+        Subjects.about(cluster, resource, node)
+            .askOne(
+                Phase.OBSERVE,
+                new LostNode(
+                    node.isGuest(),
+                    node.isRemoteNode(),
+                    connection != null && connection.hasFailed(),
+                    cluster.options().fencingEnabled),
+                LossResponse.class);
     if (response == null) {
       return;
     }

@@ -14,7 +14,9 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -52,24 +54,47 @@ class UnknownNamesTest {
         "NodeBan( $r, \"nosuch\", \"t\" )"
       })
   void ignoresUnknownNameAndReportsRule(String demand) throws Exception {
-    String rule =
-        """
-        import io.rulemaker.rules.fact.*;
-        import io.rulemaker.rules.place.*;
-        import io.rulemaker.rules.demand.*;
-        rule "r" when ConfiguredResource( $r : id, id == "db" ) then
-        """;
-    UserPolicies user =
-        UserPolicies.compile(
-            List.of(new PolicySource("x.drl", rule + "insertLogical( new " + demand + " ); end")));
-    Decision decision =
-        new Scheduler(PolicySet.builtIn().with(user))
-            .schedule(new ClusterSnapshot(CibReader.parse(CIB, "test"), 1_735_689_600));
+    Decision decision = decide("ConfiguredResource( $r : id, id == \"db\" )", demand);
     String problems = decision.cluster().problems.toString();
     assertTrue(problems.contains("rule \"r\" (x.drl)") && problems.contains("'nosuch'"), problems);
     assertEquals(1, decision.cluster().problems.size(), problems);
     String graph = CibWriter.write(GraphXml.write(decision.graph()));
     assertTrue(graph.contains("db_start_0"), graph);
     assertFalse(graph.contains("nosuch"), graph);
+  }
+
+  @Test
+  void reportsUnknownNameInRuleThatDependsOnPlacement() throws Exception {
+    Decision decision = decide("not Running( failed )", "NodeBan( \"nosuch\", \"n1\", \"t\" )");
+    String problems = decision.cluster().problems.toString();
+    assertTrue(problems.contains("'nosuch', which does not exist"), problems);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "PromotionVeto( $r, \"t\" ) | not promotable",
+        "LocationScore( $r, \"n1\", 5, RoleFilter.PROMOTED, \"t\" ) | not promotable",
+        "CapacityDemand( $r, \"memory\", 1 ) | placement-strategy"
+      })
+  void reportsConclusionWithoutEffect(String demand, String reason) throws Exception {
+    Decision decision = decide("ConfiguredResource( $r : id, id == \"db\" )", demand);
+    String problems = decision.cluster().problems.toString();
+    assertTrue(problems.contains("rule \"r\" (x.drl)") && problems.contains(reason), problems);
+  }
+
+  private static Decision decide(String conditions, String demand) throws Exception {
+    String policy =
+        """
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.place.*;
+        import io.rulemaker.rules.demand.*;
+        rule "r" when %s then insertLogical( new %s ); end
+        """
+            .formatted(conditions, demand);
+    UserPolicies user = UserPolicies.compile(List.of(new PolicySource("x.drl", policy)));
+    return new Scheduler(PolicySet.builtIn().with(user))
+        .schedule(new ClusterSnapshot(CibReader.parse(CIB, "test"), 1_735_689_600));
   }
 }

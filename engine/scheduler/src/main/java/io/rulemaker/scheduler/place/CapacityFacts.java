@@ -1,0 +1,81 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.rules.PolicySession;
+import io.rulemaker.rules.fact.NodeCapacity;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Computes the free capacity of nodes, and keeps it current while resources are assigned. */
+final class CapacityFacts {
+  private record Slot(Node node, String attribute) {}
+
+  private final Map<Slot, Long> used = new HashMap<>();
+
+  /** The nodes whose capacity each primitive is using. */
+  private final Map<Primitive, List<Node>> charged = new HashMap<>();
+
+  /** The facts that the rules have, which are removed by identity. */
+  private final Map<Slot, NodeCapacity> published = new LinkedHashMap<>();
+
+  /** Starts from the current placement. */
+  CapacityFacts(Cluster cluster) {
+    cluster.primitives().forEach(primitive -> charge(primitive, primitive.seen.activeOn));
+    for (Node node : cluster.nodes) {
+      for (String attribute : node.utilization.keySet()) {
+        Slot slot = new Slot(node, attribute);
+        published.put(slot, fact(slot));
+      }
+    }
+  }
+
+  /** Returns the facts as of the last {@link #publish}. */
+  Collection<NodeCapacity> facts() {
+    return published.values();
+  }
+
+  /** Makes a primitive use the capacity of exactly these nodes. */
+  void charge(Primitive primitive, List<Node> nodes) {
+    List<Node> previous = charged.put(primitive, nodes);
+    if (previous != null) {
+      previous.forEach(node -> use(node, primitive, -1));
+    }
+    nodes.forEach(node -> use(node, primitive, 1));
+  }
+
+  private void use(Node node, Primitive primitive, long sign) {
+    primitive
+        .config
+        .utilization()
+        .forEach((name, amount) -> used.merge(new Slot(node, name), sign * amount, Long::sum));
+  }
+
+  /** Replaces the outdated facts in a session that holds {@link #facts}. */
+  void publish(PolicySession session) {
+    List<NodeCapacity> removed = new ArrayList<>();
+    List<NodeCapacity> added = new ArrayList<>();
+    for (Map.Entry<Slot, NodeCapacity> entry : published.entrySet()) {
+      NodeCapacity current = fact(entry.getKey());
+      if (!current.equals(entry.getValue())) {
+        removed.add(entry.setValue(current));
+        added.add(current);
+      }
+    }
+    if (!added.isEmpty()) {
+      session.change(removed, added);
+    }
+  }
+
+  private NodeCapacity fact(Slot slot) {
+    int total = slot.node().utilization.get(slot.attribute());
+    int free = Integers.limit(total - used.getOrDefault(slot, 0L));
+    return new NodeCapacity(slot.node().name, slot.attribute(), total, free);
+  }
+}

@@ -1,0 +1,116 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.fact.LastStart;
+import io.rulemaker.rules.fact.Running;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+
+/**
+ * Summarizes the state of primitives under the names of their groups, clones and bundles, and under
+ * the configured ids of cloned resources. The summaries are implied facts.
+ */
+final class CollectiveFacts {
+  private record Place(String resource, String node) {}
+
+  private final Cluster cluster;
+  private final Resource top;
+  private final Map<Place, Running> running = new LinkedHashMap<>();
+  private final Map<Place, FailCount> failures = new LinkedHashMap<>();
+  private final Map<String, LastStart> starts = new LinkedHashMap<>();
+
+  private CollectiveFacts(Cluster cluster, Resource top) {
+    this.cluster = cluster;
+    this.top = top;
+  }
+
+  /** Returns the facts that follow from the facts about the primitives of a top-level resource. */
+  static List<Object> of(Cluster cluster, Resource top, List<?> ofPrimitives) {
+    CollectiveFacts summary = new CollectiveFacts(cluster, top);
+    for (Object fact : ofPrimitives) {
+      if (fact instanceof Running part) {
+        summary.add(part);
+      } else if (fact instanceof FailCount part && !part.implied()) {
+        summary.add(part);
+      } else if (fact instanceof LastStart part) {
+        summary.add(part);
+      }
+    }
+    List<Object> facts = new ArrayList<>(summary.running.values());
+    facts.addAll(summary.failures.values());
+    facts.addAll(summary.starts.values());
+    return facts;
+  }
+
+  private void add(Running part) {
+    String node = host(part.node());
+    for (String name : part.partOf()) {
+      running.merge(
+          new Place(name, node),
+          new Running(name, node, part.role(), part.failed(), part.lost(), outer(part, name), true),
+          (a, b) ->
+              new Running(
+                  name,
+                  node,
+                  Collections.max(List.of(a.role(), b.role())),
+                  a.failed() || b.failed(),
+                  a.lost() && b.lost(),
+                  a.partOf(),
+                  true));
+    }
+  }
+
+  private static List<String> outer(Running part, String name) {
+    return part.partOf().subList(part.partOf().indexOf(name) + 1, part.partOf().size());
+  }
+
+  private void add(FailCount part) {
+    String node = host(part.node());
+    for (String name : enclosing(part.resource())) {
+      failures.merge(
+          new Place(name, node),
+          new FailCount(name, node, part.count(), part.ignored(), true),
+          (a, b) ->
+              new FailCount(
+                  name, node, Score.add(a.count(), b.count()), a.ignored() && b.ignored(), true));
+    }
+  }
+
+  private void add(LastStart part) {
+    for (String name : enclosing(part.resource())) {
+      starts.merge(
+          name,
+          new LastStart(name, host(part.node()), part.seconds(), true),
+          BinaryOperator.minBy(
+              Comparator.comparingLong(LastStart::seconds).thenComparing(LastStart::node)));
+    }
+  }
+
+  private List<String> enclosing(String primitive) {
+    return ResourceNames.enclosing(cluster.resource(primitive));
+  }
+
+  /** Replaces the node inside a bundle replica with the node that hosts its container. */
+  private String host(String node) {
+    Bundle.Replica replica =
+        top instanceof Bundle bundle ? bundle.replicaOn(cluster.nodes.named(node)) : null;
+    if (replica == null) {
+      return node;
+    }
+    Resource container = replica.container();
+    Node host =
+        container.placement.decided() ? container.placement.assigned() : container.currentNode();
+    return host == null ? node : host.name;
+  }
+}

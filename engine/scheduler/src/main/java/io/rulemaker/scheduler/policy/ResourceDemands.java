@@ -1,0 +1,103 @@
+package io.rulemaker.scheduler.policy;
+
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.demand.CapacityDemand;
+import io.rulemaker.rules.demand.FailureLimit;
+import io.rulemaker.rules.demand.OnFailDemand;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Applies the conclusions that override a setting of primitives. A conclusion about a group, clone
+ * or bundle applies to its primitives, unless another conclusion names them more specifically.
+ * Among conclusions that use the same name, the last one wins.
+ */
+final class ResourceDemands {
+  private record Setting(Primitive primitive, Class<?> type, String key) {}
+
+  private final Cluster cluster;
+  private final Conclusions conclusions;
+
+  /** For each setting, how far the name that set it is from the primitive; 0 is its own id. */
+  private final Map<Setting, Integer> distances = new HashMap<>();
+
+  ResourceDemands(Cluster cluster, Conclusions conclusions) {
+    this.cluster = cluster;
+    this.conclusions = conclusions;
+  }
+
+  void apply(FailureLimit limit) {
+    for (Primitive primitive : primitives(limit, limit.resource())) {
+      if (prevails(new Setting(primitive, FailureLimit.class, ""), limit.resource())) {
+        cluster.policyThresholds.put(primitive, limit.threshold());
+      }
+    }
+  }
+
+  void apply(OnFailDemand demand) {
+    String operation = demand.operation();
+    for (Primitive primitive : primitives(demand, demand.resource())) {
+      if (prevails(new Setting(primitive, OnFailDemand.class, operation), demand.resource())) {
+        cluster.policyOnFail.put(primitive.id + "/" + operation, demand.onFail());
+        if (InstanceIds.stripInstanceNumber(demand.resource()).equals(demand.resource())) {
+          // Reading the status can add instances, which look up the id of the cloned primitive.
+          String cloned = InstanceIds.stripInstanceNumber(primitive.id);
+          cluster.policyOnFail.put(cloned + "/" + operation, demand.onFail());
+        }
+      }
+    }
+  }
+
+  void apply(CapacityDemand demand) {
+    named(demand, demand.resource()).forEach(resource -> setUtilization(resource, demand));
+    if (cluster.options().placementStrategy == Options.Placement.DEFAULT) {
+      cluster.warn(
+          null,
+          conclusions.derivationOf(demand)
+              + " sets a utilization, which does not limit placement with"
+              + " placement-strategy=default",
+          "set placement-strategy to utilization, balanced or minimal");
+    }
+  }
+
+  /** Gives the amount to each instance of a clone, and to the first member of a group. */
+  private void setUtilization(Resource resource, CapacityDemand demand) {
+    if (resource.hasInstances()) {
+      resource.parts().forEach(part -> setUtilization(part, demand));
+      return;
+    }
+    int amount = demand.amount();
+    for (Primitive primitive : resource.primitives()) {
+      Setting setting = new Setting(primitive, CapacityDemand.class, demand.attribute());
+      if (prevails(setting, demand.resource())) {
+        primitive.config.utilization().put(demand.attribute(), amount);
+      }
+      amount = 0;
+    }
+  }
+
+  private boolean prevails(Setting setting, String name) {
+    int distance = ResourceNames.enclosing(setting.primitive()).indexOf(name) + 1;
+    return distances.merge(setting, distance, Math::min) == distance;
+  }
+
+  private List<Primitive> primitives(Object conclusion, String name) {
+    return named(conclusion, name).stream().flatMap(each -> each.primitives().stream()).toList();
+  }
+
+  private List<Resource> named(Object conclusion, String name) {
+    List<Resource> named = ResourceNames.resolve(cluster, name);
+    if (named.isEmpty()) {
+      cluster.reportUnknownName(
+          String.valueOf(conclusions.derivationOf(conclusion)), "resource", name);
+    }
+    return named;
+  }
+}

@@ -1,0 +1,88 @@
+package io.rulemaker.rules;
+
+import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.fact.DecisionTime;
+import io.rulemaker.rules.fact.Subject;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Answers the questions of one decision in the phases whose overrides match facts about the
+ * cluster. These answers cannot be cached across decisions. Each phase keeps one session with the
+ * facts, in which the questions are inserted one at a time. Not thread-safe.
+ */
+final class InformedRules {
+  private final UserPolicies overrides;
+  private final Supplier<List<Object>> source;
+  private final Map<Phase, Boolean> informed = new EnumMap<>(Phase.class);
+  private final Map<Phase, PolicySession> sessions = new EnumMap<>(Phase.class);
+  private final Map<List<Object>, BuiltInRules.Answers> answers = new HashMap<>();
+  private List<Object> facts;
+
+  /** Creates an instance that calls {@code source} for the facts at most once. */
+  InformedRules(UserPolicies overrides, Supplier<List<Object>> source) {
+    this.overrides = overrides;
+    this.source = source;
+  }
+
+  /** Returns whether the answers of a phase depend on more than the question. */
+  boolean covers(Phase phase) {
+    return phase != Phase.CONTROL
+        && informed.computeIfAbsent(
+            phase,
+            each ->
+                overrides.match(each, Subject.class)
+                    || Vocabulary.FACTS.stream().anyMatch(type -> overrides.match(each, type)));
+  }
+
+  /**
+   * Returns the conclusions of one type that follow from a question and the cluster's facts.
+   *
+   * @param open opens an empty session of the phase
+   */
+  BuiltInRules.Answers ask(
+      Phase phase,
+      Record shape,
+      Supplier<List<Subject>> subjects,
+      Class<?> answer,
+      Supplier<PolicySession> open) {
+    List<Object> question = new ArrayList<>(List.of(shape));
+    if (overrides.match(phase, Subject.class)) {
+      question.addAll(subjects.get());
+    }
+    return answers.computeIfAbsent(
+        List.of(phase, question, answer), key -> evaluate(phase, question, answer, open));
+  }
+
+  private BuiltInRules.Answers evaluate(
+      Phase phase, List<Object> question, Class<?> answer, Supplier<PolicySession> open) {
+    PolicySession session = sessions.computeIfAbsent(phase, each -> inform(each, open.get()));
+    int standing = session.conclusions().size();
+    session.change(List.of(), question);
+    BuiltInRules.Answers result = BuiltInRules.Answers.of(session.conclusions(), answer);
+    session.change(question, List.of());
+    if (session.conclusions().size() != standing) {
+      // A rule used insert instead of insertLogical; its answer must not reach the next question.
+      sessions.remove(phase).close();
+    }
+    return result;
+  }
+
+  private PolicySession inform(Phase phase, PolicySession session) {
+    if (facts == null) {
+      facts = source.get();
+    }
+    // The time of the decision sets the clock of the session, whether or not a rule matches it.
+    List<Class<? extends Record>> matched =
+        Vocabulary.FACTS.stream()
+            .filter(type -> type == DecisionTime.class || overrides.match(phase, type))
+            .toList();
+    session.change(
+        List.of(), facts.stream().filter(fact -> matched.contains(fact.getClass())).toList());
+    return session;
+  }
+}

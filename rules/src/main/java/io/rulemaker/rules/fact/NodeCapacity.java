@@ -1,0 +1,14 @@
+package io.rulemaker.rules.fact;
+
+/**
+ * The capacity of a node for one {@code utilization} attribute. Absent if the node does not have
+ * that attribute.
+ *
+ * @param node the node
+ * @param attribute the utilization attribute, such as {@code memory}
+ * @param total the configured capacity
+ * @param free the capacity that running resources do not use; negative if the node is overloaded. A
+ *     rule that scores or bans a resource sees the plan in progress, without the amount that this
+ *     resource itself uses.
+ */
+public record NodeCapacity(String node, String attribute, int total, int free) {}

@@ -1,0 +1,13 @@
+package io.rulemaker.rules.fact;
+
+/**
+ * The resource or node that the built-in rules are deciding about. Only rules that override
+ * built-in rules can match it. It accompanies facts that have no names, such as {@code
+ * FailedOperation}. An ordering constraint has one subject for each of its resources.
+ *
+ * @param resource the resource; empty if the decision is about a node
+ * @param node the node; empty if the decision does not depend on a node
+ * @param implied whether the resource is a group, clone, bundle or cloned resource that includes
+ *     the actual subject
+ */
+public record Subject(String resource, String node, boolean implied) {}

@@ -1,0 +1,110 @@
+package io.rulemaker.scenarios.policy;
+
+import static io.rulemaker.scenarios.policy.PolicyReplay.APP;
+import static io.rulemaker.scenarios.policy.PolicyReplay.GROUP;
+import static io.rulemaker.scenarios.policy.PolicyReplay.passes;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that overrides of built-in rules see the cluster in every phase. */
+class OverrideFactsTest {
+  private static final String FENCE_DEVICE =
+      "primitive power stonith:fence_dummy params pcmk_host_list=\"n1 n2 n3\"\n";
+
+  @TempDir Path directory;
+
+  @Test
+  void orderingRuleSeesTimeAndResources() throws Exception {
+    String policy =
+        """
+        package io.rulemaker.policies.order;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.order.*;
+        rule "any other ordering is mandatory"
+        when
+            OrderSetting( kind not in ( "Optional", "Serialize" ) )
+            DecisionTime( $minute : minute )
+            accumulate( Subject( resource == "app" ); $apps : count() )
+        then
+            insertLogical( new OrderStrictness(
+                $minute < 5 && $apps > 0 ? Strictness.OPTIONAL : Strictness.MANDATORY ) );
+        end
+        """;
+    passes(
+        directory,
+        APP + GROUP + "primitive a Dummy\norder o1 Mandatory: a app\norder o2 Mandatory: a shop",
+        policy,
+        "stop: a, expect: {stopped: shop, not-done: stop app}",
+        "wait: 20m, expect: {stopped: app}");
+  }
+
+  @Test
+  void onFailRuleSeesMetaAttributeOfFailedResource() throws Exception {
+    String policy =
+        """
+        package io.rulemaker.policies.observe;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.observe.*;
+        rule "a failed resource is restarted" @EndangersData
+        when
+            FailedOperation( onFail == "", task != "stop", !launched, !connectionLost )
+            Subject( $r : resource )
+            accumulate( ResourceMeta( resource == $r, name == "fragile" ); $fragile : count() )
+        then
+            insertLogical( new FailureReaction( $fragile > 0 ? "stop" : "restart" ) );
+        end
+        """;
+    passes(
+        directory,
+        APP + GROUP.strip() + " meta fragile=true",
+        policy,
+        "service-fails: app, expect: {done: start app}",
+        "service-fails: web, expect: {stopped: web}");
+  }
+
+  @Test
+  void fencingRuleSeesAttributeOfTarget() throws Exception {
+    String policy =
+        """
+        package io.rulemaker.policies.fence;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.fence.*;
+        rule "any node can be fenced if the partition has or ignores quorum" @EndangersData
+        when
+            FenceTarget( !guest, fencingEnabled, deviceKnown, quorumSuffices )
+            Subject( $node : node )
+            not NodeAttribute( node == $node, name == "precious" )
+        then
+            insertLogical( new CanBeFenced() );
+        end
+        """;
+    passes(
+        directory,
+        APP + FENCE_DEVICE,
+        policy,
+        "node-attribute: {node: n3, name: precious, value: yes}",
+        "node-lost: n2, expect: {fenced: n2}",
+        "node-joined: n2",
+        "node-lost: n3, expect: {fenced: [], nodes: {n3: unclean}}");
+  }
+
+  @Test
+  void quorumRuleSeesWhatRuns() throws Exception {
+    String policy =
+        """
+        package io.rulemaker.policies.observe;
+        import io.rulemaker.rules.fact.*;
+        import io.rulemaker.rules.observe.*;
+        rule "the configured no-quorum-policy applies" @EndangersData
+        when
+            QuorumSetting()
+            accumulate( Running( resource == "shop", !lost ); $shops : count() )
+        then
+            insertLogical( new QuorumPosture( $shops > 0 ? "freeze" : "stop" ) );
+        end
+        """;
+    passes(directory, GROUP, policy, "node-lost: [n2, n3], expect: {running: {shop: n1}}");
+  }
+}
