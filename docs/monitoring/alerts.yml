@@ -58,11 +58,11 @@ groups:
         annotations:
           summary: Resource {{ $labels.resource }} is blocked until a person mends it
           description: Mend the cause, then run 'rulemaker resource cleanup {{ $labels.resource }}'.
-      - alert: PoliciesSetAside
-        expr: max by (job, why) (rulemaker_policies_set_aside) == 1
+      - alert: PolicyDisabled
+        expr: max by (job, file, why) (rulemaker_policy_disabled) == 1
         labels: {severity: warning}
         annotations:
-          summary: Policies of {{ $labels.job }} are set aside
+          summary: Policy {{ $labels.file }} of {{ $labels.job }} is disabled
           description: "{{ $labels.why }}"
       - alert: FencingNotProven
         expr: (time() - min by (job, node) (rulemaker_fencing_proven_timestamp_seconds)) > 7 * 86400 and on (job) max by (job) (rulemaker_fencing_enabled) == 1

@@ -34,6 +34,11 @@ public final class Conclusions {
     }
   }
 
+  /** Adds a conclusion that was drawn in an earlier decision. */
+  public void add(Object fact, Derivation derivation) {
+    add(fact, derivation, null);
+  }
+
   /** Removes a conclusion that no longer holds. */
   void remove(Object fact) {
     List<Object> list = byType.get(fact.getClass());

@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -14,6 +15,15 @@ public final class PolicyException extends Exception {
   PolicyException(List<String> problems) {
     super(String.join(System.lineSeparator(), problems));
     this.problems = List.copyOf(problems);
+  }
+
+  /** Returns the file that the first problem refers to, or null if it is none of the sources. */
+  public String fileAmong(List<PolicySource> sources) {
+    return sources.stream()
+        .map(PolicySource::file)
+        .filter(file -> problems.get(0).startsWith(file + ":"))
+        .max(Comparator.comparingInt(String::length))
+        .orElse(null);
   }
 
   /** Returns the problems, ordered by file and line. */

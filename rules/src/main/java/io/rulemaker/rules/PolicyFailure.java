@@ -2,9 +2,9 @@ package io.rulemaker.rules;
 
 /**
  * Thrown when a user rule fails during a decision because it cannot handle a value, draws an
- * invalid conclusion, or exceeds its evaluation budget. The decision has no result, and the caller
- * retries with other policies. The message is a single line for the operator: {@code file:line:
- * rule 'name', fact '...': problem; remedy}.
+ * invalid conclusion, or exceeds its evaluation budget. The decision has no result, and the leader
+ * retries without the file. The message is a single line for the operator: {@code file:line: rule
+ * 'name', fact '...': problem; remedy}.
  */
 public final class PolicyFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -49,6 +49,20 @@ public final class PolicySet {
     return BUILT_IN;
   }
 
+  /**
+   * Returns the built-in policies combined with the given files, if any.
+   *
+   * @throws PolicyException if a file is invalid
+   */
+  public static PolicySet of(List<PolicySource> sources) throws PolicyException {
+    return sources.isEmpty() ? BUILT_IN : BUILT_IN.with(UserPolicies.compile(sources));
+  }
+
+  /** Returns the files of the user policies, possibly none. */
+  public List<PolicySource> sources() {
+    return user == null ? List.of() : user.sources();
+  }
+
   /** Returns a copy with user policies, which supplement or override the built-in ones. */
   public PolicySet with(UserPolicies policies) {
     BuiltInRules changed = policies.hasOverrides() ? builtIn.withOverrides(policies) : builtIn;

@@ -2,9 +2,13 @@ package io.rulemaker.rules;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,6 +19,30 @@ import java.util.stream.Stream;
  * @param text the DRL source
  */
 public record PolicySource(String file, String text) {
+  private static final int DIGEST_BYTES = 8;
+
+  /** Returns a short digest of the text, in hexadecimal. */
+  public String digest() {
+    return digest(List.of(this));
+  }
+
+  /** Returns a short digest of the texts of several policies, or an empty string for none. */
+  public static String digest(List<PolicySource> sources) {
+    if (sources.isEmpty()) {
+      return "";
+    }
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      for (PolicySource source : sources) {
+        byte[] text = source.text().getBytes(StandardCharsets.UTF_8);
+        digest.update((text.length + "\n").getBytes(StandardCharsets.UTF_8));
+        digest.update(text);
+      }
+      return HexFormat.of().formatHex(digest.digest(), 0, DIGEST_BYTES);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available", e);
+    }
+  }
 
   /**
    * Reads policy files. A directory is expanded to the {@code .drl} files in it, sorted by name. An

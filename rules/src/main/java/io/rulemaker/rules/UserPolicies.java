@@ -260,6 +260,14 @@ public final class UserPolicies {
                 policy -> policy.packageName().equals(phase.packageName()) && policy.matches(fact));
   }
 
+  /** Describes each rule that is annotated with {@code EndangersData}, in one line. */
+  public List<String> unsafeRules() {
+    return changes().stream()
+        .filter(change -> change.change().endangers())
+        .map(change -> "\"" + change.change().rule() + "\" is " + change)
+        .toList();
+  }
+
   public Set<Derivation> rules() {
     return new HashSet<>(derivations.values());
   }

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.PolicyRecord;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +22,16 @@ import org.junit.jupiter.api.Test;
  */
 class DecisionFailureTest {
   private static final String WHY = "a rule failed";
+
+  private static final String BAN =
+      """
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.place.*;
+      rule "ban" when ConfiguredResource( id == "db" )
+      then insertLogical( new NodeBan( "db", "%s", "not licensed" ) ); end
+      rule "weight" when NodeAttribute( $n : node, name == "weight", $v : value )
+      then insertLogical( new LocationScore( "db", $n, 100 / Integer.parseInt( $v ), "" ) ); end
+      """;
 
   private static ScriptedCluster three() {
     return ScriptedCluster.three(false);
@@ -36,114 +48,140 @@ class DecisionFailureTest {
     return PolicyRecord.of(cluster.machine(node).state().cib());
   }
 
+  private static List<String> disabled(ScriptedCluster cluster, String node) {
+    return known(cluster, node).disabled().stream().map(DisabledPolicy::file).toList();
+  }
+
+  /** Installs a policy that bans db from its node and fails if a weight is 0. */
+  private static String banCurrentNode(ScriptedCluster cluster) {
+    String node = cluster.nodesOf("db").iterator().next();
+    cluster.virtual.simulatedPolicies().install(new PolicySource("ban.drl", BAN.formatted(node)));
+    cluster.virtual.notifyPoliciesChanged();
+    cluster.settle();
+    assertFalse(cluster.nodesOf("db").contains(node));
+    return node;
+  }
+
+  private static void set(ScriptedCluster cluster, String node, String name, String value) {
+    cluster
+        .machine(node)
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged(node, name, value)));
+    cluster.settle();
+  }
+
+  /** Puts the other nodes in standby, so that db runs only if it is not banned from this one. */
+  private static void leaveOnly(ScriptedCluster cluster, String node) {
+    Stream.of("a", "b", "c")
+        .filter(other -> !other.equals(node))
+        .forEach(other -> set(cluster, other, "standby", "on"));
+  }
+
   @Test
-  void quarantinesFailingPoliciesAndFallsBackImmediately() {
+  void disablesOnlyTheFailingFile() {
     ScriptedCluster cluster = three();
     cluster.install("good", DecisionOutcome.DECIDES);
     cluster.settle();
     cluster.decidedWith.clear();
     cluster.install("bad", DecisionOutcome.FAILS);
     cluster.settle();
-    assertEquals(List.of("a with bad", "a with good"), cluster.decidedWith);
+    assertEquals(List.of("a with [good, bad]", "a with [good]"), cluster.decidedWith);
     for (String node : List.of("a", "b")) {
-      assertEquals(
-          WHY, known(cluster, node).setAside("bad").why(), "every member reports the reason");
+      assertEquals(List.of("bad"), disabled(cluster, node));
       assertTrue(cluster.machine(node).state().notes().toString().contains(WHY));
     }
-    assertEquals("good", known(cluster, "a").good());
-    assertNull(known(cluster, "a").tried());
   }
 
   @Test
-  void usesNoUserPoliciesAfterOperatorRemovesAll() {
+  void keepsLastBansAcrossFailoverAndPowerFailureUntilFileIsRemoved() {
     ScriptedCluster cluster = three();
-    cluster.install("good", DecisionOutcome.DECIDES);
-    cluster.settle();
-    cluster.virtual.simulatedPolicies().remove();
-    cluster.virtual.notifyPoliciesChanged();
-    cluster.settle();
-    assertEquals("a with null", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
-    assertNull(known(cluster, "b").good());
-  }
-
-  @Test
-  void keepsPoliciesQuarantinedAcrossFailoverAndPowerFailure() {
-    ScriptedCluster cluster = three();
-    cluster.install("bad", DecisionOutcome.FAILS);
-    cluster.settle();
+    String banned = banCurrentNode(cluster);
+    set(cluster, "b", "weight", "0");
+    assertEquals(List.of("ban.drl"), disabled(cluster, "b"));
     cluster.decidedWith.clear();
     cluster.machine("a").kill();
     cluster.settle();
-    assertFalse(cluster.decidedWith.isEmpty());
+    assertEquals(1, cluster.nodesOf("db").size());
     cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
     cluster.startAll();
     cluster.settle();
-    assertFalse(cluster.decidedWith.toString().contains("bad"), cluster.decidedWith.toString());
-    cluster.install("corrected", DecisionOutcome.DECIDES);
+    leaveOnly(cluster, banned);
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+    assertFalse(cluster.decidedWith.toString().contains("ban.drl"));
+
+    cluster.virtual.simulatedPolicies().remove("ban.drl");
+    cluster.virtual.notifyPoliciesChanged();
     cluster.settle();
-    assertTrue(
-        cluster.decidedWith.toString().endsWith("with corrected]"),
-        "new policies are used immediately");
+    assertEquals(Set.of(banned), cluster.nodesOf("db"));
+    assertEquals(PolicyRecord.NONE, known(cluster, "b"));
   }
 
   @Test
-  void retriesQuarantinedPoliciesAfterBackoff() {
+  void keepsLastBansOfFileThatNoLongerCompilesAfterRestart() {
     ScriptedCluster cluster = three();
-    cluster.install("slow", DecisionOutcome.FAILS);
+    String banned = banCurrentNode(cluster);
+    cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
+    cluster.virtual.simulatedPolicies().install(new PolicySource("ban.drl", "rule \"x\" wen"));
+    cluster.startAll();
     cluster.settle();
-    cluster.virtual.simulatedPolicies().install("slow", DecisionOutcome.DECIDES);
+    assertEquals(List.of("ban.drl"), disabled(cluster, "b"));
+    leaveOnly(cluster, banned);
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void retriesFileOnlyWhenOperatorEnablesOrChangesIt() {
+    ScriptedCluster cluster = three();
+    cluster.install("site", DecisionOutcome.FAILS);
+    cluster.settle();
+    cluster.virtual.simulatedPolicies().setOutcome("site", DecisionOutcome.DECIDES);
     triggerDecision(cluster, "a");
     cluster.settle();
-    assertEquals("a with null", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
-    cluster.run(PolicySetSelector.BACKOFF_MS);
-    triggerDecision(cluster, "a");
+    assertEquals(List.of("site"), disabled(cluster, "b"));
+    cluster.machine("c").ask(new Command.EnablePolicy("site"));
     cluster.settle();
-    assertTrue(cluster.decidedWith.contains("a with slow"));
-    assertNull(known(cluster, "b").setAside("slow"));
+    assertEquals(List.of(), disabled(cluster, "b"));
+
+    cluster.install("site", DecisionOutcome.HANGS);
+    cluster.settle();
+    assertEquals(List.of("site"), disabled(cluster, "b"));
+    cluster.install("site", DecisionOutcome.DECIDES);
+    cluster.settle();
+    assertEquals(List.of(), disabled(cluster, "b"));
   }
 
   @Test
-  void retriesQuarantinedPoliciesAfterCleanup() {
+  void findsFilesThatCrashOrHangWithoutActingOnPartialDecisions() {
     ScriptedCluster cluster = three();
-    cluster.install("usable", DecisionOutcome.FAILS);
+    cluster.install("first", DecisionOutcome.DECIDES);
+    cluster.install("fatal", DecisionOutcome.DECIDES);
+    banCurrentNode(cluster);
+    cluster.install("slow", DecisionOutcome.DECIDES);
     cluster.settle();
-    assertEquals(WHY, known(cluster, "b").setAside("usable").why());
-    cluster.virtual.simulatedPolicies().install("usable", DecisionOutcome.DECIDES);
-    cluster.machine("c").ask(new Command.SubmitEvent(new Event.HistoryCleared(null, null, true)));
-    cluster.settle();
-    assertEquals("usable", known(cluster, "b").good());
-    assertEquals(List.of(), known(cluster, "b").setAside());
+    cluster.performed.clear();
+    cluster.virtual.simulatedPolicies().setOutcome("fatal", DecisionOutcome.KILLS);
+    cluster.virtual.simulatedPolicies().setOutcome("slow", DecisionOutcome.HANGS);
+    int saved = cluster.savedInputs.size();
+    set(cluster, "a", "any", "1");
+    assertEquals(List.of("fatal", "slow"), disabled(cluster, "c"));
+    assertEquals(
+        "a with [first, ban.drl]", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
+    assertEquals(saved + 1, cluster.savedInputs.size(), "only one decision is executed");
+    assertEquals(List.of(), cluster.performed);
   }
 
   @Test
-  void quarantinesPoliciesThatCrashLeader() {
-    ScriptedCluster cluster = three();
-    cluster.virtual.setDecisionDuration(100);
-    cluster.install("fatal", DecisionOutcome.KILLS);
-    cluster.until(() -> !cluster.machine("a").up());
-    cluster.settle();
-    cluster.machine("a").start();
-    cluster.settle();
-    triggerDecision(cluster, "b");
-    cluster.settle();
-    assertEquals(1, cluster.decidedWith.stream().filter("a with fatal"::equals).count());
-    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
-    assertTrue(known(cluster, "c").setAside("fatal").why().contains("lost"));
-  }
-
-  /**
-   * Policies that have worked so far may still encounter a value that makes them exhaust memory.
-   */
-  @Test
-  void marksKnownGoodPoliciesAsUnprovenDuringLongDecision() {
+  void disablesNothingIfFailureDoesNotRecur() {
     ScriptedCluster cluster = three();
     cluster.install("good", DecisionOutcome.DECIDES);
     cluster.settle();
-    cluster.virtual.setDecisionDuration(3 * ScriptedCluster.LEASE_MS);
+    cluster.decidedWith.clear();
+    cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.HANGS);
     triggerDecision(cluster, "a");
-    cluster.until(() -> "good".equals(known(cluster, "b").tried()));
+    cluster.until(() -> !cluster.decidedWith.isEmpty());
+    cluster.virtual.simulatedPolicies().recover();
     cluster.settle();
-    assertNull(known(cluster, "b").tried());
+    assertEquals(List.of("a with [good]", "a with []", "a with [good]"), cluster.decidedWith);
+    assertEquals(List.of(), disabled(cluster, "b"));
   }
 
   @Test

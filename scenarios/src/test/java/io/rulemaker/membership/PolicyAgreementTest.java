@@ -1,14 +1,15 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,22 @@ class PolicyAgreementTest {
   @Test
   void activatesPoliciesThatAllMembersCanUse() {
     loads("b");
+  }
+
+  @Test
+  void invalidPolicyBlocksNeitherRollbackNorOtherPolicies() {
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    Element configuration = leader.state().cib().child("configuration").copy();
+    ConfiguredPolicies.restore(configuration, List.of(new PolicySource("old.drl", "rule wen")));
+    Command rollback = new Command.ChangeConfiguration(null, configuration, "rollback", "the test");
+    assertInstanceOf(Reply.Done.class, leader.answer(rollback));
+    cluster.settle();
+    assertInstanceOf(Reply.Done.class, leader.answer(load(leader, TEXT)));
+    cluster.settle();
+    Element cib = cluster.machine("b").disk().cib();
+    assertEquals(List.of(new PolicySource("site.drl", TEXT)), ConfiguredPolicies.enabled(cib));
+    assertEquals(2, ConfiguredPolicies.of(cib).size());
+    assertFalse(cluster.nodesOf("db").contains("a"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.alert.AlertEvent;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
@@ -294,8 +295,7 @@ final class ScriptedCluster implements Watcher {
 
   /** Installs policies on all machines. */
   void install(String name, DecisionOutcome outcome) {
-    virtual.simulatedPolicies().install(name, outcome);
-    virtual.notifyPoliciesChanged();
+    virtual.install(name, outcome);
   }
 
   /** Partitions two groups of machines from each other in both directions. */
@@ -403,7 +403,8 @@ final class ScriptedCluster implements Watcher {
     } else if (output instanceof MemberOutput.SaveInput input) {
       savedInputs.add(input);
     } else if (output instanceof MemberOutput.Decide request) {
-      decidedWith.add(node + " with " + request.policies());
+      decidedWith.add(
+          node + " with " + request.policies().stream().map(PolicySource::file).toList());
     } else if (output instanceof MemberOutput.Perform perform) {
       performed.add(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {

@@ -51,12 +51,11 @@ class ArchitectureTest {
   /** The classes that may write files directly. */
   private static final Set<String> DIRECT_WRITERS =
       Set.of(
-          // These classes implement durable writes themselves. PolicyStore cannot use DurableFile,
-          // because it is in the innermost module and commits whole directories.
+          // These classes implement durable writes themselves.
           "DurableFile",
           "ArchiveWriter",
           "OutputFile",
-          "PolicyStore",
+
           // These classes write to devices, pipes, or files in /run that must not survive a reboot.
           "AgentTools",
           "Console",

@@ -95,7 +95,7 @@ final class ClusterInput {
         file == null
             ? ClusterReader.read(standardInput(), "standard input", defaultStatus)
             : ClusterReader.read(file, defaultStatus);
-    activePolicies = ConfiguredPolicies.of(cib);
+    activePolicies = ConfiguredPolicies.enabled(cib);
     return cib;
   }
 

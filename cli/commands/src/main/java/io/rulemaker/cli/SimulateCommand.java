@@ -133,7 +133,7 @@ final class SimulateCommand implements Callable<Integer> {
           source != null
               ? ClusterReader.read(source, defaultStatus)
               : ClusterReader.read(System.in, "standard input", defaultStatus);
-      activePolicies = ConfiguredPolicies.of(cib);
+      activePolicies = ConfiguredPolicies.enabled(cib);
       return cib;
     } catch (CibException e) {
       String message =

@@ -7,9 +7,14 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,18 +41,58 @@ public final class PolicyChanges {
             "Invalid policy name '%s': expected a file name without a directory.", policy.file());
       }
     }
-    return context ->
-        context.edit(
-            (edit, state) -> {
-              if (shadow) {
-                policies.forEach(policy -> ConfiguredPolicies.putShadow(edit.result(), policy));
-                return "Loaded " + names(policies) + " in shadow mode";
-              }
-              policies.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
-              Cluster cluster = Cibs.observe(state.cib(), EffectivePolicies.of(policies));
-              EffectivePolicies.warnings(cluster).forEach(context::warn);
-              return "Loaded " + names(policies);
-            });
+    if (shadow) {
+      return Change.edit(
+          (edit, state) -> {
+            policies.forEach(policy -> ConfiguredPolicies.putShadow(edit.result(), policy));
+            return "Loaded " + names(policies) + " in shadow mode";
+          });
+    }
+    return context -> activate(context, policies);
+  }
+
+  /** Stores the policies, and enables those that are disabled although their text is unchanged. */
+  private static void activate(ChangeContext context, List<PolicySource> policies)
+      throws EditException {
+    Element cib = context.state().cib();
+    List<PolicySource> disabled = new ArrayList<>(policies);
+    disabled.removeAll(PolicyRecord.of(cib).enabled(policies));
+    Cluster cluster = Cibs.observe(cib, EffectivePolicies.of(policies));
+    EffectivePolicies.warnings(cluster).forEach(context::warn);
+    if (disabled.size() < policies.size()) {
+      context.edit(
+          (edit, state) -> {
+            policies.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
+            return "Loaded " + names(policies);
+          });
+    }
+    disabled.forEach(policy -> enable(context, policy.file()));
+  }
+
+  /** Makes the leader evaluate the named disabled policies again, or all if the list is empty. */
+  public static Change enable(List<String> names) {
+    return context -> {
+      List<String> disabled =
+          PolicyRecord.of(context.state().cib()).disabled().stream()
+              .map(DisabledPolicy::file)
+              .toList();
+      for (String name : names) {
+        if (!disabled.contains(name)) {
+          throw NOT_FOUND.exception(
+              "Policy '%s' is not disabled. The disabled policies are %s.", name, disabled);
+        }
+      }
+      if (disabled.isEmpty()) {
+        context.note("No policy is disabled.");
+      }
+      (names.isEmpty() ? disabled : names).forEach(name -> enable(context, name));
+    };
+  }
+
+  private static void enable(ChangeContext context, String file) {
+    context.submit(
+        new Command.EnablePolicy(file),
+        "Enabled " + file + "; if it fails again, 'rulemaker status' reports it as disabled");
   }
 
   /** Activates the named shadow policies, or all of them if the list is empty. */
@@ -73,36 +118,35 @@ public final class PolicyChanges {
    * version.
    */
   public static Change remove(List<String> names) {
-    return Change.edit(
-        (edit, state) -> {
-          List<String> removed = new ArrayList<>();
-          for (String name : names) {
-            if (ConfiguredPolicies.removeShadow(edit.result(), name)) {
-              removed.add(name + " from shadow mode");
-            } else {
-              find(ConfiguredPolicies.of(state.cib()), name);
-              ConfiguredPolicies.remove(edit.result(), name);
-              removed.add(name);
-            }
-          }
-          return "Removed " + String.join(", ", removed);
-        });
+    return context ->
+        context.editUnvalidated(
+            (edit, state) -> {
+              List<String> removed = new ArrayList<>();
+              for (String name : names) {
+                if (ConfiguredPolicies.removeShadow(edit.result(), name)) {
+                  removed.add(name + " from shadow mode");
+                } else {
+                  find(ConfiguredPolicies.of(state.cib()), name);
+                  ConfiguredPolicies.remove(edit.result(), name);
+                  removed.add(name);
+                }
+              }
+              return "Removed " + String.join(", ", removed);
+            });
   }
 
   /**
    * Restores the policies of a configuration version, or reverts the last policy change if the
-   * version is null.
+   * version is null. Like a removal, a rollback is never refused because a policy would fail.
    */
   public static Change rollback(String version) {
     return context -> {
       String target = version == null ? lastDifferingVersion(context) : version;
       List<PolicySource> restored =
           ConfiguredPolicies.in(HistoryQueries.configuration(context.connection(), target));
-      context.edit(
+      context.editUnvalidated(
           (edit, state) -> {
-            ConfiguredPolicies.of(state.cib())
-                .forEach(policy -> ConfiguredPolicies.remove(edit.result(), policy.file()));
-            restored.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
+            ConfiguredPolicies.restore(edit.result(), restored);
             return "Restored the policies of version " + target + ": [" + names(restored) + "]";
           });
     };

@@ -7,12 +7,15 @@ import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.ShadowReport;
+import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,23 +31,34 @@ public final class PolicyQueries {
   }
 
   /**
-   * An active policy.
+   * A loaded policy.
    *
-   * @param rules the number of rules; 0 if the policy requires a newer version of Rulemaker
+   * @param rules the number of rules; 0 if the policy cannot be compiled here
    * @param changes a description of each built-in rule that the policy overrides
+   * @param disabled why the policy is disabled and how to fix it; null if it is active
    */
-  public record PolicySummary(String name, int rules, List<String> changes) {}
+  public record PolicySummary(String name, int rules, List<String> changes, String disabled) {}
 
   /** A configuration change that altered the policies, and the names of the resulting policies. */
   public record PolicyRevision(HistoryQueries.Revision revision, List<String> policies) {}
 
+  /** Returns the replicated policies, followed by the leader's local files that are disabled. */
   public List<PolicySummary> list() {
-    return ConfiguredPolicies.of(connection.state().cib()).stream()
-        .map(PolicyQueries::summary)
-        .toList();
+    Element cib = connection.state().cib();
+    PolicyRecord record = PolicyRecord.of(cib);
+    List<PolicySummary> all = new ArrayList<>();
+    for (PolicySource policy : ConfiguredPolicies.of(cib)) {
+      all.add(
+          summary(
+              policy, record.disabled(policy.file()).map(DisabledPolicy::message).orElse(null)));
+    }
+    record.disabled().stream()
+        .filter(DisabledPolicy::local)
+        .forEach(each -> all.add(new PolicySummary(each.file(), 0, List.of(), each.message())));
+    return all;
   }
 
-  private static PolicySummary summary(PolicySource policy) {
+  private static PolicySummary summary(PolicySource policy, String disabled) {
     try {
       UserPolicies compiled = UserPolicies.compile(List.of(policy));
       return new PolicySummary(
@@ -52,9 +66,10 @@ public final class PolicyQueries {
           compiled.size(),
           compiled.changes().stream()
               .map(each -> "built-in rule \"" + each.change().rule() + "\" is " + each)
-              .toList());
+              .toList(),
+          disabled);
     } catch (PolicyException e) {
-      return new PolicySummary(policy.file(), 0, List.of());
+      return new PolicySummary(policy.file(), 0, List.of(), disabled);
     }
   }
 

@@ -167,11 +167,6 @@ public sealed interface Event extends Message {
       Require.nameOrNull(resource, "resource");
       Require.nameOrNull(node, "node");
     }
-
-    /** Returns whether the event applies to all resources on all nodes. */
-    public boolean appliesToAll() {
-      return resource == null && node == null;
-    }
   }
 
   /**
@@ -207,15 +202,8 @@ public sealed interface Event extends Message {
     }
   }
 
-  /**
-   * The active user policies changed. The new set is identified by a name derived from its content.
-   * The name is empty if there are no user policies.
-   */
-  record PoliciesChanged(String policies) implements Event {
-    public PoliciesChanged {
-      Require.present(policies, "policies");
-    }
-  }
+  /** A local policy file changed, or an operator enabled a disabled policy. */
+  record PoliciesChanged() implements Event {}
 
   /** The leader's wall clock was stepped. */
   record ClockStepped() implements Event {}

@@ -6,6 +6,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.HashSet;
@@ -40,7 +41,8 @@ public record TransitionPlan(
     Set<String> resourceNames,
     Set<String> activeResources,
     List<Problem> problems,
-    List<String> hints) {
+    List<String> hints,
+    PolicyReport policies) {
 
   /**
    * A node as the scheduler saw it.
@@ -83,7 +85,8 @@ public record TransitionPlan(
         ActionNames.resourceNames(cluster),
         active,
         List.copyOf(cluster.problems),
-        OperatorHints.of(cluster));
+        OperatorHints.of(cluster),
+        PolicyReport.of(cluster));
   }
 
   /** Returns the node with the given name, ignoring case, or null if there is none. */

@@ -111,6 +111,13 @@ public sealed interface Command extends Message {
   /** Confirms a change that would otherwise be reverted. */
   record ConfirmChange() implements Command {}
 
+  /** Makes the leader evaluate a disabled policy file again. */
+  record EnablePolicy(String file) implements Command {
+    public EnablePolicy {
+      Require.present(file, "file");
+    }
+  }
+
   /**
    * Injects an event: {@code AttributeChanged} (transient), {@code TicketChanged}, {@code
    * HistoryCleared} or {@code ShutdownRequested}. Clients cannot submit other events.

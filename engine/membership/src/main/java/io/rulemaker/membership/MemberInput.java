@@ -5,7 +5,11 @@ import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.rules.PolicySource;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The inputs of a member. */
 public sealed interface MemberInput {
@@ -34,21 +38,33 @@ public sealed interface MemberInput {
    * No decision could be made for {@link MemberOutput.Decide}; its snapshot is no longer in use.
    *
    * @param reason a one-line message for the operator with the problem and its remedy
+   * @param file the policy file that caused the failure; null if it is unknown, as after a crash
    */
-  record DecisionFailed(long requestId, String reason) implements MemberInput {}
+  record DecisionFailed(long requestId, String reason, String file) implements MemberInput {
+    /** Creates a failure that names no policy file. */
+    public DecisionFailed(long requestId, String reason) {
+      this(requestId, reason, null);
+    }
+  }
 
   /**
-   * The user policies loaded on this node.
+   * The policy files on this node's disk, which it uses in addition to the configured policies.
    *
-   * @param sets the content-derived names of the policy sets, newest first; older sets are
-   *     fallbacks if a newer one fails. An empty name means no policies.
-   * @param rules the number of rules in the newest set
-   * @param problem why this node cannot use the configured policies, or null if it can. Unusable
-   *     policies are not included in {@code sets}.
+   * @param unreadable the files and directories that cannot be read safely, each with the reason
+   * @param rules the number of rules in the configured and local policies
+   * @param problem why this node cannot use a configured or local policy, or null if it can
    */
-  record PoliciesLoaded(List<String> sets, int rules, String problem) implements MemberInput {
+  record PoliciesLoaded(
+      List<PolicySource> files, SortedMap<String, String> unreadable, int rules, String problem)
+      implements MemberInput {
     public PoliciesLoaded {
-      sets = List.copyOf(sets);
+      files = List.copyOf(files);
+      unreadable = Collections.unmodifiableSortedMap(new TreeMap<>(unreadable));
+    }
+
+    /** Returns whether the local files are the same as in another input. */
+    public boolean hasSameFiles(PoliciesLoaded other) {
+      return files.equals(other.files) && unreadable.equals(other.unreadable);
     }
   }
 

@@ -10,8 +10,10 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.List;
 
 /** The outputs of a member, which must be executed in order. */
 public sealed interface MemberOutput {
@@ -47,10 +49,10 @@ public sealed interface MemberOutput {
    * MemberInput.DecisionFailed} with the same number, within a deadline set by the service. The
    * member does not modify the snapshot until then. A later request supersedes an earlier one.
    *
-   * @param policies the user policy set to use, as named in {@link MemberInput.PoliciesLoaded};
-   *     null to use only the built-in policies
+   * @param policies the user policy files to use; empty for only the built-in policies
    */
-  record Decide(long requestId, ClusterSnapshot snapshot, String policies) implements MemberOutput {
+  record Decide(long requestId, ClusterSnapshot snapshot, List<PolicySource> policies)
+      implements MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {
       return new MemberInput.DecisionFailed(requestId, reason);

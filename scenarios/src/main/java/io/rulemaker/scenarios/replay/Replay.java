@@ -31,8 +31,11 @@ import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Watcher;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.TimeoutCheck;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,6 +58,8 @@ public final class Replay implements Watcher {
   private final ReplayedCluster cluster;
   private List<ExplainedEffect> reasons = List.of();
   private final Set<String> connected = new TreeSet<>();
+  private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
+  private final Set<String> conflicts = new LinkedHashSet<>();
   private int decisions;
   private int actions;
   private int checks;
@@ -93,6 +98,8 @@ public final class Replay implements Watcher {
             actions,
             checks,
             failures,
+            List.copyOf(disabledPolicies),
+            List.copyOf(conflicts),
             timeMs());
     listener.over(result);
     return result;
@@ -111,6 +118,7 @@ public final class Replay implements Watcher {
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.Decided answer) {
       reasons = cluster.reasonsOf(answer.decision());
+      conflicts.addAll(answer.decision().policies().conflicts());
     } else if (input instanceof MemberInput.ViewChanged viewed) {
       viewed(node, viewed.view().members());
     } else if (input instanceof MemberInput.LocalEvent happened) {
@@ -139,6 +147,13 @@ public final class Replay implements Watcher {
           timeMs(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
     }
     connected.addAll(members);
+  }
+
+  @Override
+  public void wanted(String node, MemberOutput output) {
+    if (output instanceof MemberOutput.Decide request) {
+      disabledPolicies.addAll(PolicyRecord.of(request.snapshot().cib()).disabled());
+    }
   }
 
   @Override
@@ -224,7 +239,7 @@ public final class Replay implements Watcher {
   }
 
   private void start() {
-    View recorded = new View(cluster.virtual().scheduler(), cib, startMs / 1000);
+    View recorded = new View(cluster.virtual().scheduler(cib), cib, startMs / 1000);
     List<String> nodes = recorded.onlineNodes();
     listener.step(0, 0, "the cluster starts");
     if (!nodes.isEmpty()) {
@@ -282,8 +297,9 @@ public final class Replay implements Watcher {
   }
 
   private View view() {
+    Element current = cluster.cib();
     return new View(
-        cluster.virtual().scheduler(), cluster.cib(), cluster.virtual().time().nowSeconds());
+        cluster.virtual().scheduler(current), current, cluster.virtual().time().nowSeconds());
   }
 
   private List<ResourceLocation> placements(View view) {

@@ -131,7 +131,12 @@ public final class ReplayPrinter implements ReplayListener {
         "%s steps, %s decisions, %s actions, %s checks"
             .formatted(result.steps(), result.decisions(), result.actions(), result.checks());
     String failed = result.passed() ? "" : ", " + result.failures().size() + " failed";
-    lines.add(verdict + "  " + result.title() + "  (" + counts + failed + ")");
+    int files = result.disabledPolicies().size();
+    String disabled =
+        files == 0 ? "" : ", " + files + (files == 1 ? " policy" : " policies") + " DISABLED";
+    lines.add(verdict + "  " + result.title() + "  (" + counts + failed + disabled + ")");
+    result.disabledPolicies().forEach(policy -> lines.add("warning: " + policy.summary()));
+    result.conflicts().forEach(conflict -> lines.add("warning: Policy conflict: " + conflict));
     for (ReplayResult.Failure failure : result.failures()) {
       lines.add(
           "%s:%s: step %s: ".formatted(result.file(), failure.line(), failure.step())

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.scheduler.policy.DisabledPolicy;
 import java.util.List;
 
 /**
@@ -9,6 +10,8 @@ import java.util.List;
  * @param actions the number of actions, excluding monitors
  * @param checks the number of expectations checked
  * @param failures unmet expectations and invariant violations
+ * @param disabledPolicies the policy files that failed; they do not fail the scenario
+ * @param conflicts the conflicting conclusions of policies, one line each
  * @param virtualMs the elapsed virtual time, in ms
  */
 public record ReplayResult(
@@ -19,6 +22,8 @@ public record ReplayResult(
     int actions,
     int checks,
     List<Failure> failures,
+    List<DisabledPolicy> disabledPolicies,
+    List<String> conflicts,
     long virtualMs) {
 
   /** An unmet expectation, with its line in the scenario file and the number of its step. */

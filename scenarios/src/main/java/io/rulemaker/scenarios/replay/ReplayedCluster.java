@@ -20,6 +20,7 @@ import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.place.ScoreListener;
@@ -100,15 +101,14 @@ final class ReplayedCluster {
     return cluster;
   }
 
-  private Controller.Decider decider() {
-    SchedulerSession session = new SchedulerSession(cluster.scheduler());
+  private Controller.Decider decider(PolicySet policies) {
+    SchedulerSession session = new SchedulerSession(new Scheduler(policies));
     return snapshot -> decide(session, snapshot);
   }
 
   private Decision decide(SchedulerSession session, ClusterSnapshot snapshot) {
     PlacementReasons recording = new PlacementReasons();
-    Decision decision =
-        cluster.scheduler().decide(session.observe(snapshot, recording), ScoreListener.NONE);
+    Decision decision = session.decide(session.observe(snapshot, recording), ScoreListener.NONE);
     OscillationDetector.check(snapshot, decision);
     reasons.put(decision.graph(), ExplainedEffect.of(decision, new Explainer(decision, recording)));
     return decision;

@@ -4,6 +4,8 @@ import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -27,7 +29,16 @@ final class View {
 
   View(Scheduler scheduler, Element cib, long nowSeconds) {
     this.cib = cib;
-    this.cluster = scheduler.observe(new ClusterSnapshot(cib, nowSeconds));
+    this.cluster = observe(scheduler, new ClusterSnapshot(cib, nowSeconds));
+  }
+
+  private static Cluster observe(Scheduler scheduler, ClusterSnapshot snapshot) {
+    try {
+      return scheduler.observe(snapshot);
+    } catch (PolicyFailure e) {
+      // The leader disables the file in its next decision.
+      return new Scheduler(PolicySet.builtIn()).observe(snapshot);
+    }
   }
 
   /** Returns the configured top-level resources, each with its primitives. */

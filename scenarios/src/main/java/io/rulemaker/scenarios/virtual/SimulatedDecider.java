@@ -4,43 +4,71 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
-import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.Decision;
+import java.util.List;
 import java.util.function.Supplier;
 
-/** Simulates the thread on which a service computes decisions while its member keeps running. */
-record SimulatedDecider(SimulatedService service, Controller.Decider decider) {
+/** Simulates the process in which a service computes decisions while its member keeps running. */
+final class SimulatedDecider {
   private static final long TIMEOUT_MS = 10_000;
 
   /** The delay after which the service manager restarts a service that has crashed. */
   private static final long RESTART_DELAY_MS = 1_000;
 
+  private final SimulatedService service;
+  private final VirtualCluster cluster;
+  private Controller.Decider decider;
+
+  /** The policy files of the decider. */
+  private List<PolicySource> sources;
+
+  SimulatedDecider(SimulatedService service, VirtualCluster cluster) {
+    this.service = service;
+    this.cluster = cluster;
+  }
+
   /** Starts a decision. {@link SimulatedPolicies} determines whether it succeeds or fails. */
   void decide(MemberOutput.Decide request) {
-    VirtualCluster cluster = service.machine().cluster();
-    switch (cluster.simulatedPolicies().next(request.policies())) {
+    SimulatedPolicies policies = cluster.simulatedPolicies();
+    String file = policies.failingFile(request.policies());
+    switch (policies.next(file)) {
       case DECIDES -> respond(cluster.beginDecision(), request, () -> compute(request));
       case FAILS ->
-          respond(cluster.beginDecision(), request, () -> failure(request, "a rule failed"));
-      case HANGS -> respond(TIMEOUT_MS, request, () -> failure(request, "the decision timed out"));
-      case KILLS -> after(cluster.crashDelayMs(), this::crash);
+          respond(cluster.beginDecision(), request, () -> failure(request, "a rule failed", file));
+      case HANGS ->
+          respond(TIMEOUT_MS, request, () -> failure(request, "the decision timed out", null));
+      case KILLS -> {
+        if (file == null) {
+          after(cluster.crashDelayMs(), this::crash);
+        } else {
+          respond(
+              cluster.crashDelayMs(), request, () -> failure(request, "the process died", null));
+        }
+      }
     }
   }
 
   private MemberInput compute(MemberOutput.Decide request) {
-    PolicySet rules = service.machine().cluster().simulatedPolicies().written(request.policies());
-    Controller.Decider chosen = rules == null ? decider : new Scheduler(rules)::schedule;
     try {
-      return new MemberInput.Decided(
-          request.requestId(), TransitionPlan.of(chosen.decide(request.snapshot())));
+      if (!request.policies().equals(sources)) {
+        decider = cluster.decider(cluster.simulatedPolicies().compile(request.policies()));
+        sources = request.policies();
+      }
+      Decision decision = decider.decide(request.snapshot());
+      return new MemberInput.Decided(request.requestId(), TransitionPlan.of(decision));
+    } catch (PolicyException e) {
+      return failure(request, e.problems().get(0), e.fileAmong(request.policies()));
     } catch (PolicyFailure e) {
-      return failure(request, e.getMessage());
+      sources = null; // A session is unusable after a failure.
+      return failure(request, e.getMessage(), e.file());
     }
   }
 
-  private static MemberInput failure(MemberOutput.Decide request, String reason) {
-    return new MemberInput.DecisionFailed(request.requestId(), reason);
+  private static MemberInput failure(MemberOutput.Decide request, String reason, String file) {
+    return new MemberInput.DecisionFailed(request.requestId(), reason, file);
   }
 
   /**

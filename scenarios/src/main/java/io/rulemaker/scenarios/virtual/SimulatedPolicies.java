@@ -1,23 +1,26 @@
 package io.rulemaker.scenarios.virtual;
 
+import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
-import java.util.ArrayList;
+import io.rulemaker.rules.PolicySource;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Simulates the user policies of a cluster and the outcome of decisions made with them. Decisions
- * with the built-in policies can also be made to fail temporarily.
+ * Simulates the local policy files of all machines, and the outcome of decisions made with them.
+ * Decisions with the built-in policies can also be made to fail temporarily.
  */
 public final class SimulatedPolicies {
-  private static final int MAX_RETAINED = 10;
+  private final PolicySet initial;
+  private final Map<String, PolicySource> files = new LinkedHashMap<>();
 
-  private final List<String> sets = new ArrayList<>();
-  private final Map<String, PolicySet> written = new HashMap<>();
+  /** The outcomes of the files that have no real rules, by file name. */
   private final Map<String, DecisionOutcome> decisionOutcomes = new HashMap<>();
+
   private final Map<String, String> problems = new HashMap<>();
   private final Set<String> olderVersionNodes = new HashSet<>();
   private DecisionOutcome builtIn = DecisionOutcome.DECIDES;
@@ -36,21 +39,29 @@ public final class SimulatedPolicies {
     FAILS,
     /** The decision times out. */
     HANGS,
-    /** The decision crashes the service. */
+    /** A policy crashes the decision process. Without a failing policy, the service crashes. */
     KILLS
   }
 
-  /** Installs a new policy set on all machines. Earlier sets are retained. */
-  public void install(DecisionOutcome outcome) {
-    install(outcome + "-" + sets.size(), outcome);
+  SimulatedPolicies(PolicySet initial) {
+    this.initial = initial;
+    initial.sources().forEach(this::install);
   }
 
-  /** Installs a named policy set. If the name already exists, only its outcome changes. */
-  public void install(String name, DecisionOutcome outcome) {
-    decisionOutcomes.put(name, outcome);
-    if (!sets.contains(name)) {
-      add(name);
-    }
+  /** Installs or replaces a policy file with real rules on all machines. */
+  public void install(PolicySource source) {
+    files.put(source.file(), source);
+  }
+
+  /** Installs or replaces a file that has no rules, but determines the outcome of decisions. */
+  public void install(String file, DecisionOutcome outcome) {
+    setOutcome(file, outcome);
+    install(new PolicySource(file, outcome.name()));
+  }
+
+  /** Changes the outcome of decisions with a file, as a changed fact would, but not its text. */
+  public void setOutcome(String file, DecisionOutcome outcome) {
+    decisionOutcomes.put(file, outcome);
   }
 
   /**
@@ -76,23 +87,9 @@ public final class SimulatedPolicies {
     return !olderVersionNodes.contains(node);
   }
 
-  /** Installs a policy set with real rules, rather than a simulated outcome, on all machines. */
-  public void install(PolicySet rules) {
-    String name = "WRITTEN-" + written.size();
-    written.put(name, rules);
-    add(name);
-  }
-
-  /** Removes all user policies. */
-  public void remove() {
-    add("");
-  }
-
-  private void add(String name) {
-    sets.add(0, name);
-    if (sets.size() > MAX_RETAINED) {
-      sets.remove(MAX_RETAINED);
-    }
+  /** Removes a policy file from all machines. */
+  public void remove(String file) {
+    files.remove(file);
   }
 
   /** Sets the outcome of decisions that use only the built-in policies. */
@@ -117,22 +114,30 @@ public final class SimulatedPolicies {
     return failedDecisionCount;
   }
 
-  /** Returns the names of all retained policy sets, newest first. */
-  public List<String> sets() {
-    return List.copyOf(sets);
+  List<PolicySource> files() {
+    return List.copyOf(files.values());
   }
 
-  /** Returns the real rules of a policy set, or null if the set has only the built-in rules. */
-  public PolicySet written(String set) {
-    return set == null ? null : written.get(set);
+  /** Returns the real rules among the given files, combined with the built-in rules. */
+  PolicySet compile(List<PolicySource> sources) throws PolicyException {
+    List<PolicySource> real =
+        sources.stream().filter(each -> !decisionOutcomes.containsKey(each.file())).toList();
+    return real.equals(initial.sources()) ? initial : PolicySet.of(real);
   }
 
-  /**
-   * Returns the outcome of the next decision with the given policy set, or with the built-in
-   * policies if {@code set} is null.
-   */
-  public DecisionOutcome next(String set) {
-    DecisionOutcome outcome = decisionOutcomes.getOrDefault(set, builtIn);
+  /** Returns the first of the files that is set to make decisions fail, or null. */
+  String failingFile(List<PolicySource> sources) {
+    return sources.stream()
+        .map(PolicySource::file)
+        .filter(decisionOutcomes::containsKey)
+        .filter(file -> decisionOutcomes.get(file) != DecisionOutcome.DECIDES)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the outcome of the next decision, given its {@link #failingFile}. */
+  DecisionOutcome next(String failingFile) {
+    DecisionOutcome outcome = decisionOutcomes.getOrDefault(failingFile, builtIn);
     if (outcome != DecisionOutcome.DECIDES
         || failureRandom == null
         || !failureRandom.percent(failurePercent)) {

@@ -34,6 +34,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -81,7 +82,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     this.member = member;
     MemberDocument stored = machine.disk().durable();
     this.configuration = stored == null ? null : stored.cib();
-    this.decider = new SimulatedDecider(this, cluster.decider());
+    this.decider = new SimulatedDecider(this, cluster);
     this.connections = new ConnectionAgent(processTimer());
     this.executor =
         new LocalExecutor(
@@ -306,7 +307,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Notifies the member that the policies on this machine have changed. */
   public void policiesLoaded() {
     SimulatedPolicies policies = cluster.simulatedPolicies();
-    take(new MemberInput.PoliciesLoaded(policies.sets(), 1, policies.problemOn(machine.name())));
+    take(
+        new MemberInput.PoliciesLoaded(
+            policies.files(),
+            new TreeMap<>(),
+            policies.files().size(),
+            policies.problemOn(machine.name())));
   }
 
   private void execute(MemberOutput output) {

@@ -4,10 +4,14 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,11 +36,11 @@ public final class VirtualCluster {
   private static final int MAX_STEPS_PER_INSTANT = 5_000;
 
   private final PolicySet policies;
-  private final Scheduler scheduler;
+
   private final VirtualTime time;
   private final Trace trace;
   private final ActualState actualState = new ActualState();
-  private final SimulatedPolicies simulatedPolicies = new SimulatedPolicies();
+  private final SimulatedPolicies simulatedPolicies;
   private final SimulatedAgents.FaultRates faultRates = new SimulatedAgents.FaultRates();
   private final QuorumCounter.Settings quorum;
   private final SimulatedNetwork network;
@@ -50,8 +54,8 @@ public final class VirtualCluster {
   private final List<SimulatedMachine> retired = new ArrayList<>();
   private final Map<String, Integer> incarnations = new HashMap<>();
   private final List<Watcher> watchers = new ArrayList<>();
-  private Supplier<Controller.Decider> deciderFactory =
-      () -> new SchedulerSession(scheduler())::decide;
+  private Function<PolicySet, Controller.Decider> deciderFactory =
+      set -> new SchedulerSession(new Scheduler(set))::decide;
 
   private long decisionMs;
   private long outdatedDecisionEndMs;
@@ -75,7 +79,7 @@ public final class VirtualCluster {
       Consumer<String> lines) {
     this.random = random;
     this.policies = policies;
-    this.scheduler = new Scheduler(policies);
+    this.simulatedPolicies = new SimulatedPolicies(policies);
     this.time = new VirtualTime(startMs);
     this.trace = new Trace(time, lines);
     this.lastPartitionedMs = startMs;
@@ -111,8 +115,8 @@ public final class VirtualCluster {
     watchers.forEach(event);
   }
 
-  /** Sets the factory that creates a decider for each member that starts after this call. */
-  public void setDeciderFactory(Supplier<Controller.Decider> factory) {
+  /** Sets the factory that creates a member's decider whenever its policies change. */
+  public void setDeciderFactory(Function<PolicySet, Controller.Decider> factory) {
     deciderFactory = factory;
   }
 
@@ -227,11 +231,18 @@ public final class VirtualCluster {
     return fences;
   }
 
-  /** Returns the scheduler that all members share. */
-  public Scheduler scheduler() {
-    return scheduler;
+  /** Returns a scheduler with the policy files that a CIB does not record as disabled. */
+  public Scheduler scheduler(Element cib) {
+    List<PolicySource> sources = new ArrayList<>(ConfiguredPolicies.of(cib));
+    sources.addAll(simulatedPolicies.files());
+    try {
+      return new Scheduler(simulatedPolicies.compile(PolicyRecord.of(cib).enabled(sources)));
+    } catch (PolicyException e) {
+      return new Scheduler(PolicySet.builtIn()); // No leader has disabled the invalid file yet.
+    }
   }
 
+  /** Returns the policies with which the cluster was created. */
   public PolicySet policies() {
     return policies;
   }
@@ -240,9 +251,9 @@ public final class VirtualCluster {
     return simulatedPolicies;
   }
 
-  /** Installs a new policy set on all machines and notifies them. */
-  public void install(SimulatedPolicies.DecisionOutcome outcome) {
-    simulatedPolicies.install(outcome);
+  /** Installs a policy file with a simulated outcome on all machines and notifies them. */
+  public void install(String file, SimulatedPolicies.DecisionOutcome outcome) {
+    simulatedPolicies.install(file, outcome);
     notifyPoliciesChanged();
   }
 
@@ -262,8 +273,8 @@ public final class VirtualCluster {
    * Returns a new decider for a member. Like the production decider, it keeps state between
    * decisions.
    */
-  public Controller.Decider decider() {
-    return deciderFactory.get();
+  Controller.Decider decider(PolicySet set) {
+    return deciderFactory.apply(set);
   }
 
   /** Returns the machines of members. */

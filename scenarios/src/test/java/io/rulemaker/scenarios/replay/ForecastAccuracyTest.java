@@ -165,7 +165,7 @@ class ForecastAccuracyTest {
         });
     cluster.settle();
     cib = cluster.cib().set("execution-date", Long.toString(START_MS / 1000));
-    places = new View(cluster.virtual().scheduler(), cib, START_MS / 1000).services();
+    places = new View(cluster.virtual().scheduler(cib), cib, START_MS / 1000).services();
   }
 
   private void check(FailureForecast forecast) throws Exception {

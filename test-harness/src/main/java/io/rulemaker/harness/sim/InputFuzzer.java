@@ -35,6 +35,7 @@ import java.util.function.Consumer;
  * afterwards. A run is fully determined by its seed.
  */
 public final class InputFuzzer {
+  private static final String POLICY_FILE = "odd.drl";
 
   private static final int INPUTS_PER_CHECK = 25;
 
@@ -101,7 +102,7 @@ public final class InputFuzzer {
         checkAcceptsChanges();
       }
     }
-    cluster.simulatedPolicies().remove();
+    cluster.simulatedPolicies().remove(POLICY_FILE);
     cluster.notifyPoliciesChanged();
     replace(configuration);
     awaitConvergence("after the fuzzed inputs ended");
@@ -133,10 +134,11 @@ public final class InputFuzzer {
   private void installPolicy() {
     String text = policies.text();
     try {
-      UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("odd.drl", text)));
+      PolicySource source = new PolicySource(POLICY_FILE, text);
+      UserPolicies.compile(List.of(source));
       accepted++;
       cluster.trace().log("operator", () -> "fuzzing: policy " + text);
-      cluster.simulatedPolicies().install(PolicySet.builtIn().with(rules));
+      cluster.simulatedPolicies().install(source);
       cluster.notifyPoliciesChanged();
     } catch (PolicyException e) {
       rejected++;

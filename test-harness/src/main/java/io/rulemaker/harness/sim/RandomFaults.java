@@ -97,7 +97,10 @@ final class RandomFaults {
       case 18, 19 -> joinDuringIsolation();
       case 20 -> restartLeaderAndIsolateNode();
       case 21 -> shutDownAndIsolate();
-      case 22, 23 -> cluster.install(random.pick(List.of(DecisionOutcome.values())));
+      case 22, 23 ->
+          cluster.install(
+              random.pick(List.of("first.drl", "second.drl")),
+              random.pick(List.of(DecisionOutcome.values())));
       case 24 -> injectDecisionFailures();
       case 25, 26, 27 ->
           inject(HostFault.Kind.FLAPPING_LINK, machine, random.between(5_000, 90_000));

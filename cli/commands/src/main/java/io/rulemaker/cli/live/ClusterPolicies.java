@@ -66,7 +66,7 @@ public final class ClusterPolicies extends ClusterChangeCommand {
 
   @Command(
       name = "list",
-      description = "List the cluster's policies and the built-in rules they override.")
+      description = "List the cluster's policies, their overrides of built-in rules, and failures.")
   static void list(@Mixin LiveSession session) {
     PolicyQueries queries = session.admin().policies();
     List<PolicyQueries.PolicySummary> policies = queries.list();
@@ -78,7 +78,12 @@ public final class ClusterPolicies extends ClusterChangeCommand {
           }
           for (PolicyQueries.PolicySummary summary : policies) {
             String unit = summary.rules() == 1 ? " rule" : " rules";
-            session.line(summary.name() + ": " + summary.rules() + unit);
+            if (summary.disabled() == null) {
+              session.line(summary.name() + ": " + summary.rules() + unit);
+            } else {
+              session.line(summary.name() + ": DISABLED");
+              session.line("  " + summary.disabled());
+            }
             summary.changes().forEach(change -> session.line("  " + change));
           }
           queries.shadow().summary().ifPresent(text -> session.line("In shadow mode: " + text));
@@ -153,6 +158,16 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       @Parameters(arity = "1..*", paramLabel = "NAME", description = "Policy file names.")
           List<String> names) {
     session.apply(PolicyChanges.remove(names));
+  }
+
+  @Command(
+      name = "enable",
+      description = "Evaluate policies that were disabled after a failure again (default: all).")
+  static void enable(
+      @Mixin ChangeSession session,
+      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")
+          List<String> names) {
+    session.apply(PolicyChanges.enable(Arguments.orEmpty(names)));
   }
 
   @Command(name = "history", description = "List policy changes with their versions, newest first.")

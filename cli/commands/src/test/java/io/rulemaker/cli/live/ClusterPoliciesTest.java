@@ -1,12 +1,13 @@
 package io.rulemaker.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.PolicyStore;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +93,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void listsOverriddenRulesAndWarnsInStatusIfDataIsAtRisk() throws IOException {
+  void listsOverriddenRules() throws IOException {
     String rule = "an unclean node is fenced";
     Files.writeString(
         file,
@@ -101,9 +102,44 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     ok("policy", "load", file.toString());
     String change = "rule \"" + rule + "\" is disabled by full.drl:2\n";
     assertTrue(ok("policy", "list").endsWith("  built-in " + change), output);
-    assertTrue(ok("status").contains("DATA AT RISK"), output);
-    ok("policy", "remove", "full.drl");
-    assertTrue(!ok("status").contains("DATA AT RISK"), output);
+  }
+
+  private void loadFragilePolicy() throws IOException {
+    Files.writeString(
+        file,
+        """
+        import io.rulemaker.rules.fact.ResourceMeta;
+        import io.rulemaker.rules.place.LocationScore;
+        rule "weight" when ResourceMeta( $r : resource, name == "weight", $v : value )
+        then insertLogical( new LocationScore( $r, "n1", 100 / Integer.parseInt( $v ), "" ) ); end
+        """);
+    ok("policy", "load", file.toString());
+    cluster.policies = ConfiguredPolicies.of(cluster.cib);
+  }
+
+  @Test
+  void refusesConfigurationChangeThatWouldDisablePolicy() throws IOException {
+    loadFragilePolicy();
+    String error =
+        refused(78, "configure", "primitive", "new", "ocf:heartbeat:Dummy", "meta", "weight=0");
+    assertTrue(error.contains("the change would disable policy full.drl: full.drl:4:"), error);
+    assertFalse(section("resources").contains("id=\"new\""));
+    ok("configure", "primitive", "--force", "new", "ocf:heartbeat:Dummy", "meta", "weight=0");
+    assertTrue(errors.contains("Policy full.drl fails in a simulation"), errors);
+    ok("configure", "primitive", "unrelated", "ocf:heartbeat:Dummy");
+    assertTrue(section("resources").contains("id=\"unrelated\""));
+  }
+
+  @Test
+  void rollsBackAndRemovesEvenIfRemainingPolicyFails() throws IOException {
+    loadFragilePolicy();
+    Path other = Files.writeString(directory.resolve("other.drl"), NEVER_ON_N1);
+    ok("policy", "load", other.toString());
+    ok("configure", "primitive", "--force", "new", "ocf:heartbeat:Dummy", "meta", "weight=0");
+    ok("policy", "remove", "other.drl");
+    assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
+    ok("policy", "rollback");
+    assertEquals("full.drl: 1 rule\nother.drl: 1 rule\n", ok("policy", "list"));
   }
 
   @Test
@@ -116,7 +152,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     cluster.findings =
         new Reply.Findings(
             new Reply.Shadow(
-                PolicyStore.nameOf(shadows),
+                PolicySource.digest(shadows),
                 0,
                 12,
                 1,

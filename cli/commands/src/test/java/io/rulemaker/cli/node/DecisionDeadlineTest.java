@@ -14,8 +14,10 @@ import io.rulemaker.node.decision.WarmUp;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import java.io.InputStream;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -55,8 +57,12 @@ class DecisionDeadlineTest {
     decisions = new DecisionRunner(policies, timeoutMs, timers, answers::add);
   }
 
+  private static List<PolicySource> files(String name) {
+    return name == null ? List.of() : List.of(new PolicySource(name, ""));
+  }
+
   private MemberInput answer(long requestId, String policies) throws InterruptedException {
-    decisions.begin(new MemberOutput.Decide(requestId, snapshot, policies));
+    decisions.begin(new MemberOutput.Decide(requestId, snapshot, files(policies)));
     return answers.take();
   }
 
@@ -74,11 +80,11 @@ class DecisionDeadlineTest {
   void reportsExceptionsAndErrorsAsFailedDecisions() throws InterruptedException {
     begin(
         LONG_MS,
-        name -> {
-          if (name == null) {
+        files -> {
+          if (files.isEmpty()) {
             return PolicySet.builtIn();
           }
-          switch (name) {
+          switch (files.get(0).file()) {
             case "rule" -> throw new PolicyFailure("site.drl", 7, "r", ": 7.5G", null);
             case "recursion" -> throw new StackOverflowError();
             case "class" -> throw new NoClassDefFoundError("site/Gone");
@@ -97,8 +103,8 @@ class DecisionDeadlineTest {
     CountDownLatch never = new CountDownLatch(1);
     begin(
         1_000,
-        name -> {
-          while (name != null && never.getCount() > 0) {
+        files -> {
+          while (!files.isEmpty() && never.getCount() > 0) {
             try {
               never.await(10, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
@@ -119,9 +125,9 @@ class DecisionDeadlineTest {
     CountDownLatch held = new CountDownLatch(1);
     begin(
         LONG_MS,
-        name -> {
+        files -> {
           try {
-            if (name != null) {
+            if (!files.isEmpty()) {
               held.await();
             }
           } catch (InterruptedException e) {
@@ -129,7 +135,7 @@ class DecisionDeadlineTest {
           }
           return PolicySet.builtIn();
         });
-    decisions.begin(new MemberOutput.Decide(1, snapshot, "hangs"));
+    decisions.begin(new MemberOutput.Decide(1, snapshot, files("hangs")));
     assertDecides(2);
   }
 }

@@ -1,16 +1,20 @@
 package io.rulemaker.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
@@ -19,120 +23,130 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests user policies in a running service, using a rule that fails on some attribute values. */
-@Timeout(180)
+/** Tests failing user policies in a running service with real resource agents. */
+@Timeout(400)
 class FailingPolicyTest {
-  private static final String POLICY =
+  private static final String BAN =
       """
-      import io.rulemaker.rules.fact.NodeAttribute;
-      import io.rulemaker.rules.place.LocationScore;
-      rule "prefer free memory"
-      when
-          NodeAttribute( $n : node, name == "free-memory", $mb : value )
-      then
-          insertLogical( new LocationScore( "web", $n, Integer.parseInt( $mb ), "free memory" ) );
-      end
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.place.*;
+      rule "%1$s must not run" when ConfiguredResource( id == "%1$s" )
+      then insertLogical( new NodeBan( "%1$s", "", "not licensed" ) ); end
       """;
+
+  /** Bans job, and fails if the attribute free-memory is not an integer. */
+  private static final String FRAGILE =
+      BAN.formatted("job")
+          + """
+          rule "prefer free memory" when NodeAttribute( $n : node, name == "free-memory", $mb : value )
+          then insertLogical( new LocationScore( "job", $n, Integer.parseInt( $mb ), "memory" ) ); end
+          """;
 
   @TempDir Path directory;
   private TestNode node;
+  private Path localFile;
 
   @BeforeEach
   void start() throws Exception {
+    assumeTrue(Files.isExecutable(DummyResource.AGENT), "resource-agents is not installed");
     node = new TestNode("p1", directory);
-    Files.writeString(node.initAlone().resolve("memory.drl"), POLICY);
+    localFile = Files.writeString(node.initAlone().resolve("local.drl"), BAN.formatted("batch"));
     node.start();
+    await("the node leads", state -> true);
   }
 
   @AfterEach
   void tearDown() throws InterruptedException {
-    if (node.runs()) {
+    if (node != null && node.runs()) {
       node.kill();
     }
   }
 
-  private PolicyRecord await(String what, Predicate<PolicyRecord> condition) throws Exception {
-    for (int i = 0; i < 1_200; i++) {
+  /** Waits until the cluster is idle and satisfies a condition. */
+  private void await(String what, Predicate<Reply.State> condition) throws Exception {
+    for (int i = 0; i < 2_400; i++) {
       assertTrue(node.runs(), node::logged);
       Reply.State state = node.state();
-      if (state != null && state.leader() != null && condition.test(PolicyRecord.of(state.cib()))) {
-        return PolicyRecord.of(state.cib());
+      if (state != null && state.leader() != null && state.settled() && condition.test(state)) {
+        return;
       }
       Thread.sleep(50);
     }
-    throw new AssertionError("Timed out waiting until " + what + "\n" + node.logged());
+    throw new AssertionError("Timed out waiting until " + what + "\n" + node.diagnostics());
   }
 
-  private void inject(Event event) throws IOException {
+  private void awaitDisabled(String... files) throws Exception {
+    await(
+        "the disabled policies are " + List.of(files),
+        state ->
+            PolicyRecord.of(state.cib()).disabled().stream()
+                .map(DisabledPolicy::file)
+                .toList()
+                .equals(List.of(files)));
+  }
+
+  private String run(String... arguments) throws IOException {
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--socket", node.socket().toString()));
+    return node.run(all.toArray(String[]::new));
+  }
+
+  private void setFreeMemory(String value) throws IOException {
+    Event event = new Event.AttributeChanged("p1", "free-memory", value);
     assertEquals(Reply.Done.class, node.ask(new Command.SubmitEvent(event)).getClass());
   }
 
-  @Test
-  void disablesFailingPolicyAndReportsOffendingValue() throws Exception {
-    String good = await("the policies are active", known -> known.good() != null).good();
-    inject(new Event.AttributeChanged("p1", "free-memory", "7.5G"));
-    PolicyRecord failed = await("the policies are disabled", known -> !known.setAside().isEmpty());
-    String reason = failed.setAside(good).why();
-    String file = node.config().resolveSibling("policies").resolve("memory.drl").toString();
-    assertTrue(reason.startsWith(file + ":7: rule 'prefer free memory'"), reason);
-    assertTrue(reason.contains("p1 free-memory=7.5G"), reason);
-    assertTrue(node.logged().contains(reason), node::logged);
-
-    node.terminate();
-    assertEquals(0, node.awaitShutdown(), node::logged);
-    node.start();
-    assertEquals(
-        List.of(reason),
-        await("the node has restarted", known -> true).setAside().stream()
-            .map(PolicyRecord.SetAside::why)
-            .toList());
-
-    inject(new Event.AttributeChanged("p1", "free-memory", "7500"));
-    inject(new Event.HistoryCleared(null, null, true));
-    await(
-        "the policies are active again",
-        known -> known.setAside().isEmpty() && good.equals(known.good()));
-  }
-
-  private List<String> activePolicies() {
-    Reply.State state = node.state();
-    return state == null
-        ? List.of()
-        : state.policies().stream()
-            .map(policy -> Path.of(policy.file()).getFileName().toString())
-            .toList();
+  private boolean isRunning(String resource) {
+    return Files.exists(directory.resolve(resource));
   }
 
   @Test
-  void policiesFromCibAndLocalFilesStayActiveAcrossRestart() throws Exception {
-    String files = await("the policies are active", known -> known.good() != null).good();
-    Path loaded = directory.resolve("disk.drl");
-    Files.writeString(loaded, POLICY.replace("memory", "disk"));
-    node.run("policy", "load", loaded.toString(), "--socket", node.socket().toString());
-    String both = await("the loaded policy is active", known -> !files.equals(known.good())).good();
-    assertEquals(List.of("disk.drl", "memory.drl"), activePolicies());
-
-    node.terminate();
-    assertEquals(0, node.awaitShutdown(), node::logged);
-    node.start();
-    await("the node has restarted", known -> both.equals(known.good()));
-    assertEquals(List.of("disk.drl", "memory.drl"), activePolicies());
-
-    node.run("policy", "remove", "disk.drl", "--socket", node.socket().toString());
-    await("the removed policy is inactive", known -> files.equals(known.good()));
-    assertEquals(List.of("memory.drl"), activePolicies());
-  }
-
-  @Test
-  void rejectsWorldWritablePolicyFileAndKeepsActivePolicies() throws Exception {
-    String good = await("the policies are active", known -> known.good() != null).good();
-    Path file = node.config().resolveSibling("policies").resolve("memory.drl");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
-    for (int i = 0; i < 400 && !node.logged().contains("writable by other users"); i++) {
-      Thread.sleep(50);
+  void failingFileIsDisabledAloneAndKeepsItsBansUntilRolledBack() throws Exception {
+    String fragile = Files.writeString(directory.resolve("fragile.drl"), FRAGILE).toString();
+    run("property", "set", "stonith-enabled=false");
+    run("policy", "load", fragile);
+    for (String id : List.of("job", "batch", "free")) {
+      run(
+          "configure",
+          "primitive",
+          id,
+          "ocf:heartbeat:Dummy",
+          "params",
+          "state=" + directory.resolve(id));
     }
-    assertTrue(node.logged().contains("'" + file + "' is owned by '"), node::logged);
-    assertEquals(good, PolicyRecord.of(node.state().cib()).good());
-    assertEquals(List.of("memory.drl"), activePolicies());
+    await("the resource without a ban runs", state -> isRunning("free"));
+
+    setFreeMemory("7.5G");
+    awaitDisabled("fragile.drl");
+    await("only the other file is active", state -> state.policies().size() == 1);
+    assertEquals(localFile.toString(), node.state().policies().get(0).file());
+    for (String output :
+        List.of(run("status"), run("policy", "list"), run("explain", "--live", "job"))) {
+      assertTrue(output.contains("fragile.drl is disabled"), output);
+      assertTrue(output.contains("fragile.drl:6: rule 'prefer free memory'"), output);
+      assertTrue(output.contains("7.5G") && output.contains("policy enable fragile.drl"), output);
+    }
+
+    setFreeMemory("7500");
+    run("policy", "load", fragile);
+    awaitDisabled();
+    setFreeMemory("7.5G");
+    awaitDisabled("fragile.drl");
+
+    node.terminate();
+    assertEquals(0, node.awaitShutdown(), node::logged);
+    assertFalse(isRunning("free"));
+    Files.setPosixFilePermissions(localFile, PosixFilePermissions.fromString("rw-rw-rw-"));
+    node.start();
+    await("the resource without a ban runs again", state -> isRunning("free"));
+    awaitDisabled("fragile.drl", localFile.toString());
+    assertTrue(run("status").contains("make it writable only by root"));
+    assertFalse(isRunning("job") || isRunning("batch"), node::logged);
+
+    run("policy", "rollback");
+    await("the ban is lifted", state -> isRunning("job"));
+    Files.setPosixFilePermissions(localFile, PosixFilePermissions.fromString("rw-r--r--"));
+    awaitDisabled();
+    assertFalse(isRunning("batch"));
   }
 }

@@ -74,14 +74,15 @@ final class TestNode {
     return command;
   }
 
-  /** Runs a command in this process, which is faster than starting a new one. */
-  void run(String... arguments) throws IOException {
+  /** Runs a command in this process, which is faster than a new one, and returns its output. */
+  String run(String... arguments) throws IOException {
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output);
     int exitCode = Main.run(arguments, new Console(out, out));
     Files.writeString(
         log(), output.toString(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     assertEquals(0, exitCode, () -> String.join(" ", arguments) + "\n" + logged());
+    return output.toString();
   }
 
   /** Starts a CLI command against this node in a separate process. */

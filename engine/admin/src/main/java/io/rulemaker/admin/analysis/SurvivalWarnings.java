@@ -7,6 +7,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,15 @@ public final class SurvivalWarnings {
    * Like {@link #after}, but takes the complete changed CIB, which must be in the latest schema.
    */
   public static List<String> between(Reply.State state, Element changed) {
+    try {
+      return regressions(state, changed);
+    } catch (PolicyFailure e) {
+      return List.of(
+          "Policy " + e.file() + " fails in a simulation and may be disabled: " + e.getMessage());
+    }
+  }
+
+  private static List<String> regressions(Reply.State state, Element changed) {
     long begin = System.nanoTime();
     long now = Cibs.nowSeconds();
     FailureReport after = report(state, changed, now, EffectivePolicies.after(state, changed));

@@ -6,20 +6,14 @@ import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicyFailure;
-import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +52,11 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
       }
     }
     if (thorough && !force) {
-      verifyPolicies(changed);
+      PolicyValidator.problem(state, changed)
+          .ifPresent(
+              problem -> {
+                throw rejected(problem, null);
+              });
     }
   }
 
@@ -91,20 +89,6 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
     if (!errors.isEmpty()) {
       String suffix = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
       throw rejected(errors.get(0) + suffix, null);
-    }
-  }
-
-  /** Rejects policies that fail to produce a decision or that would never converge. */
-  private void verifyPolicies(Element changed) {
-    if (ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
-      return;
-    }
-    ClusterSnapshot snapshot = new ClusterSnapshot(changed.copy(), Cibs.nowSeconds());
-    try {
-      OscillationDetector.check(
-          snapshot, new Scheduler(EffectivePolicies.after(state, changed)).schedule(snapshot));
-    } catch (PolicyFailure e) {
-      throw rejected(e.getMessage(), e);
     }
   }
 

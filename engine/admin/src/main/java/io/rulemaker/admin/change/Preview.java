@@ -44,7 +44,9 @@ public final class Preview implements LiveConnection {
 
   @Override
   public Reply ask(Command command) {
-    if (command instanceof Command.ConfirmChange || command instanceof Command.AddMembers) {
+    if (command instanceof Command.ConfirmChange
+        || command instanceof Command.EnablePolicy
+        || command instanceof Command.AddMembers) {
       return new Reply.Done("");
     }
     if (command instanceof Command.GetVersions

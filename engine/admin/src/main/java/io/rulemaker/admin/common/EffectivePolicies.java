@@ -11,6 +11,8 @@ import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.policy.RetainedBans;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,14 +28,14 @@ public final class EffectivePolicies {
    * @param changed the CIB after the change
    */
   public static PolicySet after(Reply.State state, Element changed) {
+    List<PolicySource> configured = ConfiguredPolicies.of(changed);
     List<PolicySource> before = ConfiguredPolicies.of(state.cib());
-    List<PolicySource> after = ConfiguredPolicies.of(changed);
-    if (after.equals(before)) {
+    if (configured.equals(before)) {
       return of(state.policies());
     }
     List<PolicySource> local = new ArrayList<>(state.policies());
     local.removeAll(before);
-    return of(ConfiguredPolicies.promoted(local, after));
+    return of(ConfiguredPolicies.promoted(local, PolicyRecord.of(state.cib()).enabled(configured)));
   }
 
   /** Combines the built-in policies with the given custom policies. */
@@ -61,16 +63,18 @@ public final class EffectivePolicies {
   }
 
   /**
-   * Returns warnings about the custom policies applied to a cluster, such as references to unknown
-   * nodes or resources.
+   * Returns warnings about the custom policies applied to a cluster, such as disabled files and
+   * references to unknown nodes or resources.
    */
   public static List<String> warnings(Cluster cluster) {
+    List<String> warnings = new ArrayList<>();
+    RetainedBans.inEffect(cluster).forEach(policy -> warnings.add(policy.message()));
     UserPolicies custom = cluster.policies.user().orElse(null);
     if (custom == null) {
-      return List.of();
+      return warnings;
     }
     List<String> nodes = cluster.nodes.stream().map(node -> node.name).toList();
-    List<String> warnings = new ArrayList<>(custom.warnings());
+    warnings.addAll(custom.warnings());
     warnings.addAll(custom.unknownNames(nodes, ResourceNames.all(cluster)));
     return warnings;
   }

@@ -6,6 +6,8 @@ import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +36,10 @@ public record SafetyWarning(Kind kind, String node, String message) {
   public enum Kind {
     FENCING_DISABLED,
     DATA_DIRECTORY_UNWRITABLE,
-    SBD_NOT_READY;
+    SBD_NOT_READY,
+    POLICY_DISABLED,
+    POLICY_CONFLICT,
+    POLICY_ENDANGERS_DATA;
 
     /** Returns the stable machine-readable identifier, such as {@code sbd-not-ready}. */
     public String id() {
@@ -58,7 +63,21 @@ public record SafetyWarning(Kind kind, String node, String message) {
     }
     PrivateAttributes.byNode(state.cib(), STORAGE_ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
+    addPolicyWarnings(PolicyRecord.of(state.cib()), warnings);
     return warnings;
+  }
+
+  private static void addPolicyWarnings(PolicyRecord policies, List<SafetyWarning> warnings) {
+    for (DisabledPolicy policy : policies.disabled()) {
+      warnings.add(new SafetyWarning(Kind.POLICY_DISABLED, null, policy.message()));
+    }
+    for (String conflict : policies.report().conflicts()) {
+      warnings.add(new SafetyWarning(Kind.POLICY_CONFLICT, null, "Policy conflict: " + conflict));
+    }
+    for (String rule : policies.report().unsafeRules()) {
+      String message = "DATA AT RISK: a rule with @EndangersData can cause split brain: " + rule;
+      warnings.add(new SafetyWarning(Kind.POLICY_ENDANGERS_DATA, null, message));
+    }
   }
 
   private static SafetyWarning sbdNotReady(String node, String problem) {

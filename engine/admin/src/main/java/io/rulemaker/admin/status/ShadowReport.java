@@ -2,7 +2,6 @@ package io.rulemaker.admin.status;
 
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.PolicyStore;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ public record ShadowReport(List<String> policies, Reply.Shadow statistics) {
   public static ShadowReport of(Reply.State state) {
     List<PolicySource> shadows = ConfiguredPolicies.shadows(state.cib());
     Reply.Shadow known = state.findings().shadow();
-    boolean current = known != null && known.policies().equals(PolicyStore.nameOf(shadows));
+    boolean current = known != null && known.policies().equals(PolicySource.digest(shadows));
     return new ShadowReport(
         shadows.stream().map(PolicySource::file).toList(), current ? known : null);
   }

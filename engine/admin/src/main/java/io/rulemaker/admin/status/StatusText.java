@@ -7,17 +7,13 @@ import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicyException;
-import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -202,19 +198,10 @@ public record StatusText(
     if (policies.undecided() != null) {
       out.item("SCHEDULER FAILED, resources are frozen", policies.undecided());
     }
-    for (PolicyRecord.SetAside one : policies.setAside()) {
-      Instant until = Instant.ofEpochSecond(one.untilMs() / 1000);
-      out.item("Policies DISABLED until they are changed, a cleanup or " + until, one.why());
-    }
     for (Map.Entry<String, String> node : policies.unusableBy().entrySet()) {
-      out.item(
-          "Policies REJECTED by " + node.getKey() + ", which keeps the last valid set",
-          node.getValue());
+      out.item("Policy UNUSABLE on " + node.getKey(), node.getValue());
     }
     ShadowReport.of(state).summary().ifPresent(text -> out.item("Policies in shadow mode", text));
-    for (String rule : unsafeRuleOverrides(state)) {
-      out.item("DATA AT RISK, safety rule overridden", rule);
-    }
   }
 
   private void connections(OutlineWriter out) {
@@ -258,6 +245,9 @@ public record StatusText(
         problems.add(warning.kind().id() + ": " + warning.node());
       }
     }
+    PolicyRecord.of(state.cib())
+        .disabled()
+        .forEach(each -> problems.add("disabled policy: " + each.file()));
     // Existing monitoring checks expect OK from a cluster that deliberately runs without fencing.
     String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
     if (!problems.isEmpty()) {
@@ -266,23 +256,6 @@ public record StatusText(
     return "%s%s nodes online, %s resource instances configured%s"
         .formatted(
             HEALTHY_PREFIX, cluster.nodes.size(), InstanceCounts.of(cluster).total(), fencing);
-  }
-
-  /** Describes each override of a data-protecting built-in rule in the active policies. */
-  private static List<String> unsafeRuleOverrides(Reply.State state) {
-    List<PolicySource> policies = new ArrayList<>(ConfiguredPolicies.of(state.cib()));
-    state.policies().stream().filter(each -> !policies.contains(each)).forEach(policies::add);
-    if (policies.stream().noneMatch(each -> each.text().contains("@EndangersData"))) {
-      return List.of();
-    }
-    try {
-      return UserPolicies.compile(policies).changes().stream()
-          .filter(change -> change.change().endangers())
-          .map(change -> "\"" + change.change().rule() + "\" is " + change)
-          .toList();
-    } catch (PolicyException e) {
-      return List.of("this version of Rulemaker cannot compile the policies: " + e.getMessage());
-    }
   }
 
   private static String lastChange(Element cib) {

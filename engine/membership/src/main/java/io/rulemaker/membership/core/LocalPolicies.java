@@ -6,6 +6,7 @@ import io.rulemaker.membership.MemberOutput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -14,7 +15,8 @@ import java.util.function.Consumer;
 public final class LocalPolicies {
   private final Outbox out;
   private final Map<Long, Consumer<String>> pendingChecks = new HashMap<>();
-  private MemberInput.PoliciesLoaded loaded = new MemberInput.PoliciesLoaded(List.of(), 0, null);
+  private MemberInput.PoliciesLoaded loaded =
+      new MemberInput.PoliciesLoaded(List.of(), new TreeMap<>(), 0, null);
 
   public LocalPolicies(Outbox out) {
     this.out = out;

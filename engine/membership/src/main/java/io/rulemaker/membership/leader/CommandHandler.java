@@ -16,7 +16,7 @@ import io.rulemaker.membership.fencing.PendingFencing;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.MemberChanges;
@@ -33,7 +33,7 @@ public final class CommandHandler {
   private final LocalNode self;
   private final Term term;
   private final LeaderController control;
-  private final PolicySetSelector policies;
+  private final PolicySelector policies;
   private final RegisteredExecutors registered;
   private final NodeRegistry registry;
   private final Replication replication;
@@ -88,6 +88,8 @@ public final class CommandHandler {
       replication.request(change, null, client);
     } else if (command instanceof Command.ConfirmChange) {
       replication.confirm(client);
+    } else if (command instanceof Command.EnablePolicy request) {
+      enable(request.file(), client);
     } else if (command instanceof Command.SubmitEvent happen) {
       inject(happen.event(), client);
     } else if (command instanceof Command.Dampen request) {
@@ -173,11 +175,17 @@ public final class CommandHandler {
       replication.changeTicket(ticket, client);
       return;
     }
-    if (event instanceof Event.HistoryCleared cleared && cleared.appliesToAll()) {
-      policies.retryNewest();
-    }
     loop.submit(Attributes.evaluated(event, control.cib()));
     client.accept(new Reply.Done(""));
+  }
+
+  private void enable(String file, Consumer<Reply> client) {
+    if (policies.enable(file)) {
+      loop.submit(new Event.PoliciesChanged());
+      client.accept(new Reply.Done(""));
+    } else {
+      client.accept(invalid("policy '" + file + "' is not disabled"));
+    }
   }
 
   private void fence(Command.FenceNow request, Consumer<Reply> client) {

@@ -98,8 +98,8 @@ public final class ControlLoop {
   }
 
   void handleDecision(MemberInput.Decided result) {
-    if (control.isAwaitingDecision(result.requestId())) {
-      control.recordDecisionSuccess();
+    if (control.isAwaitingDecision(result.requestId())
+        && control.acceptDecision(result.decision())) {
       term.guard().endDecision(() -> publishAndExecute(control.resumeWith(result.decision())));
       catchUp();
     }
@@ -109,7 +109,7 @@ public final class ControlLoop {
     if (!control.isAwaitingDecision(result.requestId())) {
       return;
     }
-    if (control.retryFailedDecision(result.reason())) {
+    if (control.retryFailedDecision(result)) {
       updateRegistry();
     } else {
       term.guard().endDecision(() -> publishAndExecute(control.resumeWithoutDecision()));

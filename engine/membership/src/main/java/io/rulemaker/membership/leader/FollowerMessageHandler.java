@@ -6,7 +6,7 @@ import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
@@ -18,7 +18,7 @@ public final class FollowerMessageHandler {
   private final MemberView view;
   private final DuplicateFilter forwarded;
   private final Term term;
-  private final PolicySetSelector policies;
+  private final PolicySelector policies;
   private final WatchdogPromises promises;
   private final RegisteredExecutors registered;
   private final Replication replication;

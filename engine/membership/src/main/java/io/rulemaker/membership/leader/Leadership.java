@@ -122,7 +122,9 @@ public record Leadership(
     } else if (input instanceof MemberInput.DecisionFailed result) {
       loop.handleFailedDecision(result);
     } else if (input instanceof MemberInput.PoliciesLoaded) {
-      context.control().policyChange().ifPresent(loop::submit);
+      if (context.policies().isOutdated()) {
+        loop.submit(new Event.PoliciesChanged());
+      }
     } else if (input instanceof MemberInput.ClockStepped) {
       // Date rules may evaluate differently after the clock change.
       loop.submit(new Event.ClockStepped());
@@ -150,7 +152,7 @@ public record Leadership(
   }
 
   private void runPeriodicTasks() {
-    context.control().checkDecisionTime();
+
     broadcastHeartbeat();
     context.policies().refreshProblems(term().followers().names());
     replication.agreement().checkPending();

@@ -10,10 +10,12 @@ import io.rulemaker.node.runtime.ThreadPriority;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
@@ -41,10 +43,10 @@ public final class DecisionRunner implements AutoCloseable {
   private final Consumer<MemberInput> results;
   private Worker worker;
 
-  /** Looks up user policies by name. */
+  /** Compiles user policies. */
   @FunctionalInterface
   public interface Policies {
-    PolicySet get(String name) throws PolicyException;
+    PolicySet get(List<PolicySource> sources) throws PolicyException;
   }
 
   /** Creates a runner that passes each decision, or the reason why it failed, to a consumer. */
@@ -158,10 +160,11 @@ public final class DecisionRunner implements AutoCloseable {
         Decision decision = decide(request.snapshot(), policies.get(request.policies()));
         return new MemberInput.Decided(request.requestId(), TransitionPlan.of(decision));
       } catch (PolicyException e) {
-        return new MemberInput.DecisionFailed(request.requestId(), String.join("; ", e.problems()));
+        return new MemberInput.DecisionFailed(
+            request.requestId(), e.problems().get(0), e.fileAmong(request.policies()));
       } catch (PolicyFailure e) {
         session = null;
-        return new MemberInput.DecisionFailed(request.requestId(), e.getMessage());
+        return new MemberInput.DecisionFailed(request.requestId(), e.getMessage(), e.file());
       } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
         session = null;
         LOG.error("Internal error while computing a decision", e);

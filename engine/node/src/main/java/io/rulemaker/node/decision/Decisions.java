@@ -9,9 +9,9 @@ import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.LowPriorityProcesses;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.UserPolicies;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -29,6 +29,7 @@ public final class Decisions implements AutoCloseable {
   private final DecisionRunner runner;
   private final InputSeries inputs;
   private final LowPriorityProcesses processes = new LowPriorityProcesses();
+  private volatile PolicySet lastCompiled = PolicySet.builtIn();
   private final Reasons reasons = new Reasons(this::activePolicies);
 
   /**
@@ -44,11 +45,9 @@ public final class Decisions implements AutoCloseable {
     this.loop = loop;
     this.timers = timers;
     this.current = current;
-    this.policies =
-        new PolicyWatcher(
-            config.policies(), config.data().resolve("policies"), current.policySources());
+    this.policies = new PolicyWatcher(config.policies(), current.policySources());
     this.runner =
-        new DecisionRunner(policies::get, config.decisionTimeoutMs(), timers, loop::offer);
+        new DecisionRunner(this::compile, config.decisionTimeoutMs(), timers, loop::offer);
     ShadowRunner shadow = new ShadowRunner(processes, this::userPolicies, loop::offer);
     SurvivalRunner survival =
         new SurvivalRunner(processes, timers, timings, loop, this::userPolicies, loop::offer);
@@ -90,13 +89,27 @@ public final class Decisions implements AutoCloseable {
     policies.setConfigured(current.policySources());
   }
 
-  /** Returns the last policy set that a leader used successfully, or the built-in policies. */
+  /** Returns the built-in policies combined with {@link #userPolicies}. */
   public PolicySet activePolicies() {
-    return policies.lastGood(current.policies());
+    try {
+      return compile(userPolicies());
+    } catch (PolicyException e) {
+      return PolicySet.builtIn(); // The watcher reports the problem.
+    }
   }
 
+  private PolicySet compile(List<PolicySource> sources) throws PolicyException {
+    PolicySet set = lastCompiled;
+    if (!set.sources().equals(sources)) {
+      set = PolicySet.of(sources);
+      lastCompiled = set;
+    }
+    return set;
+  }
+
+  /** Returns the policies that this node can use and that the cluster has not disabled. */
   public List<PolicySource> userPolicies() {
-    return activePolicies().user().map(UserPolicies::sources).orElse(List.of());
+    return policies.active(current.policies());
   }
 
   public Reasons reasons() {

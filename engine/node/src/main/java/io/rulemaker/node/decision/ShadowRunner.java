@@ -6,7 +6,6 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.node.runtime.LowPriorityProcesses;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.PolicyStore;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -53,7 +52,7 @@ public final class ShadowRunner {
       queue.clear();
       return;
     }
-    queue.add(new ShadowRequest(input.decision(), PolicyStore.nameOf(shadows), file));
+    queue.add(new ShadowRequest(input.decision(), PolicySource.digest(shadows), file));
     if (queue.size() > MAX_QUEUE_SIZE) {
       report(queue.remove(), null);
     }

@@ -14,11 +14,11 @@ import io.rulemaker.analysis.report.StatusXml;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
@@ -115,10 +115,10 @@ final class Metrics {
     PolicyRecord policies = PolicyRecord.of(state.cib());
     gauge("undecided", "Whether the scheduler is failing, so that no actions are taken.")
         .flag(policies.undecided() != null, "why", String.valueOf(policies.undecided()));
-    Gauge disabled = gauge("policies_set_aside", "Policy sets that were disabled after a failure.");
+    Gauge disabled = gauge("policy_disabled", "Policy files that were disabled after a failure.");
     policies
-        .setAside()
-        .forEach(set -> disabled.flag(true, "set", set.policies(), "why", set.why()));
+        .disabled()
+        .forEach(each -> disabled.flag(true, "file", each.file(), "why", each.reason()));
     Gauge rejected = gauge("policies_refused", "Members that cannot load the policies.");
     policies.unusableBy().forEach((node, why) -> rejected.flag(true, "node", node, "why", why));
   }

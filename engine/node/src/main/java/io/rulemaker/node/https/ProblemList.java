@@ -10,7 +10,6 @@ import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.StatusXml;
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
@@ -20,6 +19,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -105,11 +105,9 @@ final class ProblemList {
     PolicyRecord policies = PolicyRecord.of(state.cib());
     List<String> failure = Stream.ofNullable(policies.undecided()).toList();
     addFor(failure, ERROR, "scheduler-failed", "The scheduler failed: no actions are scheduled");
-    List<String> disabled = policies.setAside().stream().map(PolicyRecord.SetAside::why).toList();
-    addFor(disabled, ERROR, "policies-disabled", "Policies disabled", "resource", "cleanup");
     List<String> rejected = new ArrayList<>();
     policies.unusableBy().forEach((node, reason) -> rejected.add(node + ": " + reason));
-    addFor(rejected, ERROR, "policies-rejected", "Policies rejected by members");
+    addFor(rejected, ERROR, "policies-rejected", "Members cannot use a policy");
   }
 
   private void nodes() {

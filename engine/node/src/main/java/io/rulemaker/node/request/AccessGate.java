@@ -2,7 +2,6 @@ package io.rulemaker.node.request;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.membership.Command;
@@ -11,6 +10,7 @@ import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.HostCommand;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -4,7 +4,6 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.alert.Alert;
@@ -20,6 +19,7 @@ import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,9 +74,9 @@ public final class CurrentConfiguration {
     return Voters.of(cib, Set.of()).includesWitness();
   }
 
-  /** Returns the CIB's record of which policy sets have worked and which have failed. */
+  /** Returns the CIB's record of disabled policies. */
   public synchronized PolicyRecord policies() {
-    return cib == null ? PolicyRecord.NONE : PolicyRecord.of(cib);
+    return PolicyRecord.of(cib);
   }
 
   /** Returns the change that will be reverted unless an operator confirms it. */

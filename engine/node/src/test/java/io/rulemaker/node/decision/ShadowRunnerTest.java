@@ -11,7 +11,6 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.runtime.LowPriorityProcesses;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.PolicyStore;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,7 +78,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
       inputs.save(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
       MemberInput.ShadowDecided reported =
           (MemberInput.ShadowDecided) answers.poll(8, TimeUnit.MINUTES);
-      assertEquals(PolicyStore.nameOf(List.of(shadow)), reported.policies());
+      assertEquals(PolicySource.digest(List.of(shadow)), reported.policies());
       assertEquals(7, reported.decision());
       assertEquals(
           List.of("- Start web ( n1 )", "+ Start web ( n2 )"),

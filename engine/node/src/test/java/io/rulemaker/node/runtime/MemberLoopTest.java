@@ -125,7 +125,7 @@ class MemberLoopTest {
         List.of(
             new MemberOutput.Broadcast(heartbeatTo("a")),
             new MemberOutput.Store(7, null),
-            new MemberOutput.Decide(8, null, null),
+            new MemberOutput.Decide(8, null, List.of()),
             new MemberOutput.Perform(new Effect.PerformOperation(key, 1, "a", start)),
             new MemberOutput.Fence(new Effect.FenceNode(key, 1, off), null),
             new MemberOutput.AdvanceTerm(1));

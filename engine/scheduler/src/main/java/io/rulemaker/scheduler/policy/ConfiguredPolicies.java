@@ -21,6 +21,9 @@ public final class ConfiguredPolicies {
   private static final String SHADOW = "shadow";
   private static final String TEXT = "text";
 
+  /** The attribute that marks a policy as restored by a rollback. */
+  private static final String RESTORED = "restored";
+
   /**
    * The attribute that holds a shadow policy's name. Using {@code id} would collide with the id of
    * the active policy.
@@ -38,6 +41,11 @@ public final class ConfiguredPolicies {
    */
   public static List<PolicySource> of(Element cib) {
     return cib == null ? List.of() : in(cib.child("configuration"));
+  }
+
+  /** Returns the active policies of a CIB, except those that it records as disabled. */
+  public static List<PolicySource> enabled(Element cib) {
+    return PolicyRecord.of(cib).enabled(of(cib));
   }
 
   /**
@@ -70,9 +78,11 @@ public final class ConfiguredPolicies {
     if (section == null) {
       return List.of();
     }
-    return section.children(kind).stream()
-        .map(each -> new PolicySource(name(each), each.get(TEXT, "")))
-        .toList();
+    return section.children(kind).stream().map(ConfiguredPolicies::source).toList();
+  }
+
+  private static PolicySource source(Element policy) {
+    return new PolicySource(name(policy), policy.get(TEXT, ""));
   }
 
   public static Element section(List<PolicySource> policies) {
@@ -82,20 +92,29 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Returns the policies section of a new configuration if the policies changed and so need
-   * validation. Unchanged policies are not validated again, so that a policy that a newer Rulemaker
-   * version rejects cannot block unrelated changes.
+   * Returns the policies to validate for a configuration change. Disabled and restored policies are
+   * omitted, and removals need no validation, so that an invalid policy cannot block its own fix or
+   * an unrelated change.
    *
-   * @param former the configuration being replaced
-   * @return the section, or null if it has no policies or they are unchanged
+   * @param former the CIB being replaced
+   * @return a policies section, or null if the change adds no policy
    */
-  public static Element changed(Element former, Element configuration) {
+  public static Element toValidate(Element former, Element configuration) {
     Element section = configuration.child(SECTION);
-    Element before = former == null ? null : former.child(SECTION);
-    boolean same =
-        all(section, POLICY).equals(all(before, POLICY))
-            && all(section, SHADOW).equals(all(before, SHADOW));
-    return same || section == null || section.children().isEmpty() ? null : section;
+    if (section == null) {
+      return null;
+    }
+    List<PolicySource> enabled = PolicyRecord.of(former).enabled(in(configuration));
+    Element checked = section.copy();
+    checked.removeChildren(
+        each ->
+            each.is(POLICY)
+                && name(each).matches(NAME)
+                && (each.has(RESTORED) || !enabled.contains(source(each))));
+    boolean known =
+        of(former).containsAll(all(checked, POLICY))
+            && shadows(former).containsAll(all(checked, SHADOW));
+    return known ? null : checked;
   }
 
   /**
@@ -131,16 +150,28 @@ public final class ConfiguredPolicies {
     put(configuration, POLICY, policy);
   }
 
+  /** Replaces the active policies with those of an earlier version, which are not validated. */
+  public static void restore(Element configuration, List<PolicySource> policies) {
+    List<PolicySource> current = in(configuration);
+    if (!current.equals(policies)) {
+      current.forEach(policy -> remove(configuration, policy.file()));
+      policies.forEach(policy -> put(configuration, POLICY, policy).set(RESTORED, "true"));
+    }
+  }
+
   /** Adds a policy in shadow mode. The active policy is not affected. */
   public static void putShadow(Element configuration, PolicySource policy) {
     put(configuration, SHADOW, policy);
   }
 
-  private static void put(Element configuration, String kind, PolicySource policy) {
+  private static Element put(Element configuration, String kind, PolicySource policy) {
     Element section = configuration.getOrCreateChild(SECTION);
     Element same = find(section, kind, policy.file());
     Element target = same == null ? section.add(new Element(kind)) : same;
-    target.set(key(target), policy.file()).set(TEXT, policy.text());
+    if (!source(target).equals(policy)) {
+      target.set(key(target), policy.file()).set(TEXT, policy.text()).set(RESTORED, null);
+    }
+    return target;
   }
 
   /** Removes an active policy from a configuration. Returns true if the policy existed. */

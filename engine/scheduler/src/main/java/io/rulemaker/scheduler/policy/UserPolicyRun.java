@@ -14,6 +14,7 @@ import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.place.PlacementDependentConstraints;
 import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.request.FenceRequests;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -59,11 +60,14 @@ public final class UserPolicyRun {
    * the other conclusions for later phases.
    */
   public static void afterStatus(Cluster cluster) {
+    RetainedBans.apply(cluster);
     if (cluster.policies.user().isEmpty()) {
       return;
     }
-    UserPolicyRun run =
-        new UserPolicyRun(cluster, UserRules.of(cluster).afterStatus(), UserFacts.of(cluster));
+    List<Object> facts = new ArrayList<>(UserFacts.of(cluster));
+    // Rules that derive bans from other bans must also see those of disabled files.
+    cluster.userConclusions.each((ban, rule) -> facts.add(ban));
+    UserPolicyRun run = new UserPolicyRun(cluster, UserRules.of(cluster).afterStatus(), facts);
     cluster.userConclusions.addIf(
         run.conclusions,
         (demand, rule) ->

@@ -320,8 +320,8 @@ class HostileLabTest {
   }
 
   /**
-   * Power-cycles a host that has an invalid policy file. The host must rejoin using the last valid
-   * policies, which it has stored on disk.
+   * Power-cycles a host that has an invalid policy file. The host must rejoin, and the other
+   * policies must stay active.
    */
   private void powerCycleWithInvalidPolicy() throws LabException {
     String passive = cluster.page(PAGE).equals("hello web1") ? "web2" : "web1";

@@ -6,7 +6,7 @@ import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.executors.UnprobedExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
@@ -15,6 +15,7 @@ import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
+import java.util.function.Consumer;
 
 /**
  * A leader's term, its controller, and what it knows about the nodes. Like {@link MemberContext},
@@ -26,7 +27,7 @@ public record LeaderContext(
     CommittedCib committed,
     FencingCoordinator fencings,
     Term term,
-    PolicySetSelector policies,
+    PolicySelector policies,
     StatusPublisher publisher,
     LeaderController control,
     UnprobedExecutors unprobed,
@@ -45,9 +46,10 @@ public record LeaderContext(
     won.votes().forEach((node, vote) -> followers.add(node, vote.instance(), won.startedMs()));
     Term term = new Term(member, won.term(), followers, committed, fencings);
 
-    PolicySetSelector policies =
-        new PolicySetSelector(member, committed.cib(), followers.instances().values());
     StatusPublisher publisher = new StatusPublisher(member.replica(), won.term());
+    Consumer<String> notes = publisher::note;
+    PolicySelector policies =
+        new PolicySelector(member, committed.cib(), notes.andThen(member.out()::note));
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     UnprobedExecutors unprobed = new UnprobedExecutors(self, control);

@@ -8,6 +8,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.MemberOutput;
@@ -27,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -47,7 +47,7 @@ public final class LeaderController {
   private final Term term;
   private final FencingCoordinator fencings;
   private final StatusPublisher publisher;
-  private final PolicySetSelector policies;
+  private final PolicySelector policies;
   private final Controller controller;
   private final StreamRecorder recorder;
   private final DecisionInputs inputs;
@@ -57,14 +57,12 @@ public final class LeaderController {
   /** The most recent decision request, whether or not it has been answered. */
   private MemberOutput.Decide request;
 
-  private long requestedMs;
-
   public LeaderController(
       MemberContext member,
       Term term,
       FencingCoordinator fencings,
       StatusPublisher publisher,
-      PolicySetSelector policies,
+      PolicySelector policies,
       Element cib) {
     this.self = member.self();
     this.out = member.out();
@@ -78,7 +76,7 @@ public final class LeaderController {
     String id = UUID.nameUUIDFromBytes(instance).toString();
     Controller.Identity identity = new Controller.Identity(id, self.name(), term.number());
     this.controller = new Controller(this::beginDecision, member.rules(), identity, cib);
-    this.recorder = new StreamRecorder(member, controller, policies, term.number());
+    this.recorder = new StreamRecorder(member, controller, term.number());
     this.inputs = new DecisionInputs(out);
   }
 
@@ -156,7 +154,7 @@ public final class LeaderController {
   }
 
   private Decision beginDecision(ClusterSnapshot snapshot) {
-    inputs.deciding(snapshot);
+    policies.begin(snapshot.cib());
     recorder.deciding();
     term.guard().beginDecision();
     requestDecision(snapshot);
@@ -164,9 +162,9 @@ public final class LeaderController {
   }
 
   private void requestDecision(ClusterSnapshot snapshot) {
-    request = new MemberOutput.Decide(out.nextRequestId(), snapshot, policies.next());
-    requestedMs = self.nowMs();
-    policies.recordDecisionStart(request.policies());
+    policies.known().schedulerInput().writeTo(snapshot.cib());
+    inputs.deciding(snapshot);
+    request = new MemberOutput.Decide(out.nextRequestId(), snapshot, policies.attempt());
     out.add(request);
   }
 
@@ -176,39 +174,29 @@ public final class LeaderController {
   }
 
   /**
-   * If a decision has been running for a full lease period, records its policy set so that the next
-   * leader can disable the set after a crash.
+   * Returns whether a decision may be executed. If it only served to find a failing policy file,
+   * requests the next one instead.
    */
-  public void checkDecisionTime() {
-    if (controller.decides() && self.nowMs() - requestedMs >= self.leaseMs()) {
-      policies.recordSlowDecision(request.policies());
+  public boolean acceptDecision(TransitionPlan decision) {
+    boolean complete = policies.succeeded(decision.policies());
+    if (!complete) {
+      requestDecision(request.snapshot());
     }
-  }
-
-  public void recordDecisionSuccess() {
-    policies.recordDecisionSuccess(request.policies());
+    return complete;
   }
 
   /**
    * Handles a failed decision. If the decision used user policies, it is retried immediately with
-   * an earlier policy set. If it used only the built-in policies, the controller retries after a
-   * delay.
+   * fewer files. If it used only the built-in policies, the controller retries after a delay.
    *
    * @return whether the decision is retried immediately
    */
-  public boolean retryFailedDecision(String reason) {
-    boolean userPolicies = request.policies() != null;
-    if (policies.failed(request.policies(), reason)) {
-      String consequence =
-          userPolicies
-              ? "Disabled the custom policies because a decision failed: "
-              : "Cannot compute a decision; no actions run until one succeeds: ";
-      note(consequence + reason);
-    }
-    if (userPolicies) {
+  public boolean retryFailedDecision(MemberInput.DecisionFailed failure) {
+    boolean retry = policies.failed(failure.file(), failure.reason());
+    if (retry) {
       requestDecision(request.snapshot());
     }
-    return userPolicies;
+    return retry;
   }
 
   public Effects resumeWith(TransitionPlan decision) {
@@ -222,14 +210,6 @@ public final class LeaderController {
   public Effects resumeWithoutDecision() {
     recorder.undecided();
     return controller.undecided();
-  }
-
-  /** Returns the event for the controller if a different policy set should be used from now on. */
-  public Optional<Event> policyChange() {
-    String next = policies.next();
-    return request == null || Objects.equals(next, request.policies())
-        ? Optional.empty()
-        : Optional.of(new Event.PoliciesChanged(next == null ? "" : next));
   }
 
   public void setTimer(ControllerTimer timer, long delayMs) {

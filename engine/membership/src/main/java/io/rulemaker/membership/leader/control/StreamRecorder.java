@@ -34,7 +34,7 @@ public final class StreamRecorder {
   private final LocalNode self;
   private final LocalPolicies localPolicies;
   private final Controller controller;
-  private final PolicySetSelector policies;
+
   private final long term;
   private final Deque<Line> lines = new ArrayDeque<>();
   private final List<Recording.Decided> decisions = new ArrayList<>();
@@ -48,12 +48,11 @@ public final class StreamRecorder {
 
   private record Line(long number, long atMs, Recording what) {}
 
-  StreamRecorder(
-      MemberContext member, Controller controller, PolicySetSelector policies, long term) {
+  StreamRecorder(MemberContext member, Controller controller, long term) {
     this.self = member.self();
     this.localPolicies = member.localPolicies();
     this.controller = controller;
-    this.policies = policies;
+
     this.term = term;
   }
 
@@ -68,7 +67,7 @@ public final class StreamRecorder {
   }
 
   private SegmentBegun checkpoint() {
-    int customRules = policies.next() == null ? 0 : localPolicies.loaded().rules();
+    int customRules = localPolicies.loaded().rules();
     return controller.checkpoint(self.wallMs()).withUserRuleCount(customRules);
   }
 

@@ -2,17 +2,17 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.leader.context.LeaderContext;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
@@ -24,7 +24,7 @@ final class LeaderRecords {
   private final CommittedCib committed;
   private final NodeRegistry registry;
   private final WatchdogPromises promises;
-  private final PolicySetSelector policies;
+  private final PolicySelector policies;
 
   /** The tickets of the committed CIB, without the grants that expired before this term. */
   private TicketRecord tickets;

@@ -299,7 +299,7 @@ public final class Replication {
    */
   private boolean isAgreed(ConfigurationChange change) {
     Element policies =
-        ConfiguredPolicies.changed(committed.configuration(), change.cib.child("configuration"));
+        ConfiguredPolicies.toValidate(committed.cib(), change.cib.child("configuration"));
     if (policies == null || (change.agreed != null && policies.contentEquals(change.agreed))) {
       return true;
     }

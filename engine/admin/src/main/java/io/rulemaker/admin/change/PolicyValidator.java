@@ -1,0 +1,54 @@
+package io.rulemaker.admin.change;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.guard.OscillationDetector;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.Optional;
+
+/** Predicts whether a configuration change would make the leader disable a policy file. */
+final class PolicyValidator {
+  private PolicyValidator() {}
+
+  /**
+   * Returns the failure that the change would cause. A change that keeps the policies is not blamed
+   * for a failure that also occurs without it.
+   *
+   * @param changed the CIB after the change, upgraded to the newest schema
+   * @throws AdminException if the change adds a policy that does not compile
+   */
+  static Optional<String> problem(Reply.State state, Element changed) {
+    if (!ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
+      return failure(EffectivePolicies.after(state, changed), changed).map(Throwable::getMessage);
+    }
+    PolicySet active;
+    try {
+      active = EffectivePolicies.of(state.policies());
+    } catch (AdminException e) {
+      return Optional.empty(); // This client cannot compile the policies, but the member can.
+    }
+    return failure(active, changed)
+        .filter(failure -> failure(active, Cibs.upgraded(state.cib())).isEmpty())
+        .map(each -> "the change would disable policy " + each.file() + ": " + each.getMessage());
+  }
+
+  private static Optional<PolicyFailure> failure(PolicySet policies, Element cib) {
+    if (policies.user().isEmpty()) {
+      return Optional.empty();
+    }
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib.copy(), Cibs.nowSeconds());
+    try {
+      OscillationDetector.check(snapshot, new Scheduler(policies).schedule(snapshot));
+      return Optional.empty();
+    } catch (PolicyFailure e) {
+      return Optional.of(e);
+    }
+  }
+}

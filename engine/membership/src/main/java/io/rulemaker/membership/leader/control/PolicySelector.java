@@ -1,0 +1,183 @@
+package io.rulemaker.membership.leader.control;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.policy.PolicyReport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Selects the policy files for a leader's decisions, and disables each file that fails until an
+ * operator changes or enables it.
+ *
+ * <p>A crash or a timeout names no file. The selector then repeats the decision with no file, one
+ * file, two files and so on, and disables the file with which the failure recurs. Only a decision
+ * with all enabled files is executed. Successful attempts are fast, so this search costs one more
+ * timeout at most, and a failure that does not recur disables nothing.
+ */
+public final class PolicySelector {
+  private final String self;
+  private final LocalPolicies localPolicies;
+  private final Consumer<String> notes;
+  private PolicyRecord known;
+
+  /** The files that the current decision must use. */
+  private List<PolicySource> enabled = List.of();
+
+  /** The number of enabled files in the current attempt. */
+  private int attempted;
+
+  private boolean searching;
+
+  /** The local files of the current decision; null before the first decision. */
+  private MemberInput.PoliciesLoaded local;
+
+  /**
+   * Creates a selector from the policy record in a CIB.
+   *
+   * @param notes receives messages for the operator
+   */
+  public PolicySelector(MemberContext member, Element cib, Consumer<String> notes) {
+    this.self = member.self().name();
+    this.localPolicies = member.localPolicies();
+    this.notes = notes;
+    this.known = PolicyRecord.of(cib);
+  }
+
+  /** Returns the policy record, for replication. */
+  public PolicyRecord known() {
+    return known;
+  }
+
+  /** Selects the files for a new decision on a CIB, and forgets the files that were removed. */
+  void begin(Element cib) {
+    List<PolicySource> all = new ArrayList<>(ConfiguredPolicies.of(cib));
+    local = localPolicies.loaded();
+    all.addAll(local.files());
+    Set<String> existing = new TreeSet<>(names(all));
+    local.unreadable().forEach((path, why) -> disableUnder(path, why, existing));
+    known = known.retain(existing::contains);
+    select(all);
+  }
+
+  /** Disables a local file that cannot be read, or the known files in such a directory. */
+  private void disableUnder(String path, String reason, Set<String> existing) {
+    Set<String> files = new TreeSet<>(known.report().bans().keySet());
+    files.removeIf(file -> !file.startsWith(path + "/"));
+    files.add(path);
+    for (String file : files) {
+      existing.add(file);
+      DisabledPolicy policy = new DisabledPolicy(file, "", true, reason);
+      if (!known.disabled().contains(policy)) {
+        disable(policy);
+      }
+    }
+  }
+
+  private void select(List<PolicySource> sources) {
+    enabled = known.enabled(sources);
+    attempted = enabled.size();
+    searching = false;
+  }
+
+  /** Returns whether the local files have changed since the last decision began. */
+  public boolean isOutdated() {
+    return local != null && !local.hasSameFiles(localPolicies.loaded());
+  }
+
+  /** Returns the files for the current attempt. */
+  List<PolicySource> attempt() {
+    return enabled.subList(0, attempted);
+  }
+
+  /** Records that an attempt succeeded. Returns false if another attempt is needed. */
+  boolean succeeded(PolicyReport report) {
+    if (attempted < enabled.size()) {
+      attempted++;
+      return false;
+    }
+    known = known.decided(names(enabled), report);
+    return true;
+  }
+
+  /**
+   * Records that an attempt failed.
+   *
+   * @param file the file that caused the failure; null if it is unknown
+   * @return whether another attempt can succeed
+   */
+  boolean failed(String file, String reason) {
+    Optional<PolicySource> named =
+        attempt().stream().filter(source -> source.file().equals(file)).findFirst();
+    if (attempted == 0) {
+      PolicyRecord before = known;
+      known = known.undecided(reason);
+      if (!known.equals(before)) {
+        notes.accept("Cannot compute a decision; no actions run until one succeeds: " + reason);
+      }
+      return false;
+    }
+    if (named.isPresent() && attempted < enabled.size()) {
+      attempted++; // A rule can fail merely because the later files are missing.
+    } else if (named.isPresent() || searching) {
+      PolicySource source = named.orElse(enabled.get(attempted - 1));
+      boolean isLocal = local.files().contains(source);
+      disable(new DisabledPolicy(source.file(), source.digest(), isLocal, reason));
+      select(enabled);
+    } else {
+      searching = true;
+      attempted = 0;
+    }
+    return true;
+  }
+
+  private void disable(DisabledPolicy policy) {
+    known = known.with(policy);
+    notes.accept(policy.summary());
+  }
+
+  /**
+   * Lets the next decision use a disabled file again. Its last bans stay in effect if it fails
+   * again. Returns false if the file is not disabled.
+   */
+  public boolean enable(String file) {
+    Optional<DisabledPolicy> found = known.disabled(file);
+    found.ifPresent(
+        policy ->
+            known = known.with(new DisabledPolicy(file, "", policy.local(), policy.reason())));
+    return found.isPresent();
+  }
+
+  /** Records why a member cannot use a policy. A null problem clears the entry. */
+  public void usableBy(String node, String problem) {
+    known = known.usableBy(node, problem);
+  }
+
+  /**
+   * Records this node's own policy problem, and drops the problems of nodes that are no longer
+   * followers.
+   */
+  public void refreshProblems(Collection<String> followers) {
+    usableBy(self, localPolicies.loaded().problem());
+    for (String node : known.unusableBy().keySet()) {
+      if (!followers.contains(node)) {
+        known = known.usableBy(node, null);
+      }
+    }
+  }
+
+  private static List<String> names(List<PolicySource> sources) {
+    return sources.stream().map(PolicySource::file).toList();
+  }
+}
