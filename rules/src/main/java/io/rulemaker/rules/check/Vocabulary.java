@@ -138,7 +138,7 @@ public final class Vocabulary {
    * Returns the vocabulary type with the given fully qualified name, or null. The class is not
    * initialized.
    */
-  static Class<?> load(String name) {
+  public static Class<?> load(String name) {
     if (!name.matches("io\\.rulemaker\\.rules\\.[a-z]+(\\.[A-Z][A-Za-z]*){1,2}")
         || !SUBPACKAGES.contains(name.substring(ROOT.length()).split("\\.")[0])) {
       return null;

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.place;
 
+import java.util.Collections;
 import java.util.Map;
 
 /**
@@ -19,4 +20,10 @@ public record LocationConstraint(
     String resource,
     Map<String, Integer> scores,
     RoleFilter role,
-    ProbeMode probes) {}
+    ProbeMode probes) {
+
+  /** Makes the scores read-only, because all policies share this fact. */
+  public LocationConstraint {
+    scores = Collections.unmodifiableMap(scores);
+  }
+}

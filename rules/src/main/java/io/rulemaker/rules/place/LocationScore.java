@@ -1,5 +1,6 @@
 package io.rulemaker.rules.place;
 
+import java.util.Collections;
 import java.util.Map;
 
 /**
@@ -23,6 +24,11 @@ public record LocationScore(
   /** The position of conclusions that do not come from a configured constraint. */
   public static final int NO_POSITION = Integer.MAX_VALUE;
 
+  /** Makes the scores read-only, because all policies share this fact. */
+  public LocationScore {
+    scores = Collections.unmodifiableMap(scores);
+  }
+
   /**
    * Creates a score for one node that applies in every role.
    *
@@ -30,7 +36,13 @@ public record LocationScore(
    * @param source the originating rule or policy, shown in explanations
    */
   public LocationScore(String resource, String node, int score, String source) {
-    this(resource, Map.of(node, score), RoleFilter.ANY, ProbeMode.ALWAYS, source, NO_POSITION);
+    this(
+        resource,
+        Collections.singletonMap(node, score),
+        RoleFilter.ANY,
+        ProbeMode.ALWAYS,
+        source,
+        NO_POSITION);
   }
 
   /**
@@ -41,7 +53,13 @@ public record LocationScore(
    * @param source the originating rule or policy, shown in explanations
    */
   public LocationScore(String resource, String node, int score, RoleFilter role, String source) {
-    this(resource, Map.of(node, score), role, ProbeMode.ALWAYS, source, NO_POSITION);
+    this(
+        resource,
+        Collections.singletonMap(node, score),
+        role,
+        ProbeMode.ALWAYS,
+        source,
+        NO_POSITION);
   }
 
   /** Creates the location score for a constraint, with the given scores and role. */

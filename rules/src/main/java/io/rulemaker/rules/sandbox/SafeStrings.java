@@ -1,0 +1,233 @@
+package io.rulemaker.rules.sandbox;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IllegalFormatException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import org.drools.model.DSL;
+import org.drools.model.functions.Operator;
+import org.drools.model.operators.MatchesOperator;
+
+/** Replaces the string methods that depend on the locale or could take unbounded time or memory. */
+public final class SafeStrings {
+  private static final int MAX_PATTERN_LENGTH = 1000;
+
+  /** The maximum number of character reads when a regular expression is applied to a string. */
+  private static final int MAX_READS = 200_000;
+
+  private static final int READS_PER_STEP = 10;
+  private static final int COMPARISONS_PER_STEP = 256;
+
+  /** The formats whose output is short and has no hash code or time zone in it. */
+  private static final Pattern FORMAT =
+      Pattern.compile("(?:[^%]|%%|%[-+ 0,]?\\d{0,2}(?:\\.\\d{1,2})?[sdfn])*+");
+
+  private SafeStrings() {}
+
+  @Replaces(owner = String.class)
+  public static String toLowerCase(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+
+  @Replaces(owner = String.class)
+  public static String toUpperCase(String text) {
+    return text.toUpperCase(Locale.ROOT);
+  }
+
+  @Replaces(owner = String.class)
+  public static boolean contains(String text, CharSequence part) {
+    return indexOf(text, part.toString()) >= 0;
+  }
+
+  @Replaces(owner = String.class)
+  public static int indexOf(String text, String part) {
+    chargeSearch(text, part);
+    return text.indexOf(part);
+  }
+
+  @Replaces(owner = String.class)
+  public static int lastIndexOf(String text, String part) {
+    chargeSearch(text, part);
+    return text.lastIndexOf(part);
+  }
+
+  /** Charges for the worst case, in which the part almost matches at each position. */
+  private static void chargeSearch(String text, CharSequence part) {
+    Meter.steps((long) text.length() * part.length() / COMPARISONS_PER_STEP);
+  }
+
+  @Replaces(owner = String.class)
+  public static String replace(String text, CharSequence target, CharSequence replacement) {
+    if ((text.length() + 1L) * (replacement.length() + 1L) > 100L * ValueLimits.MAX_LENGTH) {
+      throw ValueLimits.tooLong();
+    }
+    chargeSearch(text, target);
+    return text.replace(target, replacement);
+  }
+
+  @Replaces(owner = String.class)
+  public static String join(CharSequence separator, CharSequence... parts) {
+    return join(separator, Arrays.asList(parts));
+  }
+
+  @Replaces(owner = String.class)
+  public static String join(CharSequence separator, Iterable<? extends CharSequence> parts) {
+    List<CharSequence> all = new ArrayList<>();
+    long length = -separator.length();
+    for (CharSequence part : parts) {
+      all.add(part);
+      length += separator.length() + String.valueOf(part).length();
+      if (length > ValueLimits.MAX_LENGTH) {
+        throw ValueLimits.tooLong();
+      }
+    }
+    return String.join(separator, all);
+  }
+
+  @Replaces(owner = String.class)
+  public static String formatted(String format, Object... values) {
+    return format(format, values);
+  }
+
+  @Replaces(owner = String.class)
+  @SuppressWarnings("AnnotateFormatMethod") // Only instrumented code calls this method.
+  public static String format(String format, Object... values) {
+    String quoted = "'" + Messages.abbreviate(format) + "'";
+    if (!FORMAT.matcher(format).matches()) {
+      throw new EvaluationException("unsupported format " + quoted + "; use %s, %d or %.1f");
+    }
+    ValueLimits.print(Arrays.asList(values));
+    try {
+      return String.format(Locale.ROOT, format, values);
+    } catch (IllegalFormatException e) {
+      throw new EvaluationException("format " + quoted + " does not match its arguments; use %s");
+    }
+  }
+
+  @Replaces(owner = String.class)
+  public static boolean matches(String text, String expression) {
+    return matches(matcher(compile(expression), text));
+  }
+
+  @Replaces(owner = Matcher.class)
+  public static boolean matches(Matcher matcher) {
+    try {
+      return matcher.matches();
+    } catch (StackOverflowError e) {
+      throw tooSlow();
+    }
+  }
+
+  @Replaces(owner = String.class)
+  public static String[] split(String text, String separator) {
+    return split(text, separator, 0);
+  }
+
+  @Replaces(owner = String.class)
+  public static String[] split(String text, String separator, int limit) {
+    try {
+      String[] parts = compile(separator).split(new MeteredText(text), limit);
+      Meter.steps(parts.length);
+      return parts;
+    } catch (StackOverflowError e) {
+      throw tooSlow();
+    }
+  }
+
+  @Replaces(owner = String.class)
+  public static String replaceAll(String text, String expression, String replacement) {
+    Matcher matcher = matcher(compile(expression), text);
+    StringBuilder result = new StringBuilder();
+    while (matcher.find()) {
+      // Each group reference in the replacement can repeat the whole text.
+      Meter.steps(replacement.chars().filter(next -> next == '$').count() * text.length() / 16);
+      matcher.appendReplacement(result, replacement);
+      ValueLimits.created(result);
+    }
+    return matcher.appendTail(result).toString();
+  }
+
+  @Replaces(owner = Pattern.class)
+  public static Pattern compile(String expression) {
+    if (expression.length() > MAX_PATTERN_LENGTH) {
+      throw new EvaluationException(
+          "regular expression '%s' is too long; split it into several conditions"
+              .formatted(Messages.abbreviate(expression)));
+    }
+    Meter.steps(expression.length());
+    try {
+      return Pattern.compile(expression);
+    } catch (PatternSyntaxException e) {
+      throw new EvaluationException(
+          "invalid regular expression '%s': %s; correct it"
+              .formatted(
+                  Messages.abbreviate(expression), e.getDescription().toLowerCase(Locale.ROOT)));
+    }
+  }
+
+  @Replaces(owner = Pattern.class)
+  public static Matcher matcher(Pattern pattern, CharSequence text) {
+    return pattern.matcher(new MeteredText(text.toString()));
+  }
+
+  /** Evaluates an operator of DRL, such as {@code matches}, {@code contains} or {@code in}. */
+  @Replaces(owner = DSL.class)
+  public static boolean eval(Operator<?, ?> operator, Object left, Object... right) {
+    if (operator instanceof MatchesOperator) {
+      return left != null
+          && right != null
+          && right[0] != null
+          && matches((String) left, (String) right[0]);
+    }
+    if (left instanceof String text && right != null && right[0] instanceof String part) {
+      chargeSearch(text, part);
+    }
+    ValueLimits.scan(left);
+    ValueLimits.scan(right);
+    return DSL.eval(operator, left, right);
+  }
+
+  private static EvaluationException tooSlow() {
+    return new EvaluationException("a regular expression is too slow; avoid nested repetition");
+  }
+
+  /** A string that counts reads, to abort regular expressions that backtrack excessively. */
+  private static final class MeteredText implements CharSequence {
+    private final String text;
+    private int reads;
+
+    MeteredText(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public int length() {
+      return text.length();
+    }
+
+    @Override
+    public char charAt(int index) {
+      if (++reads > MAX_READS) {
+        throw tooSlow();
+      }
+      if (reads % READS_PER_STEP == 0) {
+        Meter.step();
+      }
+      return text.charAt(index);
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+      return text.substring(start, end);
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+}
