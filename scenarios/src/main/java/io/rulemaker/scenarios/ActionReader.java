@@ -31,6 +31,7 @@ import io.rulemaker.scenarios.StepAction.JoinNodes;
 import io.rulemaker.scenarios.StepAction.LeaveNodes;
 import io.rulemaker.scenarios.StepAction.LoseNodes;
 import io.rulemaker.scenarios.StepAction.Move;
+import io.rulemaker.scenarios.StepAction.RebootNodes;
 import io.rulemaker.scenarios.StepAction.Recover;
 import io.rulemaker.scenarios.StepAction.Repair;
 import io.rulemaker.scenarios.StepAction.ReplaceDisks;
@@ -155,6 +156,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("node-lost", nodes(LoseNodes::new));
     words.put("node-joined", nodes(JoinNodes::new));
     words.put("node-leaves", nodes(LeaveNodes::new));
+    words.put("node-reboots", nodes(RebootNodes::new));
     words.put("node-isolated", nodes(n -> new Cut(n, List.of(), false)));
     words.put("cut", either(words.get("node-isolated"), Link.class, ActionReader::cut));
     words.put("heal", nodes(n -> new Heal(n.equals(List.of("all")) ? List.of() : n)));

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios;
 
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.util.List;
 
@@ -10,9 +11,11 @@ import java.util.List;
  * @param cluster the inline CIB text, or null if the CIB is in a separate file
  * @param clusterName the path of the CIB file, or the location of the inline CIB
  * @param policies files or directories containing user policies
+ * @param inlinePolicies the user policies that the scenario itself contains
  * @param nodes the nodes that are up at the start; empty for all configured nodes
  * @param quorum the quorum settings; null for the defaults of {@code cluster init}
  * @param timing the durations of operations, fencing and failure detection
+ * @param invariants the conditions to check after the cluster has started and after each step
  */
 public record Scenario(
     String file,
@@ -20,10 +23,28 @@ public record Scenario(
     String cluster,
     String clusterName,
     List<String> policies,
+    List<PolicySource> inlinePolicies,
     List<String> nodes,
     Quorum quorum,
     Timing timing,
+    List<Invariant> invariants,
     List<Step> steps) {
+
+  /** Returns a copy with other invariants and steps. */
+  public Scenario with(List<Invariant> otherInvariants, List<Step> otherSteps) {
+    return new Scenario(
+        file,
+        title,
+        cluster,
+        clusterName,
+        policies,
+        inlinePolicies,
+        nodes,
+        quorum,
+        timing,
+        otherInvariants,
+        otherSteps);
+  }
 
   /** The quorum settings (specification chapter 10, L-33). */
   public record Quorum(

@@ -5,14 +5,17 @@ import static io.rulemaker.scenarios.ActionReader.ms;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario.Quorum;
 import io.rulemaker.scenarios.Scenario.Step;
+import io.rulemaker.scenarios.WrittenInvariants.Position;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -24,9 +27,11 @@ public final class ScenarioReader {
       String title,
       String cluster,
       List<String> policies,
+      Map<String, String> inlinePolicies,
       List<String> nodes,
       Quorum quorum,
       WrittenTiming timing,
+      WrittenInvariants invariants,
       List<WrittenStep> steps) {}
 
   private record WrittenTiming(
@@ -44,10 +49,26 @@ public final class ScenarioReader {
    */
   public static Scenario read(Path path) throws ScenarioException {
     try {
-      return scenario(path, YamlFile.read(path));
+      YamlFile yaml = YamlFile.read(path);
+      Scenario scenario = bind(path, yaml);
+      if (scenario.steps().isEmpty() && scenario.invariants().isEmpty()) {
+        throw yaml.invalid("/steps", "is required; list at least one step");
+      }
+      return scenario;
     } catch (YamlException e) {
       throw new ScenarioException(e.getMessage(), e);
     }
+  }
+
+  /** Binds a document that contains only the value of a scenario's {@code invariants} key. */
+  public static List<Invariant> bindInvariants(String file, YamlFile yaml) throws YamlException {
+    return yaml.bind(WrittenInvariants.class).toInvariants(new Position(file, yaml, ""));
+  }
+
+  /** Binds a document that contains only the actions of a step, which gets the given line. */
+  public static Step bindStep(YamlFile yaml, int line) throws YamlException {
+    WrittenStep step = yaml.bind(WrittenStep.class);
+    return new Step(line, step.title(), step.actions(), List.of());
   }
 
   /** Returns whether a scenario value is an inline configuration rather than a file name. */
@@ -55,7 +76,8 @@ public final class ScenarioReader {
     return word.stripLeading().startsWith("<") || word.contains("\n");
   }
 
-  private static Scenario scenario(Path file, YamlFile yaml) throws YamlException {
+  /** Binds the document of a scenario file. Unlike {@link #read}, accepts one without steps. */
+  public static Scenario bind(Path file, YamlFile yaml) throws YamlException {
     Written written = yaml.bind(Written.class);
     String cluster = written.cluster();
     if (cluster == null || cluster.isEmpty()) {
@@ -73,9 +95,15 @@ public final class ScenarioReader {
         inline ? cluster : null,
         inline ? file + ":" + yaml.line("/cluster") : resolve(file, cluster),
         written.policies().stream().map(policy -> resolve(file, policy)).toList(),
+        written.inlinePolicies().entrySet().stream()
+            .map(each -> new PolicySource(each.getKey(), each.getValue()))
+            .toList(),
         written.nodes(),
         written.quorum(),
         timing(written.timing()),
+        written.invariants() == null
+            ? List.of()
+            : written.invariants().toInvariants(new Position(file.toString(), yaml, "/invariants")),
         steps(written.steps(), yaml));
   }
 
@@ -97,9 +125,6 @@ public final class ScenarioReader {
   }
 
   private static List<Step> steps(List<WrittenStep> written, YamlFile yaml) throws YamlException {
-    if (written.isEmpty()) {
-      throw yaml.invalid("/steps", "is required; list at least one step");
-    }
     List<Step> steps = new ArrayList<>();
     for (WrittenStep step : written) {
       String at = "/steps/" + steps.size();

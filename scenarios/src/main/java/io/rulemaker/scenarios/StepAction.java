@@ -63,6 +63,9 @@ public sealed interface StepAction {
   /** Shuts down nodes gracefully, one after the other. */
   record LeaveNodes(List<String> nodes) implements StepAction {}
 
+  /** Shuts down each node gracefully and starts it again, before the next one's turn. */
+  record RebootNodes(List<String> nodes) implements StepAction {}
+
   /** Sets a permanent node attribute. An empty value removes it. */
   record SetNodeAttribute(List<String> nodes, String name, String value) implements StepAction {}
 

@@ -120,6 +120,11 @@ final class ClusterInput {
     return live;
   }
 
+  /** Returns whether an option selects the cluster, as opposed to standard input. */
+  boolean isSpecified() {
+    return live || file != null;
+  }
+
   private Element readLive() {
     Reply.State state = session.admin().state();
     activePolicies = state.policies();
@@ -139,7 +144,12 @@ final class ClusterInput {
 
   /** Returns the built-in policies, the cluster's policies and those on the command line. */
   PolicySet policies() {
-    return EffectivePolicies.of(activePolicies, policyFiles);
+    return policies(activePolicies);
+  }
+
+  /** Like {@link #policies()}, for a cluster with the given policies that is read elsewhere. */
+  PolicySet policies(List<PolicySource> active) {
+    return EffectivePolicies.of(active, policyFiles);
   }
 
   /**

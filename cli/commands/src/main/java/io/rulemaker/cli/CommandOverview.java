@@ -37,12 +37,12 @@ final class CommandOverview {
         stonith          Manage fence devices and fencing levels
         acl, alert, tag  Manage access control lists, alerts and resource tags
         policy           Check, test and load custom policies
-        recipe           Configure a common application from a template
-        agent            List the installed agents and their parameters
+        agent, recipe    List installed agents, or apply an application template
         integration      Exchange events with external systems
       Analyze without changing anything:
         explain          Explain a placement or an action
         survive          Predict the impact of each single failure
+        explore          Search for fault sequences that violate an invariant
         verify           Validate a configuration
         simulate         Show the actions that the scheduler would take
         replay           Replay a failure scenario on a simulated cluster

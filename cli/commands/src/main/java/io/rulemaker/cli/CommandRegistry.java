@@ -67,6 +67,7 @@ final class CommandRegistry {
           "report",
           "simulate",
           "replay",
+          "explore",
           "explain",
           "verify",
           "survive",
@@ -145,6 +146,7 @@ final class CommandRegistry {
               ConfigureObjects.class,
               ConfigureHistory.class);
       case "explain" -> List.of(ExplainCommand.class);
+      case "explore" -> List.of(ExploreCommand.class);
       case "fence" -> List.of(FenceCommand.class);
       case "incident" -> List.of(IncidentCommand.class);
       case "integration" -> List.of(IntegrationCommand.class);

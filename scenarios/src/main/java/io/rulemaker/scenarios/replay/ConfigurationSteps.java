@@ -18,6 +18,7 @@ import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
 import io.rulemaker.scenarios.StepAction.SetProperties;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -40,11 +41,11 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
   /** Replaces the configuration with an inline one, or with the content of the named file. */
   private void replace(String document) throws ScenarioException {
     if (ScenarioReader.isDocument(document)) {
-      Element cib = Replay.load(scenario.file(), document);
+      Element cib = ScenarioInput.cib(scenario.file(), document);
       change(cib.child("configuration"), "configuration replaced");
     } else {
       Path file = Path.of(scenario.file()).toAbsolutePath().resolveSibling(document);
-      Element cib = Replay.load(file.toString(), null);
+      Element cib = ScenarioInput.cib(file.toString(), null);
       change(cib.child("configuration"), "configuration replaced by " + document);
     }
   }
@@ -103,7 +104,7 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
 
   private String banFromCurrent(ConfigurationEdit edit, String resource)
       throws EditException, InapplicableStepException {
-    List<String> primitives = View.primitives(cluster.cib(), resource);
+    List<String> primitives = CibQueries.primitives(cluster.cib(), resource);
     Set<String> nodes = cluster.virtual().actualState().nodesOf(primitives.get(0));
     if (nodes.isEmpty()) {
       throw new InapplicableStepException(

@@ -18,6 +18,7 @@ import io.rulemaker.scenarios.Expectation.Quorum;
 import io.rulemaker.scenarios.Expectation.Running;
 import io.rulemaker.scenarios.Expectation.Unpromoted;
 import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -155,7 +156,7 @@ record ExpectationChecker(
   }
 
   private List<String> primitives(String resource) {
-    return View.primitives(cib, resource);
+    return CibQueries.primitives(cib, resource);
   }
 
   private Set<String> unpromotedNodes(String primitive) {

@@ -1,26 +1,25 @@
 package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.analysis.explain.ExplainedEffect;
-import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.cib.text.ClusterReader;
-import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
-import io.rulemaker.rules.PolicyException;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.StepAction;
+import io.rulemaker.scenarios.invariant.ConvergedState;
+import io.rulemaker.scenarios.invariant.InvariantMonitor;
+import io.rulemaker.scenarios.invariant.InvariantNames;
+import io.rulemaker.scenarios.invariant.Violation;
 import io.rulemaker.scenarios.replay.ExpectationChecker.Outcome;
 import io.rulemaker.scenarios.replay.ReplayResult.Failure;
 import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
@@ -29,16 +28,15 @@ import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Watcher;
-import io.rulemaker.scheduler.config.FailureTimeout;
-import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /**
  * Runs a scenario with the members, controller and scheduler of a live cluster; only agents, fence
@@ -56,6 +54,7 @@ public final class Replay implements Watcher {
   private final long startMs;
   private final Element cib;
   private final ReplayedCluster cluster;
+  private final InvariantMonitor invariants;
   private List<ExplainedEffect> reasons = List.of();
   private final Set<String> connected = new TreeSet<>();
   private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
@@ -64,16 +63,20 @@ public final class Replay implements Watcher {
   private int actions;
   private int checks;
 
-  private Replay(Scenario scenario, ReplayListener listener) throws ScenarioException {
+  private Replay(Scenario scenario, PolicySet policies, ReplayListener listener)
+      throws ScenarioException {
     this.scenario = scenario;
     this.listener = listener;
-    this.cib = load(scenario.clusterName(), scenario.cluster());
+    this.cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster());
     String recorded = cib.get("execution-date", "");
     this.startMs = recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) * 1000 : START_MS;
     this.cluster =
-        new ReplayedCluster(
-            cib, policiesOf(scenario), quorum(), scenario.timing(), startMs, this::note);
+        new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
     cluster.virtual().watch(this);
+    InvariantNames.check(
+        scenario, cib, policies.user().map(UserPolicies::sources).orElse(List.of()));
+    this.invariants =
+        new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
   }
 
   /**
@@ -83,12 +86,24 @@ public final class Replay implements Watcher {
    */
   public static ReplayResult run(Scenario scenario, ReplayListener listener)
       throws ScenarioException {
-    return new Replay(scenario, listener).run();
+    return run(
+        scenario, ScenarioInput.policies(scenario), StepSource.of(scenario.steps()), listener);
   }
 
-  private ReplayResult run() throws ScenarioException {
+  /**
+   * Runs the given steps with the given policies, in place of the scenario's own.
+   *
+   * @throws ScenarioException if the scenario cannot be run, or a step is impossible
+   */
+  public static ReplayResult run(
+      Scenario scenario, PolicySet policies, StepSource steps, ReplayListener listener)
+      throws ScenarioException {
+    return new Replay(scenario, policies, listener).run(steps);
+  }
+
+  private ReplayResult run(StepSource steps) throws ScenarioException {
     listener.begins(scenario);
-    runSteps();
+    runSteps(steps);
     ReplayResult result =
         new ReplayResult(
             scenario.file(),
@@ -208,14 +223,19 @@ public final class Replay implements Watcher {
     listener.acted(timeMs(), action);
   }
 
-  private void runSteps() throws ScenarioException {
+  private void runSteps(StepSource steps) throws ScenarioException {
     StepRunner runner =
         new StepRunner(cluster, scenario, what -> listener.happened(timeMs(), what), this::note);
     int number = 0;
+    int line = 1;
     try {
       start();
-      listener.converged(timeMs(), placements(view()));
-      for (Step step : scenario.steps()) {
+      View view = view();
+      listener.converged(timeMs(), placements(view));
+      Optional<Step> next = steps.next(checkInvariants(view, number));
+      while (next.isPresent()) {
+        Step step = next.get();
+        line = step.line();
         number++;
         if (number > 1 || !step.actions().isEmpty()) {
           log.clear();
@@ -223,10 +243,12 @@ public final class Replay implements Watcher {
         }
         listener.step(timeMs(), number, title(step));
         run(step, runner);
-        checkStep(step, number);
+        view = view();
+        checkStep(step, number, view);
+        next = steps.next(checkInvariants(view, number));
       }
     } catch (NotConvergedException e) {
-      int line = number == 0 ? 1 : scenario.steps().get(number - 1).line();
+      report(number, invariants.drainOscillations());
       report(number, new Outcome(line, "the cluster converges", e.getMessage() + causes(), false));
     }
   }
@@ -258,9 +280,11 @@ public final class Replay implements Watcher {
 
   private void run(Step step, StepRunner runner) throws ScenarioException {
     long waitMs = 0;
+    invariants.begin(step);
     for (StepAction action : step.actions()) {
       try {
         waitMs = Math.max(waitMs, runner.run(action));
+        invariants.actionApplied();
       } catch (InapplicableStepException e) {
         throw new ScenarioException(scenario.file() + ":" + step.line() + ": " + e.getMessage(), e);
       }
@@ -268,12 +292,13 @@ public final class Replay implements Watcher {
     cluster.pass(waitMs);
   }
 
-  private void checkStep(Step step, int number) {
-    View view = view();
+  private void checkStep(Step step, int number, View view) {
     listener.converged(timeMs(), placements(view));
     for (String violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
-        report(number, new Outcome(step.line(), "no safety violation", violation, false));
+        String expected =
+            ActualState.isSplitBrain(violation) ? "no split brain" : "no safety violation";
+        report(number, new Outcome(step.line(), expected, violation, false));
       }
     }
     Set<String> fenced = cluster.virtual().fencer().drainFencedNodes();
@@ -285,15 +310,30 @@ public final class Replay implements Watcher {
     }
   }
 
+  private ConvergedState checkInvariants(View view, int number) {
+    Reply.State leader = cluster.state();
+    ConvergedState state =
+        new ConvergedState(
+            cluster.virtual(), view.cluster(), leader == null ? null : leader.node());
+    checks += scenario.invariants().size();
+    report(number, invariants.check(state));
+    return state;
+  }
+
   /** Returns whether the step expects the resource named in a violation to run on several nodes. */
   private boolean isExpected(String violation, Step step) {
     String resource = violation.substring(0, violation.indexOf(' '));
+    BiPredicate<String, Set<String>> several =
+        (id, nodes) ->
+            nodes.size() > 1 && CibQueries.primitives(cluster.cib(), id).contains(resource);
     return step.expected().stream()
         .anyMatch(
             each ->
-                each instanceof Expectation.Running running
-                    && running.nodes().size() > 1
-                    && View.primitives(cluster.cib(), running.resource()).contains(resource));
+                violation.contains(" was promoted ")
+                    ? each instanceof Expectation.Promoted p
+                        && several.test(p.resource(), p.nodes())
+                    : each instanceof Expectation.Running r
+                        && several.test(r.resource(), r.nodes()));
   }
 
   private View view() {
@@ -304,6 +344,12 @@ public final class Replay implements Watcher {
 
   private List<ResourceLocation> placements(View view) {
     return new Placements(cluster.cib(), actualState(), view).all();
+  }
+
+  private void report(int step, List<Violation> violations) {
+    for (Violation each : violations) {
+      report(step, new Outcome(each.line(), each.expected(), each.actual(), false));
+    }
   }
 
   private void report(int step, Outcome outcome) {
@@ -332,39 +378,5 @@ public final class Replay implements Watcher {
       }
     }
     return names;
-  }
-
-  /**
-   * Loads a configuration and upgrades its schema. Parses {@code inline}, or reads the file {@code
-   * name} if {@code inline} is null.
-   */
-  static Element load(String name, String inline) throws ScenarioException {
-    try {
-      Element document =
-          inline == null
-              ? ClusterReader.read(Path.of(name), Status.NONE)
-              : ClusterReader.parse(inline, name, Status.NONE);
-      SchemaUpgrade.upgrade(document, notice -> {});
-      List<String> errors = TimeoutCheck.errors(document, FailureTimeout.MIN_MS);
-      if (!errors.isEmpty()) {
-        throw new ScenarioException(name + ": " + errors.get(0), null);
-      }
-      return document;
-    } catch (CibException e) {
-      String message = e.getMessage();
-      throw new ScenarioException(message.contains(name) ? message : name + ": " + message, e);
-    }
-  }
-
-  private static PolicySet policiesOf(Scenario scenario) throws ScenarioException {
-    if (scenario.policies().isEmpty()) {
-      return PolicySet.builtIn();
-    }
-    try {
-      List<Path> paths = scenario.policies().stream().map(Path::of).toList();
-      return PolicySet.builtIn().with(UserPolicies.compile(PolicySource.read(paths)));
-    } catch (PolicyException e) {
-      throw new ScenarioException(String.join("\n", e.problems()), e);
-    }
   }
 }

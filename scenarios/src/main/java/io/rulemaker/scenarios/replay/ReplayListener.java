@@ -49,6 +49,9 @@ public interface ReplayListener {
   /** Called when the cluster has converged, with the actual locations of resources. */
   default void converged(long timeMs, List<ResourceLocation> placements) {}
 
+  /** Called after a step for each service that policies keep down, apparently on purpose. */
+  default void intendedOutage(String service) {}
+
   /** Called when an expectation has been checked. */
   default void checked(int line, String expected, String actual, boolean met) {}
 

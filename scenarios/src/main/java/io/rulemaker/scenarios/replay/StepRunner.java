@@ -22,6 +22,7 @@ import io.rulemaker.scenarios.StepAction.Heal;
 import io.rulemaker.scenarios.StepAction.JoinNodes;
 import io.rulemaker.scenarios.StepAction.LeaveNodes;
 import io.rulemaker.scenarios.StepAction.LoseNodes;
+import io.rulemaker.scenarios.StepAction.RebootNodes;
 import io.rulemaker.scenarios.StepAction.Recover;
 import io.rulemaker.scenarios.StepAction.Repair;
 import io.rulemaker.scenarios.StepAction.ReplaceDisks;
@@ -32,6 +33,7 @@ import io.rulemaker.scenarios.StepAction.StepClocks;
 import io.rulemaker.scenarios.StepAction.Wait;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedNetwork;
 import java.util.List;
@@ -128,6 +130,12 @@ record StepRunner(
         requireUp(node);
         happened.accept(node + " is shut down");
         cluster.leave(node);
+      }
+    } else if (action instanceof RebootNodes a) {
+      for (String node : a.nodes()) {
+        applyMembership(new LeaveNodes(List.of(node)));
+        applyMembership(new JoinNodes(List.of(node)));
+        cluster.pass(MARGIN_MS);
       }
     } else {
       return false;
@@ -259,7 +267,7 @@ record StepRunner(
     requireConfigured(action.resource());
     long waitMs = 0;
     boolean anywhere = false;
-    for (String primitive : View.primitives(cluster.cib(), action.resource())) {
+    for (String primitive : CibQueries.primitives(cluster.cib(), action.resource())) {
       waitMs = Math.max(waitMs, detectionDelayMs(primitive, action.node()));
       Set<String> broken =
           actualState().injectServiceFailure(primitive, action.node(), action.exitCode());
@@ -277,7 +285,7 @@ record StepRunner(
   }
 
   private void requireConfigured(String resource) throws InapplicableStepException {
-    if (!View.isConfigured(cluster.cib(), resource)) {
+    if (!CibQueries.isConfigured(cluster.cib(), resource)) {
       throw new InapplicableStepException(
           "unknown resource '%s'; expected one of %s"
               .formatted(resource, View.resources(cluster.cib()).keySet()));
@@ -293,7 +301,7 @@ record StepRunner(
     String effect = a.hangs() ? " will hang" : " will return " + a.exitCode();
     happened.accept(a.task() + " of " + a.resource() + where + effect);
     long waitMs = 0;
-    for (String id : View.primitives(cluster.cib(), a.resource())) {
+    for (String id : CibQueries.primitives(cluster.cib(), a.resource())) {
       actualState()
           .arm(new AgentFault(id, a.node(), a.task(), a.exitCode(), a.hangs(), a.reason(), times));
       if (monitor) {

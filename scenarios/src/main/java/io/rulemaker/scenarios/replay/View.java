@@ -46,40 +46,15 @@ final class View {
     Map<String, List<String>> resources = new LinkedHashMap<>();
     for (Element top : CibQueries.section(cib, "resources").children()) {
       if (!top.is("template")) {
-        resources.put(top.id(), primitives(top));
+        resources.put(top.id(), top.descendants("primitive").stream().map(Element::id).toList());
       }
     }
     return resources;
   }
 
-  /**
-   * Returns the ids of the primitives in a resource, which may be nested. Returns the given id if
-   * the resource is unknown.
-   */
-  static List<String> primitives(Element cib, String resource) {
-    return find(cib, resource)
-        .map(View::primitives)
-        .filter(ids -> !ids.isEmpty())
-        .findFirst()
-        .orElse(List.of(resource));
-  }
-
-  /**
-   * Returns whether a resource is configured, either at the top level or nested in another
-   * resource.
-   */
-  static boolean isConfigured(Element cib, String resource) {
-    return find(cib, resource).findAny().isPresent();
-  }
-
-  private static Stream<Element> find(Element cib, String id) {
-    return CibQueries.section(cib, "resources")
-        .findAll(element -> id.equals(element.id()))
-        .stream();
-  }
-
-  private static List<String> primitives(Element resource) {
-    return resource.descendants("primitive").stream().map(Element::id).toList();
+  /** Returns the observed cluster. */
+  Cluster cluster() {
+    return cluster;
   }
 
   /** Returns the nodes on which each service runs according to the cluster status. */

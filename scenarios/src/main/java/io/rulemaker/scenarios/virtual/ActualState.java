@@ -83,6 +83,9 @@ public final class ActualState {
           return OperationResult.done(ExitCode.NOT_RUNNING);
         }
         put(request, request.is(Task.PROMOTE) ? Service.PROMOTED : Service.RUNNING);
+        if (request.is(Task.PROMOTE)) {
+          checkPromoted(request);
+        }
       }
       case MIGRATE_FROM -> {
         remove(request.meta().getOrDefault("migrate_source", ""), request.resource());
@@ -161,6 +164,23 @@ public final class ActualState {
       }
     }
     put(request, Service.RUNNING);
+  }
+
+  /** Records a violation if a clone has more promoted instances than it allows. */
+  private void checkPromoted(OperationRequest request) {
+    String resource = InstanceIds.stripInstanceNumber(request.resource());
+    Set<String> others = promotedNodesOf(resource);
+    others.remove(request.node());
+    if (others.size() >= Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"))) {
+      violations.add(
+          "%s was promoted on %s while it was promoted on %s"
+              .formatted(resource, request.node(), String.join(", ", others)));
+    }
+  }
+
+  /** Returns whether a violation is about a resource that is active on too many nodes. */
+  public static boolean isSplitBrain(String violation) {
+    return violation.contains(" while it was ");
   }
 
   private void put(OperationRequest request, Service service) {

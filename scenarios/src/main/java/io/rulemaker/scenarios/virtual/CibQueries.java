@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Reads options, nodes and resources from the CIB of a simulated cluster. */
 public final class CibQueries {
@@ -67,6 +68,27 @@ public final class CibQueries {
         .filter(primitive -> !isFenceDevice(primitive) && !isConnection(primitive))
         .map(Element::id)
         .toList();
+  }
+
+  /**
+   * Returns the ids of the primitives in a resource, which may be nested. Returns the given id if
+   * the resource is unknown.
+   */
+  public static List<String> primitives(Element cib, String resource) {
+    return find(cib, resource)
+        .map(found -> found.descendants("primitive").stream().map(Element::id).toList())
+        .filter(ids -> !ids.isEmpty())
+        .findFirst()
+        .orElse(List.of(resource));
+  }
+
+  /** Returns whether a resource is configured, at the top level or in another resource. */
+  public static boolean isConfigured(Element cib, String resource) {
+    return find(cib, resource).findAny().isPresent();
+  }
+
+  private static Stream<Element> find(Element cib, String id) {
+    return section(cib, "resources").findAll(element -> id.equals(element.id())).stream();
   }
 
   private static boolean isFenceDevice(Element resource) {

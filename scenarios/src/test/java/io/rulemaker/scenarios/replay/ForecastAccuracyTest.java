@@ -29,6 +29,7 @@ import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.LoseNodes;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -290,8 +291,10 @@ class ForecastAccuracyTest {
             "cluster",
             List.of(),
             List.of(),
+            List.of(),
             new Scenario.Quorum(votes.twoNode(), votes.waitForAll(), false, null),
             Timing.USUAL,
+            List.of(),
             List.of(new Step(1, null, actions, List.of()))),
         observed);
     return observed;
@@ -365,7 +368,7 @@ class ForecastAccuracyTest {
       String name = service.split(" ")[0];
       return after.stream()
           .filter(each -> each.remark().startsWith("the cluster reports it on"))
-          .filter(each -> View.primitives(cib, each.resource()).contains(name))
+          .filter(each -> CibQueries.primitives(cib, each.resource()).contains(name))
           .anyMatch(
               each ->
                   each.promoted().isEmpty() && (each.nodes().isEmpty() || service.contains(" ")));

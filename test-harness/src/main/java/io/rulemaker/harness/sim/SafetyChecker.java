@@ -251,7 +251,7 @@ class SafetyChecker implements Watcher {
     }
   }
 
-  /** Records the result of an agent call and checks the number of promoted instances. */
+  /** Records the result of an agent call. */
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
     boolean stopped = request.is(Task.STOP) && result.exitCode() == ExitCode.OK;
@@ -265,18 +265,6 @@ class SafetyChecker implements Watcher {
     // A failed probe also makes a resource count as active.
     if (request.probes() && !notThere) {
       lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>()).add(node);
-    }
-    if (request.is(Task.PROMOTE)) {
-      checkPromoted(request);
-    }
-  }
-
-  private void checkPromoted(OperationRequest request) {
-    int max = Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"));
-    String name = primitive(request);
-    Set<String> nodes = actualState.promotedNodesOf(name);
-    if (nodes.size() > max && shouldEnforceSafety()) {
-      throw new InvariantViolation(name + " is promoted on " + nodes);
     }
   }
 

@@ -1,0 +1,47 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.scenarios.explore.Explorer;
+import java.util.concurrent.TimeUnit;
+
+/** Enforces the limits of a fault search, and reports its progress on standard error. */
+final class ExploreProgress implements Explorer.Progress {
+  private static final long INTERVAL_MS = 5_000;
+
+  private final Console console;
+  private final int maxRuns;
+  private final long maxMs;
+  private final long startNs = System.nanoTime();
+  private long nextReportMs;
+
+  /** Starts the clock. A limit is absent if it has the maximum value of its type. */
+  ExploreProgress(Console console, int maxRuns, long maxMs) {
+    this.console = console;
+    this.maxRuns = maxRuns;
+    this.maxMs = maxMs;
+  }
+
+  @Override
+  public boolean continues(int completedRuns, int findings) {
+    long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    // A search without any run would pass without having tested anything.
+    if (completedRuns >= maxRuns || (completedRuns > 0 && elapsedMs >= maxMs)) {
+      return false;
+    }
+    if (elapsedMs >= nextReportMs) {
+      nextReportMs = elapsedMs + INTERVAL_MS;
+      String of = maxRuns == Integer.MAX_VALUE ? "" : " of " + maxRuns;
+      console.error(
+          "Run %s%s (%s s elapsed, failures: %s)"
+              .formatted(completedRuns + 1, of, elapsedMs / 1000, findings));
+    }
+    return true;
+  }
+
+  @Override
+  public void shrinking(int run, String expected, int steps) {
+    if (steps > 0) {
+      console.error("Run %s violates '%s' in step %s; shrinking".formatted(run, expected, steps));
+    }
+  }
+}

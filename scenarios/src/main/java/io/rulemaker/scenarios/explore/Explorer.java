@@ -1,0 +1,207 @@
+package io.rulemaker.scenarios.explore;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.invariant.ConvergedState;
+import io.rulemaker.scenarios.invariant.Violation;
+import io.rulemaker.scenarios.replay.ScenarioInput;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Searches for sequences of faults that violate an invariant, and shrinks the first failure of each
+ * invariant. The same input and options give the same runs and findings.
+ */
+public final class Explorer {
+
+  /**
+   * The options of a search.
+   *
+   * @param faults the kinds of faults to inject
+   * @param steps the number of random steps in a run
+   * @param maxDown the number of nodes that may be impaired at once, or null for a minority
+   */
+  public record Options(long seed, Set<Fault> faults, int steps, Integer maxDown) {}
+
+  /** Follows a search and decides when it ends. */
+  public interface Progress {
+    /** Called before each run. Returns whether the search continues. */
+    boolean continues(int completedRuns, int findings);
+
+    /** Called before the steps of a new failure are shrunk. */
+    default void shrinking(int run, String expected, int steps) {}
+  }
+
+  /**
+   * The result of a search.
+   *
+   * @param runs the number of random runs; 0 if the starting point itself fails
+   * @param steps the number of steps in those runs
+   * @param maxDown the number of nodes that could be impaired at once
+   * @param attributes the node attributes that the search could change
+   * @param intendedOutages the services that policies kept down on purpose, with the number of runs
+   * @param neverRan the enabled services that ran in no run, and so were not tested
+   */
+  public record Result(
+      int runs,
+      int steps,
+      int maxDown,
+      Set<String> attributes,
+      List<Finding> findings,
+      Map<String, Integer> intendedOutages,
+      Set<String> neverRan) {}
+
+  private final StartingPoint start;
+  private final Scenario scenario;
+  private final PolicySet policies;
+  private final List<PolicySource> sources;
+  private final Options options;
+  private final Progress progress;
+  private final SearchSpace space;
+  private final Map<String, Finding> findings = new LinkedHashMap<>();
+
+  /**
+   * Creates a search that uses the given policies in place of those of the starting point.
+   *
+   * @throws ScenarioException if the cluster is invalid, or no fault applies to it
+   */
+  public Explorer(StartingPoint start, PolicySet policies, Options options, Progress progress)
+      throws ScenarioException {
+    this.start = start;
+    this.scenario = start.scenario();
+    this.policies = policies;
+    this.sources = policies.user().map(UserPolicies::sources).orElse(List.of());
+    this.options = options;
+    this.progress = progress;
+    this.space = space();
+  }
+
+  /**
+   * Runs the search.
+   *
+   * @throws ScenarioException if an invariant names something unknown, or a given step is
+   *     impossible
+   */
+  public Result search() throws ScenarioException {
+    Run baseline = runOf(start.steps()).on(scenario, policies);
+    record(baseline, 0);
+    Set<String> neverRan = new TreeSet<>(baseline.neverRan());
+    Map<String, Integer> intended = new TreeMap<>();
+    RandomChoices seeds = new RandomChoices(options.seed());
+    int runs = 0;
+    int steps = 0;
+    while (baseline.failure().isEmpty() && progress.continues(runs, findings.size())) {
+      Run run = randomRun(seeds.split());
+      attempt(run);
+      record(run, ++runs);
+      steps += run.steps().size();
+      run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
+      neverRan.retainAll(run.neverRan());
+    }
+    Set<String> attributes =
+        space.faults().contains(Fault.ATTRIBUTE) ? space.attributes().keySet() : Set.of();
+    return new Result(
+        runs,
+        steps,
+        space.maxDown(),
+        attributes,
+        List.copyOf(findings.values()),
+        intended,
+        runs == 0 ? Set.of() : neverRan);
+  }
+
+  private SearchSpace space() throws ScenarioException {
+    Element cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster());
+    if (CibQueries.section(cib, "nodes").children("node").isEmpty()) {
+      throw new ScenarioException(
+          "The cluster has no nodes; add a line such as 'node 1: n1' for each member.", null);
+    }
+    SearchSpace choices = SearchSpace.of(options, cib, sources, scenario.invariants());
+    if (choices.faults().isEmpty()) {
+      throw new ScenarioException(
+          "None of the selected faults applies to this cluster; select more faults.", null);
+    }
+    return choices;
+  }
+
+  private Run randomRun(RandomChoices random) {
+    Impairments impairments = new Impairments(space.maxDown());
+    RandomSteps generator = new RandomSteps(random, space, impairments);
+    Iterator<ObjectNode> given = start.steps().iterator();
+    return limited(
+        impairments, state -> given.hasNext() ? Optional.of(given.next()) : generator.next(state));
+  }
+
+  private Run runOf(List<ObjectNode> steps) {
+    Iterator<ObjectNode> remaining = steps.iterator();
+    return limited(
+        new Impairments(space.maxDown()),
+        state -> remaining.hasNext() ? Optional.of(remaining.next()) : Optional.empty());
+  }
+
+  /**
+   * Returns a run that ends before a step that would impair too many nodes. Otherwise, shrinking
+   * could remove a repair and turn a subtle outage into a trivial one. The user's steps are exempt.
+   */
+  private Run limited(
+      Impairments impairments, Function<ConvergedState, Optional<ObjectNode>> source) {
+    return new Run(
+        state -> {
+          Optional<ObjectNode> next =
+              source
+                  .apply(state)
+                  .filter(step -> start.steps().contains(step) || impairments.admit(step, state));
+          next.ifPresent(impairments::record);
+          return next;
+        });
+  }
+
+  /** Runs steps, of which one may turn out to be impossible. Returns false in that case. */
+  private boolean attempt(Run run) {
+    try {
+      run.on(scenario, policies);
+      return true;
+    } catch (ScenarioException impossibleStep) {
+      return false;
+    }
+  }
+
+  private void record(Run run, int number) throws ScenarioException {
+    String expected = run.failure().map(Violation::expected).orElse(null);
+    if (expected == null || findings.containsKey(expected)) {
+      return;
+    }
+    progress.shrinking(number, expected, run.steps().size());
+    List<ObjectNode> steps =
+        new Shrinker(space.faults(), fewer -> reproduce(fewer, expected)).shrink(run.steps());
+    String actual = runOf(steps).on(scenario, policies).failure().orElseThrow().actual();
+    List<String> lines = new ArrayList<>();
+    steps.forEach(step -> lines.add(YamlTree.block(step, "").stripTrailing()));
+    String text =
+        "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
+            + start.write(expected, sources, steps);
+    findings.put(expected, new Finding(expected, actual, number, lines, text));
+  }
+
+  private Optional<List<ObjectNode>> reproduce(List<ObjectNode> steps, String expected) {
+    Run run = runOf(steps);
+    return attempt(run)
+        ? run.failure().filter(each -> each.expected().equals(expected)).map(each -> run.steps())
+        : Optional.empty();
+  }
+}

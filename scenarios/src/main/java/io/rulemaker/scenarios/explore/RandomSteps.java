@@ -1,0 +1,248 @@
+package io.rulemaker.scenarios.explore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scenarios.invariant.ConvergedState;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Generates the steps of one run, each of which is possible in the cluster's current state.
+ *
+ * <p>A run uses a random subset of the faults ("swarm testing"), which makes long sequences of
+ * related faults far more likely than a uniform choice would.
+ */
+final class RandomSteps {
+  private static final List<String> WAITS =
+      List.of("10s", "10s", "30s", "1m", "1m", "2m", "5m", "16m");
+  private static final int MAX_ATTEMPTS = 20;
+
+  private final RandomChoices random;
+  private final SearchSpace space;
+  private final List<Fault> faults;
+
+  private final Impairments impairments;
+  private ConvergedState state;
+  private int count;
+
+  RandomSteps(RandomChoices random, SearchSpace space, Impairments impairments) {
+    this.impairments = impairments;
+    this.random = random;
+    this.space = space;
+    List<Fault> some = space.faults().stream().filter(fault -> random.percent(55)).toList();
+    this.faults = some.isEmpty() ? space.faults() : some;
+  }
+
+  /** Returns the next step, or empty at the end of the run. */
+  Optional<ObjectNode> next(ConvergedState current) {
+    state = current;
+    count++;
+    if (count > space.steps()) {
+      return Optional.empty();
+    }
+    if (count == space.steps() && count > 1 && space.faults().contains(Fault.WAIT)) {
+      // Show whether the last outage ends in time, and whether the cluster then stays idle.
+      return Optional.of(step().put("wait", random.percent(2) ? "50m" : space.finalWait()));
+    }
+    if (count == 1 && space.readsTime() && up().equals(state.members()) && random.percent(75)) {
+      return Optional.of(age());
+    }
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      ObjectNode step = random.percent(35) ? repair() : fault(random.pick(faults));
+      if (step != null) {
+        return Optional.of(step);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Lets the new cluster age. Setting all clocks forward costs far less than simulating the
+   * heartbeats of a long wait, and reaches any time of the week.
+   */
+  private ObjectNode age() {
+    ObjectNode step = step();
+    ObjectNode clock = step.putObject("clock-step").set("node", names(up()));
+    clock.put("forward", (space.readsCalendar() ? random.between(1, 7 * 24) : 1) + "h");
+    return step;
+  }
+
+  /** Returns a step with the given fault, or null if the fault is not possible now. */
+  private ObjectNode fault(Fault fault) {
+    return switch (fault) {
+      case POWER_LOSS -> onNodes("node-lost", victims());
+      case REBOOT -> random.percent(30) ? onNodes("node-leaves", victim()) : rollingReboot();
+      case PARTITION -> partition();
+      case STANDBY ->
+          onNodes("standby", victim().stream().filter(n -> !state.isStandby(n)).toList());
+      case SERVICE_FAILURE -> serviceFailure();
+      case OPERATION_FAILURE -> operationFailure();
+      case ATTRIBUTE -> attribute();
+      case WAIT -> step().put("wait", random.pick(WAITS));
+    };
+  }
+
+  private ObjectNode rollingReboot() {
+    List<String> nodes = shuffled(up().stream().filter(n -> isAffordable(List.of(n))).toList());
+    int most = Math.max(1, nodes.size() - 1);
+    int size = random.percent(50) ? most : random.between(1, most + 1);
+    return onNodes("node-reboots", nodes.subList(0, Math.min(size, nodes.size())));
+  }
+
+  private ObjectNode partition() {
+    List<String> nodes = victims();
+    List<String> others = up().stream().filter(node -> !nodes.contains(node)).toList();
+    if (nodes.isEmpty() || others.isEmpty()) {
+      return null;
+    }
+    if (others.size() == 1 || random.percent(75)) {
+      return onNodes("cut", nodes);
+    }
+    ObjectNode step = step();
+    step.putObject("cut").put("to", random.pick(others)).set("from", names(nodes));
+    return step;
+  }
+
+  private ObjectNode serviceFailure() {
+    ObjectNode instance = runningOn(up());
+    if (instance != null && random.percent(30)) {
+      instance.put("rc", ExitCode.ERROR);
+    }
+    return instance == null ? null : step().set("service-fails", instance);
+  }
+
+  /** Makes an operation fail once, and makes the service fail so that the operation is needed. */
+  private ObjectNode operationFailure() {
+    ObjectNode instance = runningOn(victim());
+    if (instance == null) {
+      return null;
+    }
+    String node = instance.get("node").asText();
+    boolean promoted =
+        state.actual().promotedNodesOf(instance.get("resource").asText()).contains(node);
+    List<String> operations =
+        promoted ? List.of("start", "stop", "promote", "demote") : List.of("start", "stop");
+    ObjectNode failure =
+        instance.deepCopy().put("operation", random.pick(operations)).put("times", 1);
+    ObjectNode step =
+        step().set(random.percent(25) ? "operation-hangs" : "operation-fails", failure);
+    return step.set("service-fails", instance.put("rc", ExitCode.ERROR));
+  }
+
+  /** Picks a service that runs on one of the nodes. Returns null if there is none. */
+  private ObjectNode runningOn(List<String> nodes) {
+    List<ObjectNode> instances = new ArrayList<>();
+    for (String service : CibQueries.services(state.observed().cib)) {
+      state.actual().nodesOf(service).stream()
+          .filter(nodes::contains)
+          .forEach(node -> instances.add(step().put("resource", service).put("node", node)));
+    }
+    return instances.isEmpty() ? null : random.pick(instances);
+  }
+
+  private ObjectNode attribute() {
+    if (space.attributes().isEmpty() || up().isEmpty()) {
+      return null;
+    }
+    Map.Entry<String, Set<String>> attribute =
+        random.pick(List.copyOf(space.attributes().entrySet()));
+    String name = attribute.getKey();
+    String node = random.pick(up());
+    ObjectNode change = step().put("node", node).put("name", name);
+    if (random.percent(70) && !attribute.getValue().isEmpty()) {
+      change.put("value", random.pick(List.copyOf(attribute.getValue())));
+    } else if (random.percent(50)) {
+      change.put("value", "unknown");
+    }
+    if (change.path("value").asText().equals(Objects.toString(state.attribute(node, name), ""))) {
+      return null;
+    }
+    // A transient value would hide a change of the permanent one.
+    boolean isTransient =
+        StatusDocument.stateOf(state.observed().cib, node)
+            .map(status -> StatusDocument.transientAttribute(status, name))
+            .isPresent();
+    return step().set(isTransient ? "attribute" : "node-attribute", change);
+  }
+
+  /** Returns a step that undoes a fault, or null if there is nothing to repair. */
+  private ObjectNode repair() {
+    List<ObjectNode> repairs = new ArrayList<>();
+    for (String node : state.members()) {
+      if (!state.isUp(node)) {
+        repairs.add(step().put("node-joined", node));
+      } else if (state.isStandby(node)) {
+        repairs.add(step().put("online", node));
+      }
+    }
+    if (state.virtual().network().isCut()) {
+      repairs.add(step().put("heal", "all"));
+    }
+    if (state.members().stream().anyMatch(node -> impairments.isFaulty(node, state))) {
+      repairs.add(step().put("repair", "all").put("cleanup", "all"));
+    }
+    return repairs.isEmpty() ? null : random.pick(repairs);
+  }
+
+  /** Picks a node that may fail within the limit. Returns an empty list if there is none. */
+  private List<String> victim() {
+    List<String> nodes = up().stream().filter(node -> isAffordable(List.of(node))).toList();
+    return nodes.isEmpty() ? List.of() : List.of(random.pick(nodes));
+  }
+
+  /** Picks one node, or sometimes several, that may fail together within the limit. */
+  private List<String> victims() {
+    List<String> nodes = new ArrayList<>();
+    for (String node : shuffled(up())) {
+      nodes.add(node);
+      if (!isAffordable(nodes)) {
+        nodes.remove(node);
+      } else if (random.percent(60)) {
+        break;
+      }
+    }
+    return nodes;
+  }
+
+  private boolean isAffordable(List<String> nodes) {
+    return impairments.admit(nodes, state);
+  }
+
+  private List<String> up() {
+    return state.members().stream().filter(state::isUp).toList();
+  }
+
+  private List<String> shuffled(List<String> nodes) {
+    List<String> copy = new ArrayList<>(nodes);
+    for (int i = copy.size() - 1; i > 0; i--) {
+      Collections.swap(copy, i, random.between(0, i));
+    }
+    return copy;
+  }
+
+  private static ObjectNode onNodes(String event, List<String> nodes) {
+    return nodes.isEmpty() ? null : step().set(event, names(nodes));
+  }
+
+  /** Returns one name, or a list of several. */
+  static JsonNode names(List<String> nodes) {
+    ArrayNode list = JsonNodeFactory.instance.arrayNode();
+    nodes.forEach(list::add);
+    return nodes.size() == 1 ? list.get(0) : list;
+  }
+
+  private static ObjectNode step() {
+    return JsonNodeFactory.instance.objectNode();
+  }
+}

@@ -1,0 +1,58 @@
+package io.rulemaker.scenarios.explore;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.Invariant;
+import io.rulemaker.scenarios.invariant.NodeAttributes;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The choices that a run has.
+ *
+ * @param steps the number of random steps in a run
+ * @param maxDown the number of nodes that may be impaired at the same time
+ * @param attributes the node attributes to change, with their candidate values
+ * @param readsTime whether decisions may depend on how long the cluster has been running
+ * @param readsCalendar whether decisions may depend on the time of day or the day of the week
+ * @param finalWait a duration that exceeds every limit on downtime
+ */
+record SearchSpace(
+    List<Fault> faults,
+    int steps,
+    int maxDown,
+    Map<String, Set<String>> attributes,
+    boolean readsTime,
+    boolean readsCalendar,
+    String finalWait) {
+
+  static SearchSpace of(
+      Explorer.Options options, Element cib, List<PolicySource> policies, List<Invariant> all) {
+    long members =
+        CibQueries.section(cib, "nodes").children("node").stream()
+            .filter(node -> !"remote".equals(node.get("type")))
+            .count();
+    Map<String, Set<String>> attributes = NodeAttributes.readBy(policies, cib);
+    boolean readsCalendar =
+        !cib.descendants("date_expression").isEmpty()
+            || policies.stream().anyMatch(policy -> policy.text().contains("DecisionTime"));
+    long longestMs =
+        all.stream()
+            .mapToLong(each -> each instanceof Invariant.MaxDowntime max ? max.limitMs() : 0)
+            .max()
+            .orElse(0);
+    return new SearchSpace(
+        options.faults().stream()
+            .filter(fault -> fault != Fault.ATTRIBUTE || !attributes.isEmpty())
+            .sorted()
+            .toList(),
+        options.steps(),
+        options.maxDown() != null ? options.maxDown() : (int) Math.max(1, (members - 1) / 2),
+        attributes,
+        options.faults().contains(Fault.WAIT) && (readsCalendar || !policies.isEmpty()),
+        readsCalendar,
+        (longestMs / 1000 + 1) + "s");
+  }
+}

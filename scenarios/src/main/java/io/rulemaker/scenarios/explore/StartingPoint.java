@@ -1,0 +1,152 @@
+package io.rulemaker.scenarios.explore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.Invariant;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.Scenario.Step;
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.ScenarioReader;
+import io.rulemaker.scenarios.replay.ScenarioInput;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What every run of a search has in common: a cluster, its invariants, and the steps that precede
+ * the random ones. It is kept as a scenario document that refers to no other file.
+ */
+public final class StartingPoint {
+  private static final String INVARIANTS = "invariants";
+  private static final String DEFAULTS = "{no-oscillation: true, no-needless-outage: true}";
+
+  private final Path file;
+  private final ObjectNode settings;
+  private final List<ObjectNode> steps = new ArrayList<>();
+  private final Scenario scenario;
+
+  /** The invariants of a search, in the syntax of a scenario's {@code invariants} key. */
+  public record Invariants(String file, YamlFile yaml) {}
+
+  private StartingPoint(Path file, ObjectNode document, Scenario original, Invariants given)
+      throws YamlException, ScenarioException {
+    this.file = file;
+    this.settings = document;
+    for (JsonNode step : document.path("steps")) {
+      addStep((ObjectNode) step);
+    }
+    document.remove(List.of("title", "policies", "inline-policies", "steps"));
+    List<Invariant> invariants = invariants(original, given);
+    List<Step> actions =
+        original.steps().stream()
+            .filter(step -> !step.actions().isEmpty())
+            .map(step -> new Step(step.line(), step.name(), step.actions(), List.of()))
+            .toList();
+    this.scenario = original.with(invariants, actions);
+  }
+
+  /**
+   * Starts from a cluster.
+   *
+   * @param invariants the invariants, or null for the defaults
+   */
+  public static StartingPoint ofCluster(Element cib, Invariants invariants)
+      throws YamlException, ScenarioException {
+    Path name = Path.of("cluster");
+    ObjectNode document = JsonNodeFactory.instance.objectNode().put("cluster", text(cib));
+    YamlFile yaml = new YamlFile(name.toString(), new YamlTree(document).text());
+    return new StartingPoint(name, document, ScenarioReader.bind(name, yaml), invariants);
+  }
+
+  /**
+   * Starts from the state after the steps of a scenario. Its expectations are not checked.
+   *
+   * @param invariants the invariants, or null for those of the scenario or the defaults
+   */
+  public static StartingPoint ofScenario(Path file, Invariants invariants)
+      throws YamlException, ScenarioException {
+    YamlFile yaml = YamlFile.read(file);
+    Scenario scenario = ScenarioReader.bind(file, yaml);
+    if (invariants != null && yaml.has("/" + INVARIANTS)) {
+      throw yaml.invalid("/" + INVARIANTS, "conflicts with --invariants; specify only one");
+    }
+    ObjectNode document = (ObjectNode) yaml.bind(YamlTree.class).root();
+    if (scenario.cluster() == null) {
+      document.put("cluster", text(ScenarioInput.cib(scenario.clusterName(), null)));
+    }
+    if (document.path("steps").isObject()) {
+      document.set("steps", document.arrayNode().add(document.get("steps")));
+    }
+    return new StartingPoint(file, document, scenario, invariants);
+  }
+
+  private void addStep(ObjectNode step) throws ScenarioException {
+    step.remove(List.of("step", "expect"));
+    String configuration = step.path("configure").asText();
+    if (step.has("configure") && !ScenarioReader.isDocument(configuration)) {
+      Path other = file.toAbsolutePath().resolveSibling(configuration);
+      step.put("configure", text(ScenarioInput.cib(other.toString(), null)));
+    }
+    if (!step.isEmpty()) {
+      steps.add(step);
+    }
+  }
+
+  private List<Invariant> invariants(Scenario original, Invariants given) throws YamlException {
+    if (settings.path(INVARIANTS).isObject()) {
+      return original.invariants();
+    }
+    Invariants chosen =
+        given != null ? given : new Invariants("defaults", new YamlFile("defaults", DEFAULTS));
+    List<Invariant> invariants = ScenarioReader.bindInvariants(chosen.file(), chosen.yaml());
+    settings.set(INVARIANTS, chosen.yaml().bind(YamlTree.class).root());
+    return invariants;
+  }
+
+  /**
+   * Formats a cluster in crmsh syntax, or as XML if it has a status or a time to resume from. The
+   * policies are written separately, and integrations are not simulated.
+   */
+  private static String text(Element original) {
+    Element cib = original.copy();
+    Element configuration = cib.getOrCreateChild("configuration");
+    configuration.removeChildren(section -> section.is("policies") || section.is("integrations"));
+    boolean resumes = !StatusDocument.statesOf(cib).isEmpty() || cib.has("execution-date");
+    return resumes ? CibWriter.write(cib) : new CrmshPrinter(configuration).all();
+  }
+
+  /** Returns the scenario that precedes the random steps. */
+  public Scenario scenario() {
+    return scenario;
+  }
+
+  /** Returns the steps of {@link #scenario} as they are written. */
+  List<ObjectNode> steps() {
+    return steps;
+  }
+
+  /** Returns the text of a self-contained scenario file with the given steps. */
+  String write(String title, List<PolicySource> policies, List<ObjectNode> allSteps) {
+    ObjectNode document = settings.objectNode().put("title", title);
+    // The steps come first, because they are short and are what the reader looks for.
+    if (!allSteps.isEmpty()) {
+      document.putArray("steps").addAll(allSteps);
+    }
+    document.set(INVARIANTS, settings.get(INVARIANTS));
+    document.setAll(settings);
+    for (PolicySource policy : policies) {
+      ObjectNode inline = document.withObjectProperty("inline-policies");
+      String name = Path.of(policy.file()).getFileName().toString();
+      inline.put(inline.has(name) ? policy.file() : name, policy.text());
+    }
+    return new YamlTree(document).text();
+  }
+}

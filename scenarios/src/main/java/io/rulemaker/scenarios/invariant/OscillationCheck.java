@@ -1,0 +1,72 @@
+package io.rulemaker.scenarios.invariant;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.scenarios.Invariant.NoOscillation;
+import io.rulemaker.scenarios.virtual.VirtualTime;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Detects policies that the cluster disables, and services that keep moving while nothing happens.
+ * The cluster's own guard simulates decisions with the clock stopped, so it misses moves that are
+ * driven by time.
+ */
+final class OscillationCheck implements Watcher {
+  /** A service that returns to a node less often than this follows a schedule. */
+  private static final long PERIOD_MS = 3_600_000;
+
+  private final NoOscillation invariant;
+  private final VirtualTime time;
+  private final Map<String, Long> lastStartMs = new HashMap<>();
+  private final Map<String, Violation> violations = new LinkedHashMap<>();
+  private boolean onlyWaiting;
+
+  OscillationCheck(NoOscillation invariant, VirtualTime time) {
+    this.invariant = invariant;
+    this.time = time;
+  }
+
+  /** Begins a step. Repeated starts count only in a step that does nothing but wait. */
+  void begin(boolean waits) {
+    onlyWaiting = waits;
+    lastStartMs.clear();
+  }
+
+  @Override
+  public void stepped(String node, MemberInput input) {
+    if (input instanceof MemberInput.DecisionFailed failed) {
+      violated("no policy oscillates or is disabled", failed.reason());
+    }
+  }
+
+  @Override
+  public void called(String node, OperationRequest request) {
+    boolean arrives =
+        request.is(Task.START) || request.is(Task.PROMOTE) || request.is(Task.MIGRATE_FROM);
+    if (onlyWaiting && arrives) {
+      String action = request.task() + " " + request.resource() + " on " + node;
+      Long previousMs = lastStartMs.put(action, time.nowMs());
+      if (previousMs != null && time.nowMs() - previousMs < PERIOD_MS) {
+        long seconds = (time.nowMs() - previousMs) / 1000;
+        violated("no oscillation", action + " was repeated after " + seconds + " s of waiting");
+      }
+    }
+  }
+
+  private void violated(String expected, String actual) {
+    violations.putIfAbsent(expected, new Violation(invariant.source().line(), expected, actual));
+  }
+
+  /** Returns and clears the violations since the previous call. */
+  List<Violation> drain() {
+    List<Violation> found = new ArrayList<>(violations.values());
+    violations.clear();
+    return found;
+  }
+}

@@ -1,0 +1,69 @@
+package io.rulemaker.scenarios.replay;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.TimeoutCheck;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Loads the configuration and the policies that a scenario refers to. */
+public final class ScenarioInput {
+  private ScenarioInput() {}
+
+  /**
+   * Loads a configuration and upgrades its schema. Parses {@code inline}, or reads the file {@code
+   * name} if {@code inline} is null.
+   */
+  public static Element cib(String name, String inline) throws ScenarioException {
+    try {
+      Element document =
+          inline == null
+              ? ClusterReader.read(Path.of(name), Status.NONE)
+              : ClusterReader.parse(inline, name, Status.NONE);
+      SchemaUpgrade.upgrade(document, notice -> {});
+      List<String> errors = TimeoutCheck.errors(document, FailureTimeout.MIN_MS);
+      if (!errors.isEmpty()) {
+        throw new ScenarioException(name + ": " + errors.get(0), null);
+      }
+      return document;
+    } catch (CibException e) {
+      String message = e.getMessage();
+      throw new ScenarioException(message.contains(name) ? message : name + ": " + message, e);
+    }
+  }
+
+  /** Returns the built-in policies together with those of a scenario. */
+  public static PolicySet policies(Scenario scenario) throws ScenarioException {
+    List<PolicySource> sources = sources(scenario);
+    try {
+      return sources.isEmpty()
+          ? PolicySet.builtIn()
+          : PolicySet.builtIn().with(UserPolicies.compile(sources));
+    } catch (PolicyException e) {
+      throw new ScenarioException(String.join("\n", e.problems()), e);
+    }
+  }
+
+  /** Reads the user policies of a scenario without compiling them. */
+  public static List<PolicySource> sources(Scenario scenario) throws ScenarioException {
+    try {
+      List<Path> paths = scenario.policies().stream().map(Path::of).toList();
+      List<PolicySource> sources = new ArrayList<>(PolicySource.read(paths));
+      sources.addAll(scenario.inlinePolicies());
+      return sources;
+    } catch (PolicyException e) {
+      throw new ScenarioException(String.join("\n", e.problems()), e);
+    }
+  }
+}
