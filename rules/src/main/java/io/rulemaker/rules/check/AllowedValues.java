@@ -3,6 +3,7 @@ package io.rulemaker.rules.check;
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.rules.event.OperationFailed;
 import io.rulemaker.rules.observe.FailureReaction;
 import io.rulemaker.rules.observe.QuorumPosture;
 import io.rulemaker.rules.observe.Requirement;
@@ -75,6 +76,11 @@ public final class AllowedValues {
               List.of("nothing", "quorum", "fencing", "unfencing")));
 
   private AllowedValues() {}
+
+  /** Returns the values that a string field of a fact can have, or null if it can have any. */
+  static List<String> ofField(Class<?> fact, String field) {
+    return fact == OperationFailed.class && field.equals("operation") ? OPERATIONS : null;
+  }
 
   /** Returns the lookup key for a parameter of a conclusion type. */
   public static String key(Class<?> conclusion, String parameter) {

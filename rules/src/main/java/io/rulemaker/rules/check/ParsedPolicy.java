@@ -2,6 +2,7 @@ package io.rulemaker.rules.check;
 
 import com.github.javaparser.ast.DataKey;
 import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.expr.Expression;
 import java.util.List;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.PackageDescr;
@@ -11,12 +12,12 @@ import org.drools.drl.ast.descr.PackageDescr;
  *
  * @param text the DRL source that was parsed
  * @param descriptor the tree of the DRL parser, which keeps embedded code as text
- * @param code the parsed form of that code. Annotation values, rule attributes, window parameters
- *     and the arguments of enum constants are only in the descriptor.
+ * @param code the parsed form of that code. Annotation values, rule attributes, window parameters,
+ *     inline accumulate code and the arguments of enum constants are only in the descriptor.
  */
 public record ParsedPolicy(String text, PackageDescr descriptor, List<Code> code) {
-  /** Holds the file line of a code fragment's first line, on the root of its tree. */
-  static final DataKey<Integer> FIRST_LINE = new DataKey<>() {};
+  static final DataKey<Span> SPAN = new DataKey<>() {};
+  static final DataKey<Type> TYPE = new DataKey<>() {};
 
   /**
    * A constraint, expression or block in a policy.
@@ -27,13 +28,30 @@ public record ParsedPolicy(String text, PackageDescr descriptor, List<Code> code
    */
   public record Code(BaseDescr owner, String text, Node tree) {}
 
+  /**
+   * The position of a node.
+   *
+   * @param start the offset of its first character in {@link Code#text}
+   * @param end the offset after its last character
+   * @param line the 1-based line of its first character in the file
+   */
+  public record Span(int start, int end, int line) {}
+
+  /** Returns the position of a node in one of the {@link #code} trees. */
+  public static Span span(Node node) {
+    return node.getData(SPAN);
+  }
+
   /** Returns the 1-based file line of a node in one of the {@link #code} trees. */
   public static int line(Node node) {
-    int first = node.findRootNode().findData(FIRST_LINE).orElse(1);
-    Node located = node;
-    while (located.getBegin().isEmpty() && located.getParentNode().isPresent()) {
-      located = located.getParentNode().get();
-    }
-    return first + located.getBegin().map(begin -> begin.line - 1).orElse(0);
+    return node.findData(SPAN).map(Span::line).orElse(1);
+  }
+
+  /**
+   * Returns the type that the checker inferred for an expression: {@code Number} for all numeric
+   * types, and {@code Object} if the type is unknown or declared in the policy.
+   */
+  public static Class<?> type(Expression expression) {
+    return Expressions.type(expression).raw();
   }
 }

@@ -1,17 +1,291 @@
 package io.rulemaker.rules.check;
 
+import io.rulemaker.rules.check.PolicySummary.Reference;
+import io.rulemaker.rules.check.PolicySummary.Rule;
+import io.rulemaker.rules.check.RuleAnalysis.Insertion;
+import io.rulemaker.rules.check.RuleAnalysis.Match;
+import io.rulemaker.rules.check.Scope.Variable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.drools.drl.ast.descr.FunctionDescr;
+import org.drools.drl.ast.descr.PackageDescr;
+import org.drools.drl.ast.descr.RuleDescr;
 
-/** Finds the mistakes in user policies, without compiling or running them. */
+/** Finds the mistakes in one user policy, without compiling or running it. */
 public final class PolicyChecker {
-  private PolicyChecker() {}
+  /** The package of a file that declares none. */
+  private static final String DEFAULT_PACKAGE = "policies";
+
+  private static final List<String> FIRING_ORDER_ATTRIBUTES =
+      List.of("salience", "no-loop", "lock-on-active");
+
+  private final SourceText source;
+  private final PackageDescr file;
+  private final Set<Diagnostic> problems = new LinkedHashSet<>();
+  private final Set<Diagnostic> warnings = new LinkedHashSet<>();
+  private final Names names;
+
+  /** The built-in rules of the file's package; null while those rules themselves are read. */
+  private final BuiltInPackage builtIn;
+
+  /** The rules without errors, in file order. Disabled rules have an empty analysis. */
+  private final Map<RuleDescr, RuleAnalysis> rules = new LinkedHashMap<>();
+
+  private final List<RuleAnalysis> analyses = new ArrayList<>();
+
+  private PolicyChecker(SourceText source, ParsedPolicy parsed, BuiltInPackage builtIn) {
+    this.source = source;
+    this.file = parsed.descriptor();
+    this.names = new Names(parsed, problems);
+    this.builtIn = builtIn;
+  }
 
   /**
-   * Checks one file.
+   * Checks one file. See {@link PolicySetChecker} for the mistakes that can span files.
    *
    * @param builtInTexts returns the source text of the built-in rules of a package
    */
   public static CheckedPolicy check(String text, UnaryOperator<String> builtInTexts) {
-    throw new UnsupportedOperationException();
+    Mistake fatal;
+    try {
+      SourceText source = new SourceText(text);
+      ParsedPolicy parsed = PolicyParser.parse(source);
+      String name = parsed.descriptor().getName();
+      BuiltInPackage builtIn =
+          new BuiltInPackage(Vocabulary.isBuiltInPackage(name) ? builtInTexts.apply(name) : "");
+      PolicyChecker checker = new PolicyChecker(source, parsed, builtIn);
+      PolicySummary summary = checker.check();
+      return new CheckedPolicy(
+          sorted(checker.problems), sorted(checker.warnings), Optional.of(parsed), summary);
+    } catch (Mistake mistake) {
+      fatal = mistake;
+    } catch (StackOverflowError e) {
+      fatal = new Mistake(1, "an expression is too long or nested too deeply; simplify it");
+    }
+    PolicySummary empty = new PolicySummary(DEFAULT_PACKAGE, Set.of(), List.of(), List.of());
+    return new CheckedPolicy(List.of(fatal.diagnostic()), List.of(), Optional.empty(), empty);
+  }
+
+  /** Summarizes the concatenated files of a built-in package. */
+  public static PolicySummary summarizeBuiltIn(String text) {
+    SourceText source = new SourceText(BuiltInPackage.asOneFile(text));
+    return summarize(source, PolicyParser.parse(source));
+  }
+
+  static PolicySummary summarize(SourceText source, ParsedPolicy parsed) {
+    PolicyChecker checker = new PolicyChecker(source, parsed, null);
+    parsed.descriptor().getRules().forEach(checker::analyze);
+    if (!checker.problems.isEmpty()) {
+      throw new IllegalStateException("The built-in rules are invalid: " + checker.problems);
+    }
+    return checker.summary(checker.flow());
+  }
+
+  private static List<Diagnostic> sorted(Collection<Diagnostic> diagnostics) {
+    return diagnostics.stream().sorted(Comparator.comparingInt(Diagnostic::line)).toList();
+  }
+
+  private PolicySummary check() {
+    new Declarations(file, names, problems).check();
+    file.getFunctions().forEach(this::analyze);
+    file.getRules().forEach(this::analyze);
+    FactFlow flow = flow();
+    // A rule with an error may be the one that inserts a type.
+    if (problems.isEmpty() && (!names.overridesBuiltIn() || !builtIn.isEmpty())) {
+      analyses.forEach(rule -> attempt(() -> flow.check(rule, packageName(), builtIn)));
+    }
+    Map<List<String>, RuleDescr> byBody = new HashMap<>();
+    rules.forEach(
+        (rule, analysis) -> {
+          if (Declarations.isEnabled(rule) && !isUnmodified(rule)) {
+            attempt(() -> lint(rule, analysis, flow));
+            RuleDescr earlier = byBody.putIfAbsent(source.body(rule), rule);
+            if (earlier != null) {
+              analysis.warn(
+                  rule.getLine(), "duplicates rule '%s'; remove one of them", earlier.getName());
+            }
+          }
+        });
+    if (problems.isEmpty()
+        && !rules.isEmpty()
+        && rules.keySet().stream().allMatch(this::isUnmodified)) {
+      RuleDescr first = rules.keySet().iterator().next();
+      rules
+          .get(first)
+          .warn(
+              first.getLine(),
+              "is identical to the built-in rule, and the file overrides nothing; edit a rule or remove the file");
+    }
+    analyses.forEach(analysis -> warnings.addAll(analysis.warnings));
+    return summary(flow);
+  }
+
+  /** Runs a check and records its error. Returns whether there was none. */
+  private boolean attempt(Runnable check) {
+    try {
+      check.run();
+      return true;
+    } catch (Mistake mistake) {
+      problems.add(mistake.diagnostic());
+      return false;
+    }
+  }
+
+  private void analyze(FunctionDescr function) {
+    RuleAnalysis analysis = new RuleAnalysis(names, "function '" + function.getName() + "'");
+    for (int i = 0; i < function.getParameterNames().size(); i++) {
+      Type type = names.type(function.getParameterTypes().get(i));
+      analysis.scope.put(
+          function.getParameterNames().get(i).replace("[]", ""),
+          Variable.local(function.getParameterNames().get(i).contains("[") ? Type.UNKNOWN : type));
+    }
+    attempt(() -> ConsequenceChecker.check(analysis, names.tree(function, function.getBody())));
+    if (!analysis.insertions.isEmpty() || !analysis.changedTypes.isEmpty()) {
+      problems.add(
+          analysis
+              .mistake(
+                  function.getLine(),
+                  "cannot insert or change facts; return the fact, and write insertLogical( %s( … ) ); in a rule",
+                  function.getName())
+              .diagnostic());
+    }
+    analyses.add(analysis);
+  }
+
+  private void analyze(RuleDescr rule) {
+    RuleAnalysis analysis =
+        new RuleAnalysis(names, (rule.isQuery() ? "query '" : "rule '") + name(rule) + "'");
+    boolean valid =
+        !Declarations.isEnabled(rule)
+            || attempt(
+                () -> {
+                  ConditionChecker.check(analysis, rule);
+                  for (String consequence : new LinkedHashSet<>(PolicyParser.consequences(rule))) {
+                    names
+                        .trees(rule, consequence)
+                        .forEach(block -> ConsequenceChecker.check(analysis, block));
+                  }
+                });
+    if (valid) {
+      analyses.add(analysis);
+    }
+    if (valid && !rule.isQuery()) {
+      rules.put(rule, analysis);
+    }
+  }
+
+  private FactFlow flow() {
+    return new FactFlow(names, rules.values());
+  }
+
+  private String packageName() {
+    return file.getName().isEmpty() ? DEFAULT_PACKAGE : file.getName();
+  }
+
+  private String name(RuleDescr rule) {
+    return names.overridesBuiltIn() ? BuiltInPackage.currentName(rule.getName()) : rule.getName();
+  }
+
+  /** Returns whether a rule is a copy of a built-in rule, and so overrides nothing. */
+  private boolean isUnmodified(RuleDescr rule) {
+    return builtIn != null
+        && rule.getAttributes().keySet().stream().allMatch("enabled"::equals)
+        && Declarations.isEnabled(rule)
+        && builtIn.has(name(rule), source.body(rule));
+  }
+
+  private void lint(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {
+    if (names.overridesBuiltIn()) {
+      if (!builtIn.has(name(rule))) {
+        builtIn
+            .similarName(name(rule))
+            .ifPresent(
+                name ->
+                    analysis.warn(
+                        rule.getLine(),
+                        "is added as a new rule because no built-in rule has that name; did you mean '%s'",
+                        name));
+      }
+      return;
+    }
+    boolean orderMatters =
+        rules.entrySet().stream()
+            .anyMatch(
+                each ->
+                    each.getValue().dependsOnFiringOrder()
+                        || each.getKey().getAttributes().containsKey("activation-group"));
+    for (String attribute : FIRING_ORDER_ATTRIBUTES) {
+      if (!orderMatters && rule.getAttributes().containsKey(attribute)) {
+        analysis.warn(
+            rule.getAttributes().get(attribute).getLine(),
+            "uses '%s', which has no effect because results do not depend on firing order; remove it",
+            attribute);
+      }
+    }
+    if (analysis.insertions.isEmpty()
+        && analysis.changedTypes.isEmpty()
+        && file.getRules().stream()
+            .noneMatch(other -> rule.getName().equals(other.getParentName()))) {
+      analysis.warn(
+          rule.getLine(), "has no conclusion; add one with insertLogical, or remove the rule");
+    }
+    for (Insertion insertion : analysis.insertions) {
+      if (!insertion.conclusion().logical() && insertion.type().declared() == null) {
+        analysis.warn(
+            insertion.conclusion().line(),
+            "inserts a conclusion that is never retracted; use insertLogical instead of insert");
+      }
+    }
+    new RuleLint(analysis, source.body(rule)).check();
+  }
+
+  private PolicySummary summary(FactFlow flow) {
+    List<Rule> summaries = new ArrayList<>();
+    rules.forEach(
+        (rule, analysis) -> {
+          if (!isUnmodified(rule)) {
+            summaries.add(summary(rule, analysis, flow));
+          }
+        });
+    List<Reference> references =
+        names.overridesBuiltIn()
+            ? List.of()
+            : analyses.stream()
+                .flatMap(each -> each.references.stream())
+                .distinct()
+                .sorted(Comparator.comparingInt(Reference::line))
+                .toList();
+    return new PolicySummary(
+        packageName(),
+        new TreeSet<>(names.declared().keySet()),
+        List.copyOf(summaries),
+        references);
+  }
+
+  private Rule summary(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {
+    List<Match> matches = analysis.allMatches();
+    return new Rule(
+        name(rule),
+        rule.getName(),
+        rule.getLine(),
+        Declarations.isEnabled(rule),
+        builtIn != null && builtIn.has(name(rule)),
+        new TreeSet<>(rule.getAnnotationNames()),
+        flow.types(matches),
+        flow.types(matches.stream().filter(Match::negated).toList()),
+        flow.dependencies(matches),
+        analysis.selections(),
+        analysis.insertions.stream().map(Insertion::conclusion).toList(),
+        !names.overridesBuiltIn() && flow.isPlacementDependent(analysis));
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.rules.check;
 import io.rulemaker.rules.check.PolicySummary.Conclusion;
 import io.rulemaker.rules.check.PolicySummary.Rule;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -93,10 +92,14 @@ public final class PolicySetChecker {
       for (Conclusion conclusion : rule.conclusions()) {
         Set<Fact> derivable = derivable(Fact.of(file, policy, conclusion.type()));
         Set<String> causes =
-            (conclusion.computed() ? rule.matches() : rule.negates())
-                .stream()
-                    .filter(type -> derivable.contains(Fact.of(file, policy, type)))
-                    .collect(Collectors.toCollection(TreeSet::new));
+            rule.matches().stream()
+                .filter(
+                    type ->
+                        rule.negates().contains(type)
+                            ? conclusion.logical()
+                            : conclusion.computed())
+                .filter(type -> derivable.contains(Fact.of(file, policy, type)))
+                .collect(Collectors.toCollection(TreeSet::new));
         if (!causes.isEmpty()) {
           String problem =
               NON_TERMINATING.formatted(rule.name(), conclusion.type(), String.join(", ", causes));
@@ -118,6 +121,6 @@ public final class PolicySetChecker {
         }
       }
     }
-    return Collections.unmodifiableSet(known);
+    return known;
   }
 }

@@ -32,6 +32,8 @@ public record PolicySummary(
    *     supertype, such as {@code ClusterEvent}, counts for each subtype.
    * @param negates the matched types of which a new fact can make the conditions false
    * @param dependsOn the vocabulary types that the rule matches directly or through declared types
+   * @param selects the constants to which every activation restricts a field with {@code ==} or
+   *     {@code in}, by {@code Type.field}. An absent field can have any value.
    * @param placementDependent whether the rule places a resource relative to where others run
    */
   public record Rule(
@@ -44,6 +46,7 @@ public record PolicySummary(
       Set<String> matches,
       Set<String> negates,
       Set<String> dependsOn,
+      Map<String, Set<String>> selects,
       List<Conclusion> conclusions,
       boolean placementDependent) {
 
@@ -66,10 +69,17 @@ public record PolicySummary(
    * @param factory the name of the static method that creates the fact; empty for a constructor
    * @param constants the literal and enum arguments, by parameter name. An absent parameter can
    *     have any value.
-   * @param computed whether an argument can have a value that occurs in no matched fact
+   * @param computed whether an argument can have a value that occurs in no matched fact, without a
+   *     limit
+   * @param logical whether the fact is retracted when the conditions no longer hold
    */
   public record Conclusion(
-      String type, int line, String factory, Map<String, String> constants, boolean computed) {}
+      String type,
+      int line,
+      String factory,
+      Map<String, String> constants,
+      boolean computed,
+      boolean logical) {}
 
   /**
    * A string literal that names a node or a resource.

@@ -44,7 +44,9 @@ import io.rulemaker.rules.place.NodeHealth;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.rules.place.TicketConstraint;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -126,6 +128,9 @@ public final class Vocabulary {
           ClusterOption.class,
           DecisionTime.class);
 
+  private static final Set<String> RESOURCE_FIELDS =
+      Set.of("resource", "topLevel", "dependent", "primary", "first", "then", "parent");
+
   static final String ROOT = "io.rulemaker.rules.";
 
   /** The subpackages of {@link #ROOT} that contain facts and conclusions. */
@@ -155,21 +160,54 @@ public final class Vocabulary {
 
   /** Returns the record with this simple name; empty if it is not part of the vocabulary. */
   public static Optional<Class<? extends Record>> named(String name) {
-    return Stream.concat(FACTS.stream(), CONCLUSION_TYPES.stream())
-        .filter(type -> type.getSimpleName().equals(name))
-        .findFirst();
+    return types().filter(type -> type.getSimpleName().equals(name)).findFirst();
   }
 
   /** Like {@link #named}, but also finds records that only built-in rules and overrides use. */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
-    return named(name)
-        .or(
-            () ->
-                SUBPACKAGES.stream()
-                    .<Class<?>>map(part -> load(ROOT + part + "." + name))
-                    .filter(type -> type != null && type.isRecord())
-                    .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
-                    .findFirst());
+    return Optional.<Class<?>>ofNullable(ignoringImports(name))
+        .filter(Class::isRecord)
+        .map(type -> type.asSubclass(Record.class));
+  }
+
+  /** Returns the type with this simple name from any vocabulary package, or null. */
+  static Class<?> ignoringImports(String name) {
+    return SUBPACKAGES.stream()
+        .<Class<?>>map(part -> load(ROOT + part + "." + name))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns the facts and conclusions of user rules. */
+  static Stream<Class<? extends Record>> types() {
+    return Stream.concat(FACTS.stream(), CONCLUSION_TYPES.stream());
+  }
+
+  /** Returns the simple names of the {@link #types} and of the enums in their fields. */
+  static List<String> simpleNames() {
+    Stream<Class<?>> enums =
+        types()
+            .flatMap(type -> Stream.of(type.getRecordComponents()))
+            .<Class<?>>map(RecordComponent::getType)
+            .filter(Class::isEnum);
+    return Stream.concat(types(), enums).map(Class::getSimpleName).distinct().toList();
+  }
+
+  /** Returns {@code node} or {@code resource} if a field holds such a name, or else null. */
+  static String meaning(Class<?> record, String field) {
+    if (!record.isRecord()) {
+      return null;
+    }
+    if (field.equals("node")
+        || record == ClusterNode.class && field.equals("name")
+        || record == ResourceMoved.class && field.equals("from")) {
+      return "node";
+    }
+    return RESOURCE_FIELDS.contains(field)
+            || record == ConfiguredResource.class && field.equals("id")
+        ? "resource"
+        : null;
   }
 
   /** Returns whether the named conclusion type affects how the status is interpreted. */

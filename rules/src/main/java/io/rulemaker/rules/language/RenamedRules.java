@@ -34,7 +34,8 @@ final class RenamedRules {
   }
 
   private static Map<String, String> read() {
-    try (InputStream in = RenamedRules.class.getResourceAsStream("renamed-rules.tsv")) {
+    try (InputStream in =
+        RenamedRules.class.getResourceAsStream("/io/rulemaker/rules/check/renamed-rules.tsv")) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .map(line -> line.split("\t"))

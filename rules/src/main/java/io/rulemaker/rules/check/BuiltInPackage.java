@@ -1,0 +1,89 @@
+package io.rulemaker.rules.check;
+
+import io.rulemaker.rules.check.PolicySummary.Rule;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The built-in rules of the package that a file overrides. */
+final class BuiltInPackage {
+  /** A rule name this close to the name of a built-in rule is reported as a misspelling. */
+  private static final int MAX_TYPO_DISTANCE = 3;
+
+  /** Maps former names of built-in rules to current ones, so that overrides keep working. */
+  private static final Map<String, String> CURRENT_NAMES = readRenamedRules();
+
+  private final Map<String, List<String>> bodies = new TreeMap<>();
+  private final Set<String> matched = new HashSet<>();
+  private final Set<String> concluded = new HashSet<>();
+
+  /** Reads the concatenated files of a package. The text is empty for any other package. */
+  BuiltInPackage(String text) {
+    SourceText source = new SourceText(asOneFile(text));
+    ParsedPolicy parsed = PolicyParser.parse(source);
+    parsed.descriptor().getRules().forEach(rule -> bodies.put(rule.getName(), source.body(rule)));
+    for (Rule rule : PolicyChecker.summarize(source, parsed).rules()) {
+      matched.addAll(rule.matches());
+      concluded.addAll(rule.concludes());
+    }
+  }
+
+  /** Removes all package statements but the first from concatenated files. */
+  static String asOneFile(String text) {
+    return text.replaceAll("\npackage [\\w.]+;", "\n");
+  }
+
+  private static Map<String, String> readRenamedRules() {
+    try (InputStream in = BuiltInPackage.class.getResourceAsStream("renamed-rules.tsv")) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .map(line -> line.split("\t"))
+          .collect(Collectors.toMap(names -> names[0], names -> names[1]));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the current name of a built-in rule, and any other name unchanged. */
+  static String currentName(String rule) {
+    return CURRENT_NAMES.getOrDefault(rule, rule);
+  }
+
+  boolean isEmpty() {
+    return bodies.isEmpty();
+  }
+
+  boolean has(String rule) {
+    return bodies.containsKey(rule);
+  }
+
+  /** Returns whether the package has a rule with this name and these tokens. */
+  boolean has(String rule, List<String> body) {
+    return body.equals(bodies.get(rule));
+  }
+
+  /** Returns the built-in rule whose name differs only slightly from the given one. */
+  Optional<String> similarName(String rule) {
+    return bodies.keySet().stream()
+        .filter(name -> Math.abs(name.length() - rule.length()) <= MAX_TYPO_DISTANCE)
+        .filter(name -> WordSuggester.distance(name, rule) <= MAX_TYPO_DISTANCE)
+        .findFirst();
+  }
+
+  /** Returns whether a built-in rule of the package matches or concludes a type. */
+  boolean uses(String type) {
+    return matched.contains(type) || concluded.contains(type);
+  }
+
+  boolean concludes(String type) {
+    return concluded.contains(type);
+  }
+}

@@ -1,0 +1,144 @@
+package io.rulemaker.rules.check;
+
+import static io.rulemaker.rules.check.Expressions.mistake;
+import static io.rulemaker.rules.check.Expressions.source;
+
+import com.github.javaparser.ast.expr.Expression;
+import io.rulemaker.rules.check.Type.Kind;
+import io.rulemaker.rules.event.ClusterEvent;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** Checks that the operands of a comparison have compatible types. */
+record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
+  private static final Set<String> TEMPORAL_OPERATORS =
+      Set.of(
+          "after before coincides during finishes finishedby includes meets metby overlaps overlappedby starts startedby"
+              .split(" "));
+
+  void check() {
+    Expression left = comparison.left();
+    Type type = expressions.type(left);
+    for (Expression right : comparison.right()) {
+      Type other = expressions.type(right);
+      if (comparison.isRelational() || comparison.selects() || comparison.excludes()) {
+        checkOperands(type, right, other);
+      } else if (comparison.operator().equals("matches")) {
+        if (!type.fits(Type.TEXT)) {
+          throw mistake(
+              left,
+              "operator 'matches' requires strings, but '%s' is %s; compare it with ==",
+              left,
+              type);
+        }
+        checkRegularExpression(right);
+      } else if (TEMPORAL_OPERATORS.contains(comparison.operator())) {
+        requireEvent(type, left, "'" + comparison.operator() + "'");
+        requireEvent(other, right, "'" + comparison.operator() + "'");
+      }
+    }
+  }
+
+  private static void requireEvent(Type type, Expression operand, String construct) {
+    requireEvent(type, ParsedPolicy.line(operand), construct);
+  }
+
+  /** Rejects a temporal construct on a fact that has no time. */
+  static void requireEvent(Type type, int line, String construct) {
+    boolean event =
+        type.declared() != null
+            ? type.declared().isEvent()
+            : ClusterEvent.class.isAssignableFrom(type.raw());
+    if (type.is(Kind.FACT) && !event) {
+      throw new Mistake(
+          line,
+          "%s requires an event, but '%s' describes the current state; match an event from"
+              + " io.rulemaker.rules.event, such as OperationFailed or NodeLost",
+          construct,
+          type.name());
+    }
+  }
+
+  /** Rejects a literal that is not a valid regular expression. */
+  static void checkRegularExpression(Expression expression) {
+    if (Expressions.literal(expression) instanceof String text) {
+      try {
+        Pattern.compile(text);
+      } catch (PatternSyntaxException e) {
+        throw mistake(
+            expression,
+            "invalid regular expression '%s': %s; correct it",
+            text,
+            e.getDescription().toLowerCase(Locale.ROOT));
+      }
+    }
+  }
+
+  private void checkOperands(Type type, Expression right, Type other) {
+    Expression left = comparison.left();
+    if (comparison.isRelational() && (type.is(Kind.NULL) || other.is(Kind.NULL))) {
+      throw mistake(left, "'null' cannot be compared with < or >; use == or !=");
+    }
+    if (type.fits(other) || other.is(Kind.NULL)) {
+      checkCompatible(type, right, other);
+    } else if (Set.of(Kind.TEXT, Kind.NUMBER).containsAll(List.of(type.kind(), other.kind()))) {
+      Expression text = type.is(Kind.TEXT) ? left : right;
+      if (Expressions.literal(text) instanceof String value) {
+        throw mistake(
+            left,
+            "'%s' is a number, but %s is a string; %s",
+            text == left ? right : left,
+            text,
+            Expressions.asNumber(value));
+      }
+    } else if (type.is(Kind.BOOLEAN)) {
+      throw mistake(
+          left,
+          "'%1$s' is a boolean, but '%2$s' is %3$s; write '%1$s' or '!%1$s'",
+          left,
+          right,
+          other);
+    } else if (type.is(Kind.ENUM) && Expressions.literal(right) instanceof String name) {
+      ExpressionChecker.requireConstant(type, name, right);
+    } else if (!type.is(Kind.TEXT) || !other.is(Kind.BOOLEAN)) {
+      throw mistake(
+          left,
+          "cannot compare '%s' (%s) with '%s' (%s); compare values of the same type",
+          left,
+          type,
+          right,
+          other);
+    }
+  }
+
+  private void checkCompatible(Type type, Expression right, Type other) {
+    RuleAnalysis rule = expressions.rule();
+    int line = ParsedPolicy.line(right);
+    if (type.meaning() != null
+        && other.meaning() != null
+        && !type.meaning().equals(other.meaning())) {
+      rule.warn(
+          line,
+          "compares the %s name '%s' with the %s name '%s'; compare names of the same kind",
+          type.meaning(),
+          source(comparison.left()),
+          other.meaning(),
+          source(right));
+    }
+    if (!comparison.isRelational()) {
+      rule.refer(type.meaning(), right);
+    } else if (type.is(Kind.TEXT)
+        && Expressions.literal(right) instanceof String text
+        && text.matches("[+-]?[\\d.]*\\d\\s*[A-Za-z%]*")) {
+      rule.warn(
+          line,
+          "compares strings alphabetically, so \"9\" is greater than \"10\"; write %s",
+          Expressions.number(text) == null
+              ? "a number without a unit or quotes"
+              : text + " without quotes to compare numbers");
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package io.rulemaker.rules.check;
+
+import static io.rulemaker.rules.check.Expressions.source;
+
+import com.github.javaparser.ast.Node;
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.UnaryExpr;
+import io.rulemaker.rules.check.RuleAnalysis.Match;
+import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.ConfiguredResource;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.drools.drl.ast.descr.BehaviorDescr;
+
+/** Rejects a pattern that can never match because of its constraints. */
+final class PatternLint {
+  /** The minimum and maximum value of the fields that have both. */
+  private static final Map<String, List<Integer>> RANGES =
+      Map.of(
+          "DecisionTime.hour", List.of(0, 23),
+          "DecisionTime.minute", List.of(0, 59),
+          "DecisionTime.weekday", List.of(1, 7),
+          "DecisionTime.day", List.of(1, 31),
+          "DecisionTime.month", List.of(1, 12));
+
+  /** Bounds the quadratic search for contradictions. */
+  private static final int MAX_COMPARISONS = 100;
+
+  private static final Map<Character, Long> SECONDS_PER_UNIT = Map.of('d', 86_400L, 'h', 3600L);
+
+  private final RuleAnalysis rule;
+  private final Match match;
+
+  private PatternLint(RuleAnalysis rule, Match match) {
+    this.rule = rule;
+    this.match = match;
+  }
+
+  static void check(RuleAnalysis rule, Match match) {
+    PatternLint lint = new PatternLint(rule, match);
+    List<Comparison> comparisons = match.comparisons().stream().limit(MAX_COMPARISONS).toList();
+    for (int i = 0; i < comparisons.size(); i++) {
+      Comparison later = comparisons.get(i);
+      lint.checkValues(later);
+      comparisons.subList(0, i).forEach(earlier -> lint.checkPair(earlier, later));
+    }
+    lint.checkNegations();
+    lint.checkWindows();
+  }
+
+  private void checkPair(Comparison earlier, Comparison later) {
+    if (source(earlier.left()).equals(source(later.left()))
+        && (range(earlier).and(range(later)).isEmpty(isIntegral(later))
+            || rulesOut(earlier, later)
+            || rulesOut(later, earlier))) {
+      throw contradiction(later.right().get(0), earlier, later);
+    }
+  }
+
+  private Mistake contradiction(Node place, Object one, Object other) {
+    return rule.mistake(
+        ParsedPolicy.line(place),
+        "can never match: '%s' and '%s' are mutually exclusive; combine them with || or correct one",
+        one,
+        other);
+  }
+
+  /** Returns whether every value that one comparison selects fails the other comparison. */
+  private static boolean rulesOut(Comparison selection, Comparison other) {
+    if (!selection.selects()) {
+      return false;
+    }
+    if (other.excludes()) {
+      return sources(other).containsAll(sources(selection));
+    }
+    // Different numerals can denote one number; such comparisons are checked as ranges.
+    return other.selects()
+        && Stream.of(selection, other)
+            .allMatch(
+                each ->
+                    each.constants() != null
+                        && each.right().stream()
+                            .noneMatch(value -> Expressions.literal(value) instanceof BigDecimal))
+        && Collections.disjoint(selection.constants(), other.constants());
+  }
+
+  private static List<String> sources(Comparison comparison) {
+    return comparison.right().stream().map(Expressions::source).toList();
+  }
+
+  private void checkNegations() {
+    Set<String> tests = match.tests().stream().map(Expressions::source).collect(Collectors.toSet());
+    for (Expression test : match.tests()) {
+      if (test instanceof UnaryExpr not && tests.contains(source(not.getExpression()))) {
+        throw contradiction(test, source(not.getExpression()), source(test));
+      }
+    }
+  }
+
+  /** A closed interval of numbers. */
+  private record Range(double low, double high) {
+    static final Range ALL = new Range(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY);
+
+    Range and(Range other) {
+      return new Range(Math.max(low, other.low), Math.min(high, other.high));
+    }
+
+    boolean isEmpty(boolean integral) {
+      return integral ? Math.ceil(low) > Math.floor(high) : low > high;
+    }
+  }
+
+  /** Returns an interval that contains every value for which a comparison holds. */
+  private static Range range(Comparison comparison) {
+    if (comparison.right().size() != 1
+        || !(Expressions.literal(comparison.right().get(0)) instanceof BigDecimal number)) {
+      return Range.ALL;
+    }
+    double value = number.doubleValue();
+    return switch (comparison.operator()) {
+      case "==" -> new Range(value, value);
+      case ">" -> new Range(Math.nextUp(value), Range.ALL.high);
+      case ">=" -> new Range(value, Range.ALL.high);
+      case "<" -> new Range(Range.ALL.low, Math.nextDown(value));
+      case "<=" -> new Range(Range.ALL.low, value);
+      default -> Range.ALL;
+    };
+  }
+
+  /** Returns the class of the vocabulary field that a comparison tests, or null. */
+  private Class<?> fieldClass(Comparison comparison) {
+    Class<?> record = match.type().raw();
+    int index = record.isRecord() ? match.type().fields().indexOf(source(comparison.left())) : -1;
+    return index < 0 ? null : record.getRecordComponents()[index].getType();
+  }
+
+  private boolean isIntegral(Comparison comparison) {
+    return fieldClass(comparison) == int.class || fieldClass(comparison) == long.class;
+  }
+
+  /** Rejects a comparison with a value that the field of a vocabulary type never has. */
+  private void checkValues(Comparison comparison) {
+    if (fieldClass(comparison) == null) {
+      return;
+    }
+    String field = source(comparison.left());
+    int line = ParsedPolicy.line(comparison.left());
+    List<Integer> limits = RANGES.get(AllowedValues.key(match.type().raw(), field));
+    for (Expression value : comparison.right()) {
+      Range range =
+          range(
+              comparison.selects()
+                  ? new Comparison(comparison.left(), "==", false, List.of(value))
+                  : comparison);
+      if (limits != null && range.and(new Range(limits.get(0), limits.get(1))).isEmpty(true)) {
+        throw rule.mistake(
+            line,
+            "compares '%s' with %s, which is out of range; use %s to %s",
+            field,
+            source(value),
+            limits.get(0),
+            limits.get(1));
+      }
+      if (comparison.selects() && Expressions.literal(value) instanceof String word) {
+        checkWord(field, word, line);
+      }
+    }
+    if (comparison.operator().equals("==")
+        && comparison.right().get(0).isNullLiteralExpr()
+        && Vocabulary.FACTS.contains(match.type().raw())
+        && fieldClass(comparison) != Boolean.class) {
+      throw rule.mistake(
+          line,
+          "can never match: '%s' is never null; to test for a missing fact, write not %s( … )",
+          field,
+          match.type().name());
+    }
+  }
+
+  private void checkWord(String field, String word, int line) {
+    if (match.type().raw() == ConfiguredResource.class
+        && field.equals("agent")
+        && word.matches("[^:]+")) {
+      throw rule.mistake(
+          line,
+          "can never match: agent names include their class; write \"ocf:heartbeat:%1$s\" or agent.endsWith( \":%1$s\" )",
+          word);
+    }
+    List<String> words = AllowedValues.ofField(match.type().raw(), field);
+    if (words != null && !words.contains(word)) {
+      throw rule.mistake(
+          line,
+          "can never match: '%s' is never \"%s\"; %s",
+          field,
+          word,
+          WordSuggester.proposal(word, words, "use one of " + String.join(" ", words)));
+    }
+  }
+
+  private void checkWindows() {
+    List<BehaviorDescr> windows =
+        Objects.requireNonNullElse(match.pattern().getBehaviors(), List.of());
+    for (BehaviorDescr window : windows) {
+      String length = String.join(",", window.getParameters()).strip();
+      if (!window.getSubType().equals("time")) {
+        continue;
+      }
+      if (length.matches("\\d+")) {
+        rule.warn(
+            match.pattern().getLine(),
+            "has a window of %1$s milliseconds; add a unit, such as %1$ss or %1$sm",
+            length);
+      } else if (length.matches("\\d{1,9}[dh]")
+          && Long.parseLong(length.replaceAll("\\D", ""))
+                  * SECONDS_PER_UNIT.get(length.charAt(length.length() - 1))
+              > ClusterEvent.RETENTION.toSeconds()) {
+        rule.warn(
+            match.pattern().getLine(),
+            "has a window of %1$s, but the cluster keeps events for %2$s days; use at most %2$sd",
+            length,
+            ClusterEvent.RETENTION.toDays());
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.rulemaker.rules.check;
+
+import static io.rulemaker.rules.check.Expressions.source;
+
+import com.github.javaparser.ast.expr.Expression;
+import io.rulemaker.rules.check.PolicySummary.Conclusion;
+import io.rulemaker.rules.check.PolicySummary.Reference;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.drools.drl.ast.descr.PatternDescr;
+
+/** Collects what the checkers find out about one rule, query or function. */
+final class RuleAnalysis {
+  /**
+   * A pattern on facts in the session.
+   *
+   * @param tests the constraints that must all hold, without their bindings
+   * @param bindings the source text of each bound expression, by variable name
+   * @param required whether every activation of the rule has a fact that matches it
+   * @param negated whether a new matching fact can make the conditions false
+   */
+  record Match(
+      PatternDescr pattern,
+      Type type,
+      List<Expression> tests,
+      Map<String, String> bindings,
+      boolean required,
+      boolean negated) {
+
+    /** Compares by identity, because two patterns with the same text match different facts. */
+    @Override
+    public boolean equals(Object other) {
+      return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+      return pattern.getStartCharacter();
+    }
+
+    List<Comparison> comparisons() {
+      return tests.stream().map(Comparison::of).filter(Objects::nonNull).toList();
+    }
+  }
+
+  /**
+   * An insertion or modification of a fact.
+   *
+   * @param arguments the expressions by parameter name; empty unless the fact is created in place
+   */
+  record Insertion(Type type, Conclusion conclusion, Map<String, Expression> arguments) {}
+
+  final Names names;
+  final Scope scope = new Scope();
+  final List<Match> matches = new ArrayList<>();
+  final List<Insertion> insertions = new ArrayList<>();
+
+  /** The types that the rule modifies or deletes. */
+  final Set<String> changedTypes = new HashSet<>();
+
+  final Set<Reference> references = new LinkedHashSet<>();
+  final Set<Diagnostic> warnings = new LinkedHashSet<>();
+
+  /** The patterns of the queries that the rule calls. Their variables are not the rule's. */
+  final List<Match> matchesOfQueries = new ArrayList<>();
+
+  private final String subject;
+
+  /** Starts an analysis. The subject begins each finding, as in {@code rule 'name'}. */
+  RuleAnalysis(Names names, String subject) {
+    this.names = names;
+    this.subject = subject;
+  }
+
+  /** Returns the rule's own patterns and those of the queries that it calls. */
+  List<Match> allMatches() {
+    return Stream.concat(matches.stream(), matchesOfQueries.stream()).toList();
+  }
+
+  /** Returns whether the rule changes the session in a way that Drools does not undo. */
+  boolean dependsOnFiringOrder() {
+    return !changedTypes.isEmpty()
+        || insertions.stream().anyMatch(each -> !each.conclusion().logical());
+  }
+
+  /** See {@link PolicySummary.Rule#selects}. */
+  Map<String, Set<String>> selections() {
+    Map<String, Set<String>> selections = new TreeMap<>();
+    for (Match match : matches) {
+      boolean alone =
+          matches.stream()
+                  .filter(each -> !each.negated() && each.type().equals(match.type()))
+                  .count()
+              == 1;
+      for (Comparison test :
+          match.required() && alone ? match.comparisons() : List.<Comparison>of()) {
+        if (test.selects() && test.constants() != null) {
+          selections.putIfAbsent(match.type().name() + "." + source(test.left()), test.constants());
+        }
+      }
+    }
+    return selections;
+  }
+
+  /** Adds a warning. The format continues a sentence that begins with the rule. */
+  void warn(int line, String format, Object... arguments) {
+    warnings.add(mistake(line, format, arguments).diagnostic());
+  }
+
+  /** Returns an error. The format continues a sentence that begins with the rule. */
+  Mistake mistake(int line, String format, Object... arguments) {
+    return new Mistake(line, subject.replace("%", "%%") + " " + format, arguments);
+  }
+
+  /** Records a literal that is used as the name of a node or resource. */
+  void refer(String meaning, Expression value) {
+    if (meaning != null && Expressions.literal(value) instanceof String name && !name.isEmpty()) {
+      references.add(new Reference(meaning, name, ParsedPolicy.line(value)));
+    }
+  }
+}

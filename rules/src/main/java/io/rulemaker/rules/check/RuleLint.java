@@ -1,0 +1,169 @@
+package io.rulemaker.rules.check;
+
+import com.github.javaparser.ast.expr.Expression;
+import io.rulemaker.rules.check.RuleAnalysis.Insertion;
+import io.rulemaker.rules.check.RuleAnalysis.Match;
+import io.rulemaker.rules.check.Scope.Variable;
+import io.rulemaker.rules.demand.FencingDemand;
+import io.rulemaker.rules.demand.OrderDemand;
+import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.fact.LastStart;
+import io.rulemaker.rules.fact.Running;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.NodeBan;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Detects supplementary rules that are valid but probably do not do what the author intended. */
+record RuleLint(RuleAnalysis rule, List<String> body) {
+  /** Fact types that describe a resource on a node. */
+  private static final List<Class<?>> RESOURCE_FACT_TYPES =
+      List.of(Running.class, FailCount.class, LastStart.class);
+
+  /** Adds warnings to the analysis; throws a {@link Mistake} if the rule orders in a cycle. */
+  void check() {
+    for (Insertion insertion : rule.insertions) {
+      checkScope(insertion);
+      checkNodeSource(insertion);
+      if (insertion.type().raw() == OrderDemand.class) {
+        checkOrderingCycle(insertion);
+      }
+    }
+  }
+
+  /** Returns the required pattern that binds the variable passed for a parameter, or null. */
+  private Match origin(Insertion insertion, String parameter) {
+    Variable variable = rule.scope.get(variableName(insertion, parameter));
+    return variable != null
+            && variable.field() != null
+            && variable.match().required()
+            && rule.matches.contains(variable.match())
+        ? variable.match()
+        : null;
+  }
+
+  private static String variableName(Insertion insertion, String parameter) {
+    Expression argument = insertion.arguments().get(parameter);
+    return argument == null ? null : Expressions.name(argument);
+  }
+
+  private void checkScope(Insertion insertion) {
+    Class<?> type = insertion.type().raw();
+    int line = insertion.conclusion().line();
+    boolean ban =
+        type == NodeBan.class
+            || type == LocationScore.class
+                && "-1000000".equals(insertion.conclusion().constants().get("score"));
+    if (ban && isUnconstrained(insertion, "resource") && isUnconstrained(insertion, "node")) {
+      rule.warn(
+          line,
+          "bans every resource from every node, so nothing can run; restrict the resources or nodes");
+    }
+    if (type == FencingDemand.class && isUnconstrained(insertion, "node")) {
+      rule.warn(
+          line,
+          "fences every node whenever its other conditions match; add a constraint on '%1$s', such as NodeAttribute( node == %1$s, … )",
+          variableName(insertion, "node"));
+    }
+  }
+
+  /** Returns whether an argument ranges over all facts of a type, because nothing restricts it. */
+  private boolean isUnconstrained(Insertion insertion, String parameter) {
+    Match match = origin(insertion, parameter);
+    List<String> conditions = body.stream().takeWhile(word -> !word.equals("then")).toList();
+    return match != null
+        && match.type().declared() == null
+        && Vocabulary.FACTS.contains(match.type().raw())
+        && !ClusterEvent.class.isAssignableFrom(match.type().raw())
+        && match.tests().isEmpty()
+        && match.pattern().getIdentifier() == null
+        && !body.contains("if")
+        && match.bindings().keySet().stream()
+            .allMatch(name -> Collections.frequency(conditions, name) == 1);
+  }
+
+  /**
+   * Warns if a conclusion about one resource takes its node from a pattern that is not restricted
+   * to that resource.
+   */
+  private void checkNodeSource(Insertion insertion) {
+    String resource = variableName(insertion, "resource");
+    Match where = origin(insertion, "node");
+    if (resource != null
+        && where != null
+        && where.pattern().getIdentifier() == null
+        && RESOURCE_FACT_TYPES.contains(where.type().raw())
+        && where.pattern().getDescrs().stream()
+            .noneMatch(constraint -> constraint.getText().matches("(?s).*\\bresource\\b.*"))) {
+      rule.warn(
+          where.pattern().getLine(),
+          "matches '%1$s' for any resource, not only %2$s; write %1$s( resource == %2$s, … ), or bind $other : resource if that is intended",
+          where.type().name(),
+          resource);
+    }
+  }
+
+  /**
+   * Rejects an ordering whose two resources come from equivalent patterns. Such patterns match each
+   * pair of resources in both directions, which creates a cycle.
+   */
+  private void checkOrderingCycle(Insertion insertion) {
+    Match first = origin(insertion, "first");
+    Match then = origin(insertion, "then");
+    Map<String, String> constants = insertion.conclusion().constants();
+    if (first == null
+        || then == null
+        || first == then
+        || !first.type().equals(then.type())
+        || !Objects.equals(constants.get("firstAction"), constants.get("thenAction"))
+        || "Serialize".equalsIgnoreCase(constants.get("kind"))
+        || isRestrictedElsewhere(first, then)) {
+      return;
+    }
+    boolean inOrder = rule.matches.indexOf(first) < rule.matches.indexOf(then);
+    Match earlier = inOrder ? first : then;
+    List<String> ownTests = new ArrayList<>(tests(inOrder ? then : first));
+    earlier
+        .bindings()
+        .forEach(
+            (name, field) ->
+                ownTests.removeAll(
+                    List.of(
+                        field + " == " + name,
+                        field + " != " + name,
+                        name + " == " + field,
+                        name + " != " + field)));
+    if (ownTests.equals(tests(earlier))) {
+      throw rule.mistake(
+          insertion.conclusion().line(),
+          "orders each pair of resources in both directions, so neither can start; break the tie, for example with 'id > %s'",
+          variableName(insertion, inOrder ? "first" : "then"));
+    }
+  }
+
+  /** Returns whether other code uses the variables of two patterns, and so can break their tie. */
+  private boolean isRestrictedElsewhere(Match first, Match then) {
+    List<String> conditions = body.stream().takeWhile(word -> !word.equals("then")).toList();
+    List<String> own =
+        Stream.of(first, then)
+            .flatMap(match -> match.pattern().getDescrs().stream())
+            .flatMap(constraint -> Stream.of(constraint.getText().split("[^\\w$]+")))
+            .toList();
+    return body.contains("if")
+        || Stream.of(first, then).anyMatch(match -> match.pattern().getIdentifier() != null)
+        || Stream.of(first, then)
+            .flatMap(match -> match.bindings().keySet().stream())
+            .anyMatch(
+                name ->
+                    Collections.frequency(conditions, name) != Collections.frequency(own, name));
+  }
+
+  private static List<String> tests(Match match) {
+    return match.tests().stream().map(Expressions::source).sorted().toList();
+  }
+}

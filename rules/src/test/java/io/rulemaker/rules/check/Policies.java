@@ -1,0 +1,40 @@
+package io.rulemaker.rules.check;
+
+import io.rulemaker.rules.BuiltInTexts;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Runs the checks on policy texts in tests. */
+final class Policies {
+  /** A package statement and the usual imports, without a line break. */
+  static final String HEAD =
+      "package site; import io.rulemaker.rules.fact.*; import io.rulemaker.rules.place.*;"
+          + " import io.rulemaker.rules.demand.*; import io.rulemaker.rules.event.*; ";
+
+  private Policies() {}
+
+  /** Checks a text, after {@link #HEAD} unless it declares its own package. */
+  static CheckedPolicy check(String text) {
+    return PolicyChecker.check(text.contains("package ") ? text : HEAD + text, Policies::builtIn);
+  }
+
+  /** Returns the concatenated built-in files of a package. */
+  static String builtIn(String packageName) {
+    return BuiltInTexts.all().values().stream()
+        .filter(text -> text.startsWith("package " + packageName + ";"))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the errors prefixed with {@code X}, or else the warnings prefixed with {@code W}. */
+  static List<String> diagnostics(String text) {
+    CheckedPolicy policy = check(text);
+    List<String> problems =
+        policy.problems().isEmpty()
+            ? PolicySetChecker.problems(Map.of("x.drl", policy.summary()))
+            : policy.problems().stream().map(problem -> problem.in("x.drl")).toList();
+    return problems.isEmpty()
+        ? policy.warnings().stream().map(warning -> "W " + warning.in("x.drl")).toList()
+        : problems.stream().map(problem -> "X " + problem).toList();
+  }
+}

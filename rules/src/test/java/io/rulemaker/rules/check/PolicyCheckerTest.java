@@ -1,0 +1,174 @@
+package io.rulemaker.rules.check;
+
+import static io.rulemaker.rules.check.Policies.check;
+import static io.rulemaker.rules.check.Policies.diagnostics;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.github.javaparser.ast.expr.Expression;
+import io.rulemaker.rules.BuiltInTexts;
+import io.rulemaker.rules.check.ParsedPolicy.Code;
+import io.rulemaker.rules.check.ParsedPolicy.Span;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Tests that valid policies pass, and that diagnostics and syntax trees have the right positions.
+ */
+class PolicyCheckerTest {
+  private static final String LONG_RULES =
+      """
+      package site;
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.place.*;
+
+      function int twice( int x )
+      {
+          int y = x;
+          return 2 * y;
+      }
+
+      rule "first"
+      when
+          ConfiguredResource( $r : id,
+                              agent != 'none'  // a comment
+                                && managed )
+          accumulate( FailCount( resource == $r, $c : count );
+                      $sum : sum( $c ) )
+          ClusterNode( $n : name )
+          eval( $sum > 1
+                && $sum < 9 )
+      then
+
+          /* a comment
+             on two lines */
+          String reason = 'failures';
+          insertLogical( new LocationScore( $r,
+                                            $n,
+                                            twice( 5 ),
+                                            reason ) );
+      end
+
+      rule "second"
+      when
+          Running( $r : resource, $n : node )
+      then
+          insertLogical( new Stickiness( $r, $n, 7, "x" ) );
+      end
+      """;
+
+  @Test
+  void acceptsValidDroolsConstructs() throws IOException {
+    Path file = Path.of("src/test/resources/io/rulemaker/rules/check/constructs.drl");
+    assertEquals(List.of(), diagnostics(Files.readString(file)));
+    assertEquals(List.of(), diagnostics(LONG_RULES));
+  }
+
+  @Test
+  void acceptsEditedCopiesOfAllBuiltInFiles() {
+    BuiltInTexts.all()
+        .forEach(
+            (file, text) -> {
+              CheckedPolicy policy = check(text.replace("\nend", ";\nend"));
+              assertEquals(List.of(), policy.problems(), file);
+              assertEquals(List.of(), policy.warnings(), file);
+              assertEquals(BuiltInTexts.rules(text).size(), policy.summary().rules().size(), file);
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          2 * y         | 2 * z        | 8  | undefined variable 'z'
+          int y = x;    | int y = ( x; | 7  | missing ')'
+          agent !=      | agent =      | 14 | '=' is not a comparison operator
+          'none'        | "none        | 14 | unterminated string
+          && managed    | && manged    | 15 | did you mean 'managed'
+          sum( $c )     | sum( $d )    | 17 | undefined variable '$d'
+          $sum < 9      | $sun < 9     | 20 | did you mean '$sum'
+          on two lines */ | on two lines | 23 | unterminated comment
+          twice( 5 ),   | "5",         | 28 | must be a number
+          twice( 5 ),   | twice( 5 )   | 29 | missing ',' before 'reason'
+          reason ) );   | reason );    | 29 | missing ')'
+          $n : node )   | $n : node    | 35 | missing ')'
+          7, "x"        | 7            | 36 | wrong number of arguments
+          """)
+  void reportsTheLineOfTheMistake(String valid, String invalid, int line, String message) {
+    for (String lineBreak : List.of("\n", "\r\n")) {
+      List<Diagnostic> problems =
+          check(LONG_RULES.replace(valid, invalid).replace("\n", lineBreak)).problems();
+      assertEquals(1, problems.size(), problems::toString);
+      assertEquals(line, problems.get(0).line(), problems::toString);
+      assertTrue(problems.get(0).message().contains(message), problems::toString);
+    }
+  }
+
+  @Test
+  void reportsMissingEndWhereTheNextRuleStarts() {
+    assertEquals(
+        List.of("X x.drl:32: missing 'end' of rule 'first'; add it after the rule's last line"),
+        diagnostics(LONG_RULES.replaceFirst("\nend", "\n")));
+  }
+
+  @Test
+  void recordsPositionAndTypeOfEachExpression() {
+    Code code =
+        check("rule r when NodeAttribute( $v : value > 1 && name in ( \"a\", $v ) ) then end")
+            .parsed()
+            .orElseThrow()
+            .code()
+            .get(0);
+    List<String> found = new ArrayList<>();
+    for (Expression expression : code.tree().findAll(Expression.class)) {
+      Span span = ParsedPolicy.span(expression);
+      found.add(
+          code.text().substring(span.start(), span.end())
+              + " is "
+              + ParsedPolicy.type(expression).getSimpleName());
+    }
+    assertEquals(
+        List.of(
+            "$v : value > 1 && name in ( \"a\", $v ) is Boolean",
+            "value > 1 && name in ( \"a\", $v ) is Boolean",
+            "value > 1 is Boolean",
+            "value is String",
+            "1 is Number",
+            "name in ( \"a\", $v ) is Boolean",
+            "name is String",
+            "\"a\" is String",
+            "$v is String"),
+        found);
+  }
+
+  @Test
+  void vocabularyListsEveryFactEventAndDemand() throws IOException {
+    List<Class<?>> listed = new ArrayList<>(Vocabulary.types().toList());
+    listed.addAll(Vocabulary.OVERRIDE_FACTS);
+    for (String subpackage : List.of("fact", "event", "demand")) {
+      try (Stream<Path> files =
+          Files.list(Path.of("src/main/java/io/rulemaker/rules", subpackage))) {
+        List<Class<? extends Record>> records =
+            files
+                .map(file -> file.getFileName().toString().replace(".java", ""))
+                .flatMap(name -> Vocabulary.ofBuiltInRules(name).stream())
+                .toList();
+        assertFalse(records.isEmpty(), subpackage);
+        assertEquals(
+            List.of(),
+            records.stream().filter(type -> !listed.contains(type)).toList(),
+            "Add these types to Vocabulary");
+      }
+    }
+  }
+}
