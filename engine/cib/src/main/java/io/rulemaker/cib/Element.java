@@ -267,6 +267,15 @@ public final class Element {
     return child;
   }
 
+  /** Replaces all attributes and children, and takes ownership of the arguments. */
+  void replaceContent(String[] newAttributes, List<Element> newChildren) {
+    attributes = newAttributes;
+    children = newChildren.isEmpty() ? List.of() : newChildren;
+    children.forEach(child -> child.parent = this);
+    trimChildren();
+    changed();
+  }
+
   /** Removes the children that match a predicate. */
   public void removeChildren(Predicate<Element> condition) {
     if (!children.isEmpty() && children.removeIf(condition)) {
