@@ -67,13 +67,14 @@ public final class WireFormat {
    * The shared JSON mapper. It is reused because a new mapper must introspect every message type
    * again.
    */
-  private static final ObjectMapper JSON = mapper();
+  private static final ObjectMapper JSON = mapperBuilder().build();
 
   /** A Jackson mix-in that adds the type name to every message, including nested ones. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
-  private static ObjectMapper mapper() {
+  /** Returns a builder for a mapper that can read and write all message types. */
+  public static JsonMapper.Builder mapperBuilder() {
     SimpleModule documents = new SimpleModule("documents");
     documents.addSerializer(Element.class, new ElementWriter());
     documents.addDeserializer(Element.class, new ElementReader());
@@ -82,8 +83,7 @@ public final class WireFormat {
         .addModule(documents)
         .addMixIn(Message.class, Typed.class)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-        .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-        .build();
+        .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
   }
 
   private static Map<String, Class<? extends Message>> types() {

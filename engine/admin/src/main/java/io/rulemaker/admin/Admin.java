@@ -1,5 +1,7 @@
 package io.rulemaker.admin;
 
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
@@ -10,7 +12,6 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -26,14 +27,21 @@ import java.util.function.Consumer;
 public final class Admin {
   private final LiveConnection connection;
   private final Caller caller;
+  private final Analyzer analyzer;
 
   /**
    * Creates a client. The connection must be authenticated as the caller; this class does not close
    * it.
    */
   public Admin(LiveConnection connection, Caller caller) {
+    this(connection, caller, Analyzer.IN_PROCESS);
+  }
+
+  /** Creates a client that passes previews, validation and other analyses to an analyzer. */
+  public Admin(LiveConnection connection, Caller caller, Analyzer analyzer) {
     this.connection = connection;
     this.caller = caller;
+    this.analyzer = analyzer;
   }
 
   /** Applies a change from {@link ResourceChanges}, {@link NodeChanges} or a similar class. */
@@ -43,12 +51,12 @@ public final class Admin {
 
   /** Applies a change and reports its progress. */
   public ChangeResult apply(Change change, ChangeOptions options, ChangeListener listener) {
-    return ChangeContext.execute(change, connection, caller, options, listener);
+    return ChangeContext.execute(change, connection, caller, analyzer, options, listener);
   }
 
   /** Returns the cluster status. Available to viewers. */
   public StatusView status() {
-    return StatusView.of(connection.state(), PolicySet.builtIn());
+    return StatusView.of(connection.state());
   }
 
   /** Returns the queries for resources, nodes and votes. Available to viewers. */
@@ -56,9 +64,9 @@ public final class Admin {
     return new ClusterQueries(connection);
   }
 
-  /** Returns the queries that evaluate the current state with the given policies. */
-  public SchedulerQueries scheduler(PolicySet policies) {
-    return new SchedulerQueries(connection, caller, policies);
+  /** Returns the queries that evaluate the current state with the active policies. */
+  public SchedulerQueries scheduler() {
+    return new SchedulerQueries(connection, caller, analyzer);
   }
 
   /** Returns the queries for the configuration. */
@@ -69,12 +77,17 @@ public final class Admin {
 
   /** Returns the queries for custom policies. */
   public PolicyQueries policies() {
-    return new PolicyQueries(connection, caller);
+    return new PolicyQueries(connection, caller, analyzer);
   }
 
   /** Returns the queries for past configurations, incidents and diagnostics. */
   public HistoryQueries history() {
     return new HistoryQueries(connection, caller);
+  }
+
+  /** Runs an analysis with this client's analyzer. */
+  public <R> R analyze(Analysis<R> analysis) {
+    return analyzer.run(analysis);
   }
 
   /** Returns the raw state including the whole CIB, as input for simulations and explanations. */

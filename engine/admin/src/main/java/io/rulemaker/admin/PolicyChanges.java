@@ -3,6 +3,7 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
+import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.Cibs;
@@ -11,7 +12,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -57,8 +57,7 @@ public final class PolicyChanges {
     Element cib = context.state().cib();
     List<PolicySource> disabled = new ArrayList<>(policies);
     disabled.removeAll(PolicyRecord.of(cib).enabled(policies));
-    Cluster cluster = Cibs.observe(cib, EffectivePolicies.of(policies));
-    EffectivePolicies.warnings(cluster).forEach(context::warn);
+    context.analyze(new Warnings(cib, policies)).forEach(context::warn);
     if (disabled.size() < policies.size()) {
       context.edit(
           (edit, state) -> {
@@ -93,6 +92,14 @@ public final class PolicyChanges {
     context.submit(
         new Command.EnablePolicy(file),
         "Enabled " + file + "; if it fails again, 'rulemaker status' reports it as disabled");
+  }
+
+  private record Warnings(Element cib, List<PolicySource> policies)
+      implements Analysis<List<String>> {
+    @Override
+    public List<String> run() {
+      return EffectivePolicies.warnings(Cibs.observe(cib, EffectivePolicies.of(policies)));
+    }
   }
 
   /** Activates the named shadow policies, or all of them if the list is empty. */

@@ -2,6 +2,8 @@ package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.EffectivePolicies;
@@ -24,10 +26,12 @@ import java.util.List;
 public final class PolicyQueries {
   private final LiveConnection connection;
   private final Caller caller;
+  private final Analyzer analyzer;
 
-  PolicyQueries(LiveConnection connection, Caller caller) {
+  PolicyQueries(LiveConnection connection, Caller caller, Analyzer analyzer) {
     this.connection = connection;
     this.caller = caller;
+    this.analyzer = analyzer;
   }
 
   /**
@@ -114,16 +118,22 @@ public final class PolicyQueries {
    */
   public PolicyComparison compare(List<PolicySource> candidates, Path savedInputs) {
     caller.requireOperator();
-    Reply.State state = connection.state();
-    List<PolicySource> all = ConfiguredPolicies.promoted(state.policies(), candidates);
     try {
-      return PolicyComparison.of(
-          EffectivePolicies.of(state.policies()),
-          EffectivePolicies.of(all),
-          savedInputs,
-          state.cib());
+      return analyzer.run(new Comparison(connection.state(), candidates, savedInputs));
     } catch (PolicyFailure e) {
       throw INVALID_CONFIGURATION.exception(e);
+    }
+  }
+
+  private record Comparison(Reply.State state, List<PolicySource> candidates, Path savedInputs)
+      implements Analysis<PolicyComparison> {
+    @Override
+    public PolicyComparison run() {
+      return PolicyComparison.of(
+          EffectivePolicies.of(state.policies()),
+          EffectivePolicies.of(ConfiguredPolicies.promoted(state.policies(), candidates)),
+          savedInputs,
+          state.cib());
     }
   }
 }

@@ -5,16 +5,19 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static java.util.Comparator.comparing;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.explain.ResourceExplanation;
 import io.rulemaker.analysis.verify.Relation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -35,12 +38,12 @@ import java.util.TreeSet;
 public final class SchedulerQueries {
   private final LiveConnection connection;
   private final Caller caller;
-  private final PolicySet policies;
+  private final Analyzer analyzer;
 
-  SchedulerQueries(LiveConnection connection, Caller caller, PolicySet policies) {
+  SchedulerQueries(LiveConnection connection, Caller caller, Analyzer analyzer) {
     this.connection = connection;
     this.caller = caller;
-    this.policies = policies;
+    this.analyzer = analyzer;
   }
 
   /**
@@ -58,12 +61,18 @@ public final class SchedulerQueries {
   /** A rule of a user policy, and the facts that it currently concludes. */
   public record Rule(String name, Set<String> conclusions) {}
 
-  public StatusView status() {
-    return StatusView.of(connection.state(), policies);
+  public Explanation explain(String id) {
+    return analyzer.run(new Explain(connection.state(), id));
   }
 
-  public Explanation explain(String id) {
-    Element cib = Cibs.upgraded(connection.state().cib());
+  private record Explain(Reply.State state, String id) implements Analysis<Explanation> {
+    @Override
+    public Explanation run() {
+      return explain(Cibs.upgraded(state.cib()), EffectivePolicies.of(state.policies()), id);
+    }
+  }
+
+  private static Explanation explain(Element cib, PolicySet policies, String id) {
     ExplainedDecision explained = ExplainedDecision.of(cib, policies, Cibs.nowSeconds());
     Resource resource = explained.find(id);
     if (resource == null) {
@@ -90,11 +99,22 @@ public final class SchedulerQueries {
 
   /** Returns the user policies with their conclusions, sorted by name. */
   public List<Policy> conclusions() {
-    Element cib = Cibs.upgraded(connection.state().cib());
-    UserPolicies user = policies.user().orElse(null);
-    if (user == null) {
-      return List.of();
+    Reply.State state = connection.state();
+    return state.policies().isEmpty()
+        ? List.of()
+        : analyzer.run(new Conclude(state, caller.role() == Caller.Role.OPERATOR));
+  }
+
+  private record Conclude(Reply.State state, boolean withText) implements Analysis<List<Policy>> {
+    @Override
+    public List<Policy> run() {
+      return conclusions(
+          Cibs.upgraded(state.cib()), EffectivePolicies.of(state.policies()), withText);
     }
+  }
+
+  private static List<Policy> conclusions(Element cib, PolicySet policies, boolean withText) {
+    UserPolicies user = policies.user().orElseThrow();
     Map<Derivation, Set<String>> facts =
         new TreeMap<>(comparing(Derivation::policy).thenComparing(Derivation::rule));
     user.rules().forEach(rule -> facts.put(rule, new TreeSet<>()));
@@ -102,16 +122,17 @@ public final class SchedulerQueries {
         new Scheduler(policies).schedule(new ClusterSnapshot(cib, Cibs.nowSeconds())).cluster();
     cluster.userConclusions.each(
         (fact, rule) -> facts.computeIfAbsent(rule, any -> new TreeSet<>()).add(fact.toString()));
-    return user.sources().stream().map(source -> policy(source, facts)).toList();
+    return user.sources().stream().map(source -> policy(source, facts, withText)).toList();
   }
 
-  private Policy policy(PolicySource source, Map<Derivation, Set<String>> facts) {
+  private static Policy policy(
+      PolicySource source, Map<Derivation, Set<String>> facts, boolean withText) {
     List<Rule> rules =
         facts.keySet().stream()
             .filter(rule -> rule.policy().equals(source.file()))
             .map(rule -> new Rule(rule.rule(), facts.get(rule)))
             .toList();
-    String text = caller.role() == Caller.Role.OPERATOR ? source.text() : null;
+    String text = withText ? source.text() : null;
     return new Policy(source.file(), text, rules);
   }
 }

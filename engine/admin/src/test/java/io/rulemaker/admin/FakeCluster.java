@@ -297,7 +297,8 @@ public final class FakeCluster implements LiveConnection {
 
   private List<String> warnings(Command.ChangeConfiguration change) {
     try {
-      return SurvivalWarnings.after((Reply.State) ask(new Command.Query()), change.configuration());
+      return new SurvivalWarnings((Reply.State) ask(new Command.Query()), change.configuration())
+          .run();
     } catch (AdminException e) {
       return List.of(); // Some tests load an invalid policy with --force.
     }

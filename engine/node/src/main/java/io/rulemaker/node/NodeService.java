@@ -149,7 +149,8 @@ public final class NodeService {
             config.data().resolve("incidents"),
             config.lossDetectionMs(),
             loop,
-            decisions::activePolicies,
+            decisions.requests(),
+            decisions::userPolicies,
             clocks.wall(),
             new EventDispatcher(integrations, alerts, loop::leads));
     this.storageProbe =
@@ -165,6 +166,7 @@ public final class NodeService {
             timeline,
             network.reports,
             network::links,
+            decisions.requests(),
             decisions::userPolicies);
     AccessGate gate = new AccessGate(requests, clocks.wall());
     boolean executor = config.role().isExecutor();
@@ -191,7 +193,7 @@ public final class NodeService {
                 config.http(),
                 config.node(),
                 gate::https,
-                decisions::activePolicies,
+                decisions.requests(),
                 timers,
                 config.hosts());
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
@@ -234,7 +236,8 @@ public final class NodeService {
   }
 
   private AgentTools agentTools() throws IOException {
-    Admin admin = new Admin(loop.connection(), new Caller("an agent", Caller.Role.OPERATOR));
+    Caller agent = new Caller("an agent", Caller.Role.OPERATOR);
+    Admin admin = new Admin(loop.connection(), agent, decisions.requests());
     Executor background =
         Executors.newSingleThreadExecutor(task -> new DaemonThread(task, "dampened-attributes"));
     return new AgentTools(

@@ -125,6 +125,26 @@ final class TestNode {
     return process.exitValue();
   }
 
+  /** Returns the PID of the worker process that computes decisions, or 0 if there is none. */
+  long decisionWorker() {
+    return process
+        .children()
+        .mapToLong(ProcessHandle::pid)
+        .filter(TestNode::isDecisionWorker)
+        .findFirst()
+        .orElse(0);
+  }
+
+  /** Reads {@code /proc} directly, because the JDK truncates long command lines. */
+  private static boolean isDecisionWorker(long pid) {
+    try {
+      String command = Files.readString(Path.of("/proc/" + pid + "/cmdline"));
+      return command.endsWith("WorkerMain\0decisions\0") && !command.contains("Confinement");
+    } catch (IOException e) {
+      return false; // The process has exited.
+    }
+  }
+
   boolean runs() {
     return process != null && process.isAlive();
   }

@@ -11,7 +11,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -154,8 +153,7 @@ class HttpsPagesTest extends HttpsTest {
   @Test
   void alertsAndDashboardUseOnlyExistingMetrics() throws Exception {
     Set<String> known = new TreeSet<>();
-    StatusView view =
-        StatusView.of((Reply.State) cluster.ask(new Command.Query()), PolicySet.builtIn());
+    StatusView view = StatusView.of((Reply.State) cluster.ask(new Command.Query()));
     new Metrics(view, 0).snapshots().forEach(metric -> known.add(metric.getMetadata().getName()));
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       String text = Files.readString(Path.of("../../docs/monitoring", file));
@@ -226,7 +224,7 @@ class HttpsPagesTest extends HttpsTest {
   @Test
   void rejectsUnknownQueryParameterOnEveryGetRoute() throws Exception {
     Router router = new Router(null);
-    new HttpsApi("n1", null, null, null).addRoutes(router);
+    new HttpsApi("n1", null, null, null, null).addRoutes(router);
     for (Router.Route route : router.routes()) {
       if (route.method().equals("GET")) {
         String path = route.path().replaceAll("\\{\\w+}", "vip") + "?node=n1";

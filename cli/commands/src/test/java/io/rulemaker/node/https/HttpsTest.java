@@ -4,7 +4,10 @@ import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
-import io.rulemaker.rules.PolicySet;
+import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.worker.Worker;
+import io.rulemaker.node.worker.WorkerKind;
+import io.rulemaker.node.worker.WorkerLimits;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -69,6 +72,10 @@ abstract class HttpsTest {
     return directory.resolve("https.pem");
   }
 
+  /** A real worker, so that every analysis of the API crosses the process boundary. */
+  private static final Worker WORKER =
+      new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), new NodeTimers(1));
+
   Path users() {
     return directory.resolve("users");
   }
@@ -86,7 +93,7 @@ abstract class HttpsTest {
             new HttpsSettings(List.of("127.0.0.1:0", "127.0.0.2:0"), certificate(), users()),
             "n1",
             user -> (command, answer) -> answer.accept(cluster.ask(command)),
-            PolicySet::builtIn,
+            WORKER,
             (delayMs, task) -> {
               pendingTimer = task;
               return () -> {};

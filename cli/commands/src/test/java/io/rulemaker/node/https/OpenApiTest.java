@@ -152,7 +152,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   @Test
   void openApiDocumentMatchesRoutesRolesAndFlags() {
     Router router = new Router(null);
-    new HttpsApi("n1", null, null, null).addRoutes(router);
+    new HttpsApi("n1", null, null, null, null).addRoutes(router);
     Set<String> served = new TreeSet<>();
     for (Router.Route route : router.routes()) {
       String role = route.role() == null ? "none" : route.role().text();

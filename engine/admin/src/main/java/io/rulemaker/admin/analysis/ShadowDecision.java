@@ -1,11 +1,11 @@
 package io.rulemaker.admin.analysis;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.analysis.survive.DecisionDifference;
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
@@ -18,43 +18,27 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Schedules one input with the active policies and again with the shadow policies. Runs in a
- * separate process, so that a failure cannot affect the service. Takes the scheduler input file as
- * its argument, reads the active policies from standard input ({@link #input}), and writes the
- * differences to standard output, one per line.
+ * Schedules one input with the active policies and again with the shadow policies, and returns the
+ * differences, one per line.
+ *
+ * @param input the content of a scheduler input file, which contains the shadow policies
  */
-public final class ShadowDecision {
-  private ShadowDecision() {}
+public record ShadowDecision(List<PolicySource> active, byte[] input)
+    implements Analysis<List<String>> {
 
-  /** Returns the standard input for this process: a CIB that contains only the active policies. */
-  public static String input(List<PolicySource> active) {
-    Element cib = new Element("cib");
-    Element configuration = cib.add(new Element("configuration"));
-    active.forEach(policy -> ConfiguredPolicies.put(configuration, policy));
-    return CibWriter.write(cib);
-  }
-
-  /** Reads the active policies from standard input. */
-  static List<PolicySource> readActivePolicies() throws IOException, CibException {
-    String policies = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
-    return ConfiguredPolicies.of(CibReader.parse(policies, "active policies"));
-  }
-
-  /** Runs the comparison and prints the differences. */
-  public static void main(String[] args) throws IOException, CibException {
-    List<PolicySource> active = readActivePolicies();
-    Element cib = ClusterReader.read(Path.of(args[0]), Status.NONE);
-    PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-    difference(active, cib).forEach(out::println);
-    out.flush();
+  @Override
+  public List<String> run() {
+    try {
+      return difference(
+          active, ClusterReader.read(new ByteArrayInputStream(input), "the input", Status.NONE));
+    } catch (CibException e) {
+      throw INVALID_INPUT.exception(e);
+    }
   }
 
   /**

@@ -13,8 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Finds the failures that a cluster no longer survives after a change. */
-public final class SurvivalWarnings {
+/**
+ * Finds the failures that a cluster no longer survives after a change. The result has a warning for
+ * the failures whose impact is worse than before, most severe first.
+ *
+ * @param state the cluster state before the change
+ * @param configuration the new {@code configuration} element
+ */
+public record SurvivalWarnings(Reply.State state, Element configuration)
+    implements Analysis<List<String>> {
   /**
    * The maximum number of failures to simulate while the user waits. The leader simulates the
    * remaining failures later and reports the result in the cluster status.
@@ -25,22 +32,12 @@ public final class SurvivalWarnings {
 
   private static final int MAX_LINES = 3;
 
-  private SurvivalWarnings() {}
-
-  /**
-   * Simulates failures before and after a configuration change.
-   *
-   * @param state the cluster state before the change
-   * @param configuration the new {@code configuration} element
-   * @return warnings about the failures whose impact is worse than before, most severe first
-   */
-  public static List<String> after(Reply.State state, Element configuration) {
+  @Override
+  public List<String> run() {
     return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
   }
 
-  /**
-   * Like {@link #after}, but takes the complete changed CIB, which must be in the latest schema.
-   */
+  /** Like {@link #run}, but takes the complete changed CIB, which must be in the latest schema. */
   public static List<String> between(Reply.State state, Element changed) {
     try {
       return regressions(state, changed);

@@ -3,6 +3,8 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibVersion;
@@ -32,6 +34,7 @@ public final class ChangeContext {
 
   private final LiveConnection connection;
   private final Caller caller;
+  private final Analyzer analyzer;
   private final ChangeOptions options;
   private final ChangeListener listener;
   private final List<String> messages = new ArrayList<>();
@@ -40,9 +43,14 @@ public final class ChangeContext {
   private ChangeResult.Undo undo;
 
   private ChangeContext(
-      LiveConnection connection, Caller caller, ChangeOptions options, ChangeListener listener) {
-    this.connection = options.dryRun() ? new Preview(connection) : connection;
+      LiveConnection connection,
+      Caller caller,
+      Analyzer analyzer,
+      ChangeOptions options,
+      ChangeListener listener) {
+    this.connection = options.dryRun() ? new Preview(connection, analyzer) : connection;
     this.caller = caller;
+    this.analyzer = analyzer;
     this.options = options;
     this.listener = listener;
   }
@@ -52,10 +60,11 @@ public final class ChangeContext {
       Change change,
       LiveConnection connection,
       Caller caller,
+      Analyzer analyzer,
       ChangeOptions options,
       ChangeListener listener) {
     caller.requireOperator();
-    ChangeContext context = new ChangeContext(connection, caller, options, listener);
+    ChangeContext context = new ChangeContext(connection, caller, analyzer, options, listener);
     try {
       change.run(context);
       return context.result();
@@ -69,11 +78,8 @@ public final class ChangeContext {
   }
 
   private ChangeResult result() {
-    ChangeResult.Prediction prediction = null;
-    if (connection instanceof Preview preview) {
-      prediction = preview.prediction();
-      preview.survivalWarnings().forEach(this::warn);
-    }
+    ChangeResult.Prediction prediction =
+        connection instanceof Preview preview ? preview.predict(this::warn) : null;
     return new ChangeResult(
         changed,
         options.dryRun(),
@@ -81,6 +87,11 @@ public final class ChangeContext {
         List.copyOf(warnings),
         prediction,
         options.dryRun() ? null : undo);
+  }
+
+  /** Runs an analysis. Changes must not evaluate custom policies in any other way. */
+  public <R> R analyze(Analysis<R> analysis) {
+    return analyzer.run(analysis);
   }
 
   public ChangeOptions options() {
@@ -140,7 +151,7 @@ public final class ChangeContext {
         return;
       }
       if (validate && !connection.isDraft()) {
-        new ChangeValidator(state, options.force(), this::warn)
+        new ChangeValidator(state, analyzer, options.force(), this::warn)
             .validate(edit.result(), attempt == 1, connection.isOnThisMachine());
       }
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
@@ -204,7 +215,8 @@ public final class ChangeContext {
    */
   public void await(CibVersion version, ExpectedState expected) {
     if (!options.dryRun()) {
-      expected.require(ConvergenceWaiter.await(connection, version, options.timeoutSeconds()));
+      expected.require(
+          ConvergenceWaiter.await(connection, version, options.timeoutSeconds()), analyzer);
     }
   }
 

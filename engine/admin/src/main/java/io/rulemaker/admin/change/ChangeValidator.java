@@ -4,6 +4,8 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATIO
 
 import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
@@ -26,7 +28,8 @@ import java.util.function.Consumer;
  *
  * @param force whether to downgrade errors to warnings
  */
-record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnings) {
+record ChangeValidator(
+    Reply.State state, Analyzer analyzer, boolean force, Consumer<String> warnings) {
 
   /**
    * Throws {@link AdminException} if the configuration introduces errors.
@@ -52,11 +55,10 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
       }
     }
     if (thorough && !force) {
-      PolicyValidator.problem(state, changed)
-          .ifPresent(
-              problem -> {
-                throw rejected(problem, null);
-              });
+      String problem = analyzer.run(new PolicyValidator(state, changed));
+      if (problem != null) {
+        throw rejected(problem);
+      }
     }
   }
 
@@ -69,12 +71,12 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
   }
 
   private void verify(Element changed) {
-    Set<Problem> known = new HashSet<>(ConfigurationVerifier.verify(Cibs.upgraded(state.cib())));
+    Set<Problem> known = new HashSet<>(analyzer.run(new Verification(Cibs.upgraded(state.cib()))));
     Element before = state.cib().getOrCreateChild("configuration").child("crm_config");
     Element after = changed.getOrCreateChild("configuration").child("crm_config");
     boolean sameProperties = before != null && after != null && before.contentEquals(after);
     List<Problem> errors = new ArrayList<>();
-    for (Problem problem : ConfigurationVerifier.verify(changed)) {
+    for (Problem problem : analyzer.run(new Verification(changed))) {
       if (known.contains(problem)) {
         continue;
       }
@@ -88,13 +90,19 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
     }
     if (!errors.isEmpty()) {
       String suffix = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
-      throw rejected(errors.get(0) + suffix, null);
+      throw rejected(errors.get(0) + suffix);
     }
   }
 
-  private static AdminException rejected(String problem, Throwable cause) {
+  private record Verification(Element cib) implements Analysis<List<Problem>> {
+    @Override
+    public List<Problem> run() {
+      return ConfigurationVerifier.verify(cib);
+    }
+  }
+
+  private static AdminException rejected(String problem) {
     return INVALID_CONFIGURATION.exception(
-        cause,
         "Validation failed, nothing was changed: %s; use --force to apply the change anyway",
         problem);
   }

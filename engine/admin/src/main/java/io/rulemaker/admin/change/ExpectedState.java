@@ -2,6 +2,8 @@ package io.rulemaker.admin.change;
 
 import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
@@ -75,7 +77,23 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
   /**
    * Fails if the converged cluster violates an expectation. The exception describes each violation.
    */
-  void require(Reply.State state) {
+  void require(Reply.State state, Analyzer analyzer) {
+    List<String> unmet = analyzer.run(new Check(this, state));
+    if (!unmet.isEmpty()) {
+      throw CONDITION_NOT_MET.exception(
+          "The cluster has no pending actions, but " + String.join("; ", unmet));
+    }
+  }
+
+  private record Check(ExpectedState expected, Reply.State state)
+      implements Analysis<List<String>> {
+    @Override
+    public List<String> run() {
+      return expected.violations(state);
+    }
+  }
+
+  private List<String> violations(Reply.State state) {
     ExplainedDecision explained =
         ExplainedDecision.of(
             Cibs.upgraded(state.cib()), EffectivePolicies.of(state.policies()), Cibs.nowSeconds());
@@ -92,10 +110,7 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
       nodes.forEach(node -> unmet.add(describeRemainingResources(cluster, node)));
     }
     unmet.removeIf(Objects::isNull);
-    if (!unmet.isEmpty()) {
-      throw CONDITION_NOT_MET.exception(
-          "The cluster has no pending actions, but " + String.join("; ", unmet));
-    }
+    return unmet;
   }
 
   /** Describes how a resource deviates from its expected state; returns null if it does not. */

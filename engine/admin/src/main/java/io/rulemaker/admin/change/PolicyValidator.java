@@ -1,5 +1,6 @@
 package io.rulemaker.admin.change;
 
+import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
@@ -13,18 +14,22 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.Optional;
 
-/** Predicts whether a configuration change would make the leader disable a policy file. */
-final class PolicyValidator {
-  private PolicyValidator() {}
+/**
+ * Predicts whether a configuration change would make the leader disable a policy file. The result
+ * is the failure that the change would cause, or null. A change that keeps the policies is not
+ * blamed for a failure that also occurs without it. A new policy that does not compile causes an
+ * {@link AdminException}.
+ *
+ * @param changed the CIB after the change, upgraded to the newest schema
+ */
+record PolicyValidator(Reply.State state, Element changed) implements Analysis<String> {
 
-  /**
-   * Returns the failure that the change would cause. A change that keeps the policies is not blamed
-   * for a failure that also occurs without it.
-   *
-   * @param changed the CIB after the change, upgraded to the newest schema
-   * @throws AdminException if the change adds a policy that does not compile
-   */
-  static Optional<String> problem(Reply.State state, Element changed) {
+  @Override
+  public String run() {
+    return problem().orElse(null);
+  }
+
+  private Optional<String> problem() {
     if (!ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
       return failure(EffectivePolicies.after(state, changed), changed).map(Throwable::getMessage);
     }

@@ -2,44 +2,50 @@ package io.rulemaker.admin.change;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
-import io.rulemaker.admin.analysis.SurvivalWarnings;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.analysis.survive.ChangeSimulation;
-import io.rulemaker.cib.CibException;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Simulates commands on a copy of the member's state. Only read-only requests reach the member, so
  * a preview cannot change anything.
  */
-public final class Preview implements LiveConnection {
+final class Preview implements LiveConnection {
   private final LiveConnection live;
+  private final Analyzer analyzer;
+  private final long now = Cibs.nowSeconds();
+  private final List<Event> events = new ArrayList<>();
   private Reply.State state;
-  private ChangeSimulation simulation;
 
   /** Creates a preview that starts from the member's state at the time of the first request. */
-  public Preview(LiveConnection live) {
+  Preview(LiveConnection live, Analyzer analyzer) {
     this.live = live;
+    this.analyzer = analyzer;
   }
 
-  /** Returns the predicted effects of all commands simulated so far. */
-  public ChangeResult.Prediction prediction() {
-    return simulation == null
-        ? new ChangeResult.Prediction(List.of(), List.of(), List.of(), List.of())
-        : new ChangeResult.Prediction(
-            simulation.actions(), simulation.reasons(), simulation.effects(), simulation.fenced());
+  /**
+   * Returns the predicted effects of all commands, and passes on a warning if they would reduce the
+   * cluster's fault tolerance.
+   */
+  ChangeResult.Prediction predict(Consumer<String> warnings) {
+    if (events.isEmpty()) {
+      return new ChangeResult.Prediction(List.of(), List.of(), List.of(), List.of());
+    }
+    PreviewSimulation.Result result = simulate(true);
+    result.warnings().forEach(warnings);
+    return result.prediction();
   }
 
-  /** Returns warnings if the commands would reduce the cluster's fault tolerance. */
-  List<String> survivalWarnings() {
-    return simulation == null ? List.of() : SurvivalWarnings.between(state, simulation.cib());
+  private PreviewSimulation.Result simulate(boolean complete) {
+    return analyzer.run(new PreviewSimulation(state, now, List.copyOf(events), complete));
   }
 
   @Override
@@ -62,18 +68,14 @@ public final class Preview implements LiveConnection {
       }
       state = known;
     }
-    try {
-      return command instanceof Command.Query ? simulatedState() : simulate(command);
-    } catch (CibException e) {
-      return new Reply.Refused(Reply.Kind.INVALID, e.getMessage());
-    }
+    return command instanceof Command.Query ? simulatedState() : add(command);
   }
 
   private Reply simulatedState() {
-    return simulation == null ? state : state.with(simulation.cib().copy(), state.notes());
+    return events.isEmpty() ? state : state.with(simulate(false).cib(), state.notes());
   }
 
-  private Reply simulate(Command command) throws CibException {
+  private Reply add(Command command) {
     if (command instanceof Command.ConfirmDown confirmation
         && state.members().contains(confirmation.node())) {
       return new Reply.Refused(
@@ -84,20 +86,7 @@ public final class Preview implements LiveConnection {
         && !state.members().contains(removal.node())) {
       return new Reply.Done(""); // Nothing to simulate: a disconnected member runs no resources.
     }
-    if (simulation == null) {
-      simulation =
-          new ChangeSimulation(
-              Cibs.upgraded(state.cib()),
-              Cibs.nowSeconds(),
-              EffectivePolicies.of(state.policies()),
-              state.surroundings());
-    }
-    Event event = event(command);
-    simulation.happen(
-        event,
-        event instanceof Event.ConfigurationChanged change
-            ? EffectivePolicies.after(state, Cibs.with(simulation.cib(), change.configuration()))
-            : EffectivePolicies.after(state, simulation.cib()));
+    events.add(event(command));
     return new Reply.Done("");
   }
 

@@ -8,7 +8,6 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.EnumSet;
@@ -21,13 +20,14 @@ import java.util.Set;
 public record StatusView(Reply.State state, Cluster cluster) {
 
   /**
-   * Creates a view of a member's reported state at the current time.
+   * Creates a view of a member's reported state at the current time. Custom policies are not
+   * evaluated, so that the status is available even if they fail.
    *
    * @throws AdminException if there is no configuration yet, or its schema is unknown
    */
-  public static StatusView of(Reply.State state, PolicySet policies) {
+  public static StatusView of(Reply.State state) {
     LiveConnection.requireConfiguration(state);
-    Cluster cluster = Cibs.observe(state.cib(), policies);
+    Cluster cluster = Cibs.observe(state.cib());
     if (!state.members().isEmpty()) {
       cluster.nodes.forEach(node -> adjust(node, state));
     }

@@ -1,193 +1,147 @@
 package io.rulemaker.node.decision;
 
-import io.rulemaker.analysis.guard.OscillationDetector;
-import io.rulemaker.common.DaemonThread;
-import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.ElementEncoder;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.node.decision.DecisionTask.Outcome;
 import io.rulemaker.node.runtime.ThreadPriority;
-import io.rulemaker.rules.PolicyException;
-import io.rulemaker.rules.PolicyFailure;
-import io.rulemaker.rules.PolicySet;
+import io.rulemaker.node.worker.Worker;
+import io.rulemaker.node.worker.WorkerKind;
+import io.rulemaker.node.worker.WorkerLimits;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Computes decisions on a dedicated thread, so that the member keeps running if a decision fails or
- * hangs. The thread caches parsed input between decisions. Shortly before the deadline, user rules
- * are signaled to stop and to report which rule was running. A thread that misses the deadline is
- * abandoned, together with its cache, and replaced.
+ * Computes decisions in a worker process, so that the member keeps running if a decision fails,
+ * hangs or exhausts the memory. A process that exits is replaced and warmed up again. Each request
+ * sends only the changes to the CIB. Thread-safe.
  */
 public final class DecisionRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DecisionRunner.class);
 
-  /**
-   * The number of timer ticks after which a decision times out. Counting ticks keeps a long process
-   * pause from causing a timeout, because the pause counts as one tick.
-   */
-  private static final int CHECKS_PER_DEADLINE = 10;
+  /** The share of the time limit after which custom rules are asked to stop. */
+  private static final double CANCEL_AFTER = 0.8;
 
-  private final Policies policies;
-  private final long deadlineMs;
+  /** The delays before a process is replaced without a request for a decision. */
+  private static final long RESTART_DELAY_MS = 1_000;
+
+  private static final long RETRY_DELAY_MS = 30_000;
+
+  private final long timeoutMs;
   private final TaskTimer timers;
   private final Consumer<MemberInput> results;
-  private Worker worker;
+  private final Worker worker;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "decisions"));
+  private volatile MemberOutput.Decide newest;
+  private volatile List<PolicySource> expected = List.of();
 
-  /** Compiles user policies. */
-  @FunctionalInterface
-  public interface Policies {
-    PolicySet get(List<PolicySource> sources) throws PolicyException;
-  }
+  // These fields are used for one decision at a time.
+  private ElementEncoder encoder;
+  private long encodedFor;
 
   /** Creates a runner that passes each decision, or the reason why it failed, to a consumer. */
-  public DecisionRunner(
-      Policies policies, long deadlineMs, TaskTimer timers, Consumer<MemberInput> results) {
-    this.policies = policies;
-    this.deadlineMs = deadlineMs;
+  public DecisionRunner(WorkerLimits limits, TaskTimer timers, Consumer<MemberInput> results) {
+    this.timeoutMs = limits.timeoutMs();
     this.timers = timers;
     this.results = results;
+    this.worker =
+        new Worker(WorkerKind.DECISIONS, limits, timers, () -> restartAfter(RESTART_DELAY_MS));
   }
 
-  /** Starts computing a decision, abandoning any that is still in progress. */
-  public synchronized void begin(MemberOutput.Decide request) {
-    if (worker != null && worker.inProgress != null) {
-      worker.inProgress = null; // Discard the result of the superseded decision.
-      worker.abandon();
-      worker = null;
+  /**
+   * Starts the process if necessary, and loads the built-in policies and the given ones into it.
+   *
+   * @return completes with the reason why this node cannot compute decisions, or with null
+   */
+  public CompletableFuture<String> warmUp(List<PolicySource> policies) {
+    expected = policies;
+    return CompletableFuture.supplyAsync(this::warmUp, thread);
+  }
+
+  private String warmUp() {
+    List<PolicySource> policies = expected;
+    String problem = WarmUp.run(snapshot -> decide(snapshot, policies));
+    if (problem != null && !policies.isEmpty()) {
+      LOG.warn("Cannot preload the custom policies: {}", problem);
+      expected = List.of();
+      return warmUp();
     }
-    if (worker == null) {
-      worker = new Worker();
-      worker.thread.start();
+    return problem;
+  }
+
+  private void restartAfter(long delayMs) {
+    if (!thread.isShutdown()) {
+      timers.after(delayMs, () -> thread.execute(this::restart));
     }
-    worker.inProgress = request;
-    worker.cancelled = false;
-    worker.pendingRequests.add(request);
-    checkProgress(worker, request, CHECKS_PER_DEADLINE);
   }
 
-  private void checkProgress(Worker owner, MemberOutput.Decide request, int checksLeft) {
-    timers.after(
-        deadlineMs / CHECKS_PER_DEADLINE,
-        () -> {
-          if (checksLeft == 1) {
-            onDeadline(owner, request);
-            return;
-          }
-          synchronized (this) {
-            if (owner.inProgress == request) {
-              owner.cancelled = checksLeft == 2;
-              checkProgress(owner, request, checksLeft - 1);
-            }
-          }
-        });
-  }
-
-  private void onDeadline(Worker owner, MemberOutput.Decide request) {
-    synchronized (this) {
-      if (owner.inProgress != request) {
-        return;
+  private void restart() {
+    if (!worker.isRunning()) {
+      LOG.warn("The worker process for decisions has exited; restarting it");
+      String problem = warmUp();
+      if (problem != null) {
+        LOG.error("This node cannot compute decisions: {}", problem);
+        restartAfter(RETRY_DELAY_MS);
       }
-      owner.inProgress = null;
-      worker = null;
     }
-    String reason = "no decision within " + deadlineMs / 1000.0 + " s";
-    owner.abandon();
-    LOG.error(
-        "The scheduler timed out ({}); abandoning its thread, which may keep running until it"
-            + " finishes",
-        reason);
-    results.accept(new MemberInput.DecisionFailed(request.requestId(), reason));
   }
 
-  /** Marks a decision as finished and returns whether its result is still needed. */
-  private synchronized boolean finish(Worker owner, MemberOutput.Decide request) {
-    boolean awaited = owner.inProgress == request;
-    if (awaited) {
-      owner.inProgress = null;
+  /** Starts computing a decision. The result of any earlier request is discarded. */
+  public void begin(MemberOutput.Decide request) {
+    newest = request;
+    thread.execute(() -> compute(request));
+  }
+
+  private void compute(MemberOutput.Decide request) {
+    if (request != newest) {
+      return;
     }
-    return awaited;
+    Outcome outcome = decide(request.snapshot(), request.policies());
+    if (request != newest) {
+      encoder = null; // The member may have modified the CIB while it was being encoded.
+    } else if (outcome.plan() != null) {
+      results.accept(new MemberInput.Decided(request.requestId(), outcome.plan()));
+    } else {
+      results.accept(
+          new MemberInput.DecisionFailed(request.requestId(), outcome.failure(), outcome.file()));
+    }
+  }
+
+  private Outcome decide(ClusterSnapshot snapshot, List<PolicySource> policies) {
+    try {
+      return worker.runStateful(process -> task(process, snapshot, policies));
+    } catch (AdminException e) {
+      encoder = null; // It is unknown whether the process has applied the changes.
+      return new Outcome(null, e.getMessage(), null);
+    }
+  }
+
+  private DecisionTask task(long process, ClusterSnapshot snapshot, List<PolicySource> policies) {
+    if (encoder == null || process != encodedFor) {
+      encoder = new ElementEncoder();
+      encodedFor = process;
+    }
+    return new DecisionTask(
+        encoder.encode(snapshot.cib()),
+        snapshot.now(),
+        policies,
+        (long) (CANCEL_AFTER * timeoutMs));
   }
 
   @Override
-  public synchronized void close() {
-    if (worker != null) {
-      worker.abandon();
-    }
-  }
-
-  private final class Worker {
-    final BlockingQueue<MemberOutput.Decide> pendingRequests = new LinkedBlockingQueue<>();
-    final Thread thread = new DaemonThread(this::run, "decisions");
-
-    /** The request in progress; null if idle. Guarded by the enclosing instance. */
-    MemberOutput.Decide inProgress;
-
-    volatile boolean cancelled;
-
-    /** The kernel thread ID, or null if unknown. */
-    private volatile String threadId;
-
-    private PolicySet sessionPolicies;
-    private SchedulerSession session;
-
-    private void run() {
-      threadId = ThreadPriority.setCompute();
-      try {
-        while (!Thread.interrupted()) {
-          MemberOutput.Decide request = pendingRequests.take();
-          MemberInput result = compute(request);
-          if (finish(this, request)) {
-            results.accept(result);
-          }
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // the worker was abandoned
-      }
-    }
-
-    private MemberInput compute(MemberOutput.Decide request) {
-      try {
-        Decision decision = decide(request.snapshot(), policies.get(request.policies()));
-        return new MemberInput.Decided(request.requestId(), TransitionPlan.of(decision));
-      } catch (PolicyException e) {
-        return new MemberInput.DecisionFailed(
-            request.requestId(), e.problems().get(0), e.fileAmong(request.policies()));
-      } catch (PolicyFailure e) {
-        session = null;
-        return new MemberInput.DecisionFailed(request.requestId(), e.getMessage(), e.file());
-      } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-        session = null;
-        LOG.error("Internal error while computing a decision", e);
-        return new MemberInput.DecisionFailed(request.requestId(), "internal error: " + e);
-      }
-    }
-
-    private Decision decide(ClusterSnapshot snapshot, PolicySet current) {
-      if (session == null || current != sessionPolicies) {
-        session = new SchedulerSession(new Scheduler(current.withCancellation(() -> cancelled)));
-        sessionPolicies = current;
-      }
-      Decision decision = session.decide(snapshot);
-      OscillationDetector.check(snapshot, decision);
-      return decision;
-    }
-
-    void abandon() {
-      cancelled = true;
-      thread.interrupt();
-      if (threadId != null) {
-        ThreadPriority.setLowest(threadId);
-      }
-    }
+  public void close() {
+    newest = null;
+    thread.shutdownNow();
+    worker.close();
   }
 }

@@ -1,20 +1,21 @@
 package io.rulemaker.node.decision;
 
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.integration.Reasons;
 import io.rulemaker.node.runtime.CurrentConfiguration;
-import io.rulemaker.node.runtime.LowPriorityProcesses;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
-import io.rulemaker.rules.PolicyException;
-import io.rulemaker.rules.PolicySet;
+import io.rulemaker.node.worker.Worker;
+import io.rulemaker.node.worker.WorkerKind;
+import io.rulemaker.node.worker.WorkerLimits;
 import io.rulemaker.rules.PolicySource;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -22,15 +23,23 @@ import java.util.function.Supplier;
  * background.
  */
 public final class Decisions implements AutoCloseable {
+  private static final long PRELOAD_INTERVAL_MS = 5_000;
+  private static final long MIN_REQUEST_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(30);
+  private static final long BACKGROUND_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
+
   private final MemberLoop loop;
-  private final NodeTimers timers;
+
   private final CurrentConfiguration current;
   private final PolicyWatcher policies;
   private final DecisionRunner runner;
   private final InputSeries inputs;
-  private final LowPriorityProcesses processes = new LowPriorityProcesses();
-  private volatile PolicySet lastCompiled = PolicySet.builtIn();
-  private final Reasons reasons = new Reasons(this::activePolicies);
+  private final Worker requests;
+  private final Worker background;
+  private final Reasons reasons;
+  private List<PolicySource> preloaded;
+
+  /** The thread that waits for the policy compiler, which the member's timers must not do. */
+  private final NodeTimers compilations = new NodeTimers(1);
 
   /**
    * Loads the policies. {@code timings} supplies the failure detection and fencing times for the
@@ -43,23 +52,50 @@ public final class Decisions implements AutoCloseable {
       CurrentConfiguration current,
       Supplier<RuntimeFacts> timings) {
     this.loop = loop;
-    this.timers = timers;
     this.current = current;
     this.policies = new PolicyWatcher(config.policies(), current.policySources());
-    this.runner =
-        new DecisionRunner(this::compile, config.decisionTimeoutMs(), timers, loop::offer);
-    ShadowRunner shadow = new ShadowRunner(processes, this::userPolicies, loop::offer);
+    long timeoutMs = config.decisionTimeoutMs();
+    this.runner = new DecisionRunner(WorkerLimits.withTimeout(timeoutMs), timers, loop::offer);
+    WorkerLimits request = WorkerLimits.withTimeout(Math.max(timeoutMs, MIN_REQUEST_TIMEOUT_MS));
+    this.requests = new Worker(WorkerKind.REQUESTS, request, timers);
+    this.background =
+        new Worker(WorkerKind.BACKGROUND, WorkerLimits.withTimeout(BACKGROUND_TIMEOUT_MS), timers);
+    this.reasons = new Reasons(requests, this::userPolicies);
+    ShadowRunner shadow = new ShadowRunner(background, this::userPolicies, loop::offer);
     SurvivalRunner survival =
-        new SurvivalRunner(processes, timers, timings, loop, this::userPolicies, loop::offer);
-    BiConsumer<MemberOutput.SaveInput, Path> onSaved = shadow::onSaved;
+        new SurvivalRunner(background, timers, timings, loop, this::userPolicies, loop::offer);
     this.inputs =
-        new InputSeries(config.data().resolve("pengine"), onSaved.andThen(survival::onSaved));
+        new InputSeries(
+            config.data().resolve("pengine"),
+            (input, file) -> {
+              shadow.onSaved(input, file);
+              survival.onSaved(input);
+            });
   }
 
-  /** Warms up the scheduler, and starts watching the policy files. */
-  public void start() {
-    WarmUp.run(activePolicies());
-    policies.start(timers, loop::offer);
+  /**
+   * Starts and warms up the worker process for decisions, and starts watching the policy files.
+   *
+   * @throws CommandFailure if this node cannot compute decisions, and so must not become leader
+   */
+  public void start() throws CommandFailure {
+    preloaded = userPolicies();
+    String problem = runner.warmUp(preloaded).join();
+    if (problem != null) {
+      throw new CommandFailure(
+          ExitCodes.INTERNAL, "This node cannot compute decisions: " + problem);
+    }
+    policies.start(compilations, loop::offer);
+    compilations.every(PRELOAD_INTERVAL_MS, this::preload);
+  }
+
+  /** Loads changed policies into a follower's worker, so that a takeover does not wait for that. */
+  private void preload() {
+    List<PolicySource> active = userPolicies();
+    if (!loop.leads() && !active.equals(preloaded)) {
+      preloaded = active;
+      runner.warmUp(active);
+    }
   }
 
   /** Executes a member output that concerns decisions. Returns false for any other output. */
@@ -67,7 +103,7 @@ public final class Decisions implements AutoCloseable {
     if (output instanceof MemberOutput.Decide request) {
       runner.begin(request);
     } else if (output instanceof MemberOutput.CheckPolicies request) {
-      timers.after(0, () -> check(request));
+      compilations.after(0, () -> check(request));
     } else if (output instanceof MemberOutput.SaveInput input) {
       inputs.save(input);
       if (!current.integrations().isEmpty()) {
@@ -89,27 +125,14 @@ public final class Decisions implements AutoCloseable {
     policies.setConfigured(current.policySources());
   }
 
-  /** Returns the built-in policies combined with {@link #userPolicies}. */
-  public PolicySet activePolicies() {
-    try {
-      return compile(userPolicies());
-    } catch (PolicyException e) {
-      return PolicySet.builtIn(); // The watcher reports the problem.
-    }
-  }
-
-  private PolicySet compile(List<PolicySource> sources) throws PolicyException {
-    PolicySet set = lastCompiled;
-    if (!set.sources().equals(sources)) {
-      set = PolicySet.of(sources);
-      lastCompiled = set;
-    }
-    return set;
-  }
-
   /** Returns the policies that this node can use and that the cluster has not disabled. */
   public List<PolicySource> userPolicies() {
     return policies.active(current.policies());
+  }
+
+  /** Returns the worker for the analyses that clients request. */
+  public Worker requests() {
+    return requests;
   }
 
   public Reasons reasons() {
@@ -119,7 +142,9 @@ public final class Decisions implements AutoCloseable {
   @Override
   public void close() {
     inputs.close();
-    processes.close();
+    compilations.close();
+    requests.close();
+    background.close();
     runner.close();
   }
 }

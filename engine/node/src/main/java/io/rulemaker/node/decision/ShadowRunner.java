@@ -1,16 +1,18 @@
 package io.rulemaker.node.decision;
 
 import io.rulemaker.admin.analysis.ShadowDecision;
-import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
-import io.rulemaker.node.runtime.LowPriorityProcesses;
+import io.rulemaker.node.worker.Worker;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,7 +27,7 @@ public final class ShadowRunner {
 
   private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> results;
-  private final LowPriorityProcesses processes;
+  private final Worker worker;
   private final Queue<ShadowRequest> queue = new ArrayDeque<>();
   private boolean busy;
 
@@ -37,10 +39,8 @@ public final class ShadowRunner {
 
   /** Creates a runner that reports how each shadow-mode decision differs from the active one. */
   public ShadowRunner(
-      LowPriorityProcesses processes,
-      Supplier<List<PolicySource>> activePolicies,
-      Consumer<MemberInput> results) {
-    this.processes = processes;
+      Worker worker, Supplier<List<PolicySource>> activePolicies, Consumer<MemberInput> results) {
+    this.worker = worker;
     this.activePolicies = activePolicies;
     this.results = results;
   }
@@ -65,22 +65,27 @@ public final class ShadowRunner {
       return;
     }
     busy = true;
-    processes.run(
-        ShadowDecision.class,
-        List.of(request.input().toString()),
-        ShadowDecision.input(activePolicies.get()),
-        outcome -> onExit(request, outcome));
+    evaluate(request.input())
+        .whenComplete((difference, failure) -> finish(request, difference, failure));
   }
 
-  private synchronized void onExit(ShadowRequest request, ProcessOutcome outcome) {
-    if (!outcome.succeeded()) {
-      LOG.warn(
-          "Cannot evaluate decision {} with the shadow-mode policies: {}; stderr: {}",
-          request.decision(),
-          outcome.ending(),
-          outcome.errors().strip());
+  private CompletableFuture<List<String>> evaluate(Path input) {
+    try {
+      return worker.submit(new ShadowDecision(activePolicies.get(), Files.readAllBytes(input)));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
     }
-    report(request, outcome.succeeded() ? outcome.output().lines().toList() : null);
+  }
+
+  private synchronized void finish(
+      ShadowRequest request, List<String> difference, Throwable failure) {
+    if (failure != null) {
+      LOG.warn(
+          "Cannot evaluate decision {} with the shadow-mode policies: {}",
+          request.decision(),
+          failure.getMessage());
+    }
+    report(request, difference);
     busy = false;
     runNext();
   }

@@ -1,10 +1,6 @@
 package io.rulemaker.node.decision;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.admin.analysis.FailureSimulationProcess;
-import io.rulemaker.admin.analysis.ShadowDecision;
-import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.admin.analysis.ResilienceAnalysis;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.TaskTimer;
@@ -15,9 +11,8 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
-import io.rulemaker.node.runtime.LowPriorityProcesses;
+import io.rulemaker.node.worker.Worker;
 import io.rulemaker.rules.PolicySource;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,7 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
    * How long the configuration, membership and attributes must be unchanged before the analysis
@@ -38,7 +32,7 @@ public final class SurvivalRunner {
    */
   private static final long DEBOUNCE_MS = 3_000;
 
-  private final LowPriorityProcesses processes;
+  private final Worker worker;
   private final TaskTimer timers;
   private final Supplier<RuntimeFacts> runtimeFacts;
   private final MemberClient member;
@@ -48,7 +42,7 @@ public final class SurvivalRunner {
   /** The fingerprint of the most recent input that triggered an analysis. */
   private String lastFingerprint = "";
 
-  private Path pendingInput;
+  private Element pendingInput;
   private int changes;
   private boolean busy;
 
@@ -57,13 +51,13 @@ public final class SurvivalRunner {
    * has been measured.
    */
   public SurvivalRunner(
-      LowPriorityProcesses processes,
+      Worker worker,
       TaskTimer timers,
       Supplier<RuntimeFacts> runtimeFacts,
       MemberClient member,
       Supplier<List<PolicySource>> activePolicies,
       Consumer<MemberInput> results) {
-    this.processes = processes;
+    this.worker = worker;
     this.timers = timers;
     this.runtimeFacts = runtimeFacts;
     this.member = member;
@@ -75,11 +69,11 @@ public final class SurvivalRunner {
    * Schedules an analysis of a saved scheduler input if the configuration, membership or transient
    * attributes have changed.
    */
-  public synchronized void onSaved(MemberOutput.SaveInput input, Path file) {
+  public synchronized void onSaved(MemberOutput.SaveInput input) {
     String now = inputFingerprint(input.cib());
     if (!now.equals(lastFingerprint)) {
       lastFingerprint = now;
-      pendingInput = file;
+      pendingInput = input.cib();
       int change = ++changes;
       timers.after(DEBOUNCE_MS, () -> begin(change));
     }
@@ -101,36 +95,29 @@ public final class SurvivalRunner {
       return;
     }
     busy = true;
-    String file = pendingInput.toString();
+    Element cib = pendingInput;
     pendingInput = null;
     member.ask(
         new Command.Query(),
         reply -> {
           long fencingMs =
               reply instanceof Reply.State state ? Reply.Fencing.averageMs(state.fencings()) : 0;
-          analyze(file, runtimeFacts.get().with(fencingMs));
+          analyze(cib, runtimeFacts.get().with(fencingMs));
         });
   }
 
-  private void analyze(String file, RuntimeFacts facts) {
-    List<String> arguments = List.of(file, JSON.valueToTree(facts).toString());
-    String input = ShadowDecision.input(activePolicies.get());
-    processes.run(FailureSimulationProcess.class, arguments, input, this::onExit);
+  private void analyze(Element cib, RuntimeFacts facts) {
+    worker
+        .submit(new ResilienceAnalysis(cib, activePolicies.get(), facts))
+        .whenComplete(this::finish);
   }
 
-  private synchronized void onExit(ProcessOutcome outcome) {
+  private synchronized void finish(ResilienceSummary summary, Throwable failure) {
     busy = false;
-    try {
-      if (outcome.succeeded()) {
-        ResilienceSummary summary = JSON.readValue(outcome.output(), ResilienceSummary.class);
-        results.accept(new MemberInput.SurvivalFound(summary));
-      } else {
-        LOG.warn(
-            "Failure tolerance analysis failed: {} {}", outcome.ending(), outcome.errors().strip());
-      }
-    } catch (JsonProcessingException e) {
-      LOG.warn(
-          "Cannot parse the result of the failure tolerance analysis: {}", e.getOriginalMessage());
+    if (failure == null) {
+      results.accept(new MemberInput.SurvivalFound(summary));
+    } else {
+      LOG.warn("Failure tolerance analysis failed: {}", failure.getMessage());
     }
     begin(changes);
   }

@@ -1,5 +1,6 @@
 package io.rulemaker.node.decision;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
@@ -11,35 +12,44 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.node.decision.DecisionTask.Outcome;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.ClusterSnapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Function;
 
 /**
- * Warms up the scheduler before this node joins the cluster, by simulating a small cluster that
- * starts, loses a node and recovers. Without a warm-up, the first decision would have to load the
- * rules and classes, which can take longer than the failure timeout.
+ * Warms up the controller in this process and the scheduler in the worker process, by simulating a
+ * small cluster that starts, loses a node and recovers. Without a warm-up, a new leader would have
+ * to load the rules and classes, which can take longer than the failure timeout.
  */
-public final class WarmUp {
+final class WarmUp {
   private static final int MAX_EVENTS = 500;
 
+  private final Function<ClusterSnapshot, Outcome> scheduler;
   private final Controller controller;
   private final Queue<Event> events = new ArrayDeque<>();
   private long nowMs = 1_735_689_600_000L;
 
-  private WarmUp(Controller controller) {
-    this.controller = controller;
+  private ClusterSnapshot requested;
+
+  private WarmUp(Function<ClusterSnapshot, Outcome> scheduler, Element cib) {
+    Controller.Decider later =
+        snapshot -> {
+          requested = snapshot;
+          return null;
+        };
+    Controller.Identity identity = new Controller.Identity("warm-up", "one", 1);
+    this.scheduler = scheduler;
+    this.controller = new Controller(later, PolicySet.builtIn(), identity, cib);
   }
 
-  /**
-   * Runs the simulation. There is no deadline, so the policies must be known to terminate promptly.
-   */
-  public static void run(PolicySet policies) {
+  /** Runs the simulation. Returns the reason why a decision failed, or null if none did. */
+  static String run(Function<ClusterSnapshot, Outcome> scheduler) {
     Element cib;
     try (InputStream cluster = WarmUp.class.getResourceAsStream("/io/rulemaker/node/warm-up.xml")) {
       cib = CibReader.read(cluster, "warm-up.xml");
@@ -47,26 +57,32 @@ public final class WarmUp {
     } catch (IOException | CibException e) {
       throw new IllegalStateException("cannot read a bundled resource", e);
     }
-    Controller.Identity identity = new Controller.Identity("warm-up", "one", 1);
-    Controller.Decider decider = new SchedulerSession(new Scheduler(policies))::decide;
-    new WarmUp(new Controller(decider, PolicySet.builtIn(), identity, cib)).simulate();
+    Cibs.observe(cib); // The service itself reads fence devices with the scheduler's readers.
+    return new WarmUp(scheduler, cib).simulate();
   }
 
-  private void simulate() {
-    events.add(
-        new Event.MembershipChanged("one", List.of("one", "two"), List.of(), List.of(), true));
-    converge();
-    events.add(new Event.MembershipChanged("one", List.of(), List.of("two"), List.of(), true));
-    converge();
+  private String simulate() {
+    List<String> both = List.of("one", "two");
+    String problem = converge(new Event.MembershipChanged("one", both, List.of(), List.of(), true));
+    return problem != null
+        ? problem
+        : converge(new Event.MembershipChanged("one", List.of(), List.of("two"), List.of(), true));
   }
 
-  private void converge() {
+  private String converge(Event first) {
+    events.add(first);
     for (int i = 0; i < MAX_EVENTS && !events.isEmpty(); i++) {
       nowMs += 100;
-      for (Effect effect : controller.step(events.remove(), nowMs).all()) {
-        perform(effect);
+      controller.step(events.remove(), nowMs).all().forEach(this::perform);
+      while (controller.decides()) {
+        Outcome outcome = scheduler.apply(requested);
+        if (outcome.plan() == null) {
+          return outcome.failure();
+        }
+        controller.decided(outcome.plan()).all().forEach(this::perform);
       }
     }
+    return null;
   }
 
   private void perform(Effect effect) {

@@ -1,26 +1,24 @@
 package io.rulemaker.node.diagnostics;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.analysis.RemedyAnalysis;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
-import io.rulemaker.analysis.survive.FailureReport;
-import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Clock;
-import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.Incident;
-import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.ThreadPriority;
-import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +50,8 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private final Path directory;
   private final MemberClient member;
-  private final Supplier<PolicySet> policies;
+  private final Analyzer analyzer;
+  private final Supplier<List<PolicySource>> policies;
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
@@ -92,11 +91,13 @@ public final class TimelineRecorder implements AutoCloseable {
       Path directory,
       long detectionMs,
       MemberClient member,
-      Supplier<PolicySet> policies,
+      Analyzer analyzer,
+      Supplier<List<PolicySource>> policies,
       Clock clock,
       Listener listener) {
     this.directory = directory;
     this.member = member;
+    this.analyzer = analyzer;
     this.policies = policies;
     this.clock = clock;
     this.listener = listener;
@@ -169,7 +170,7 @@ public final class TimelineRecorder implements AutoCloseable {
         }
         Thread.sleep(POLL_INTERVAL_MS);
       }
-    } catch (IOException | CibException | RuntimeException e) {
+    } catch (IOException | RuntimeException e) {
       LOG.error("Cannot record the cluster timeline", e);
       Thread.sleep(POLL_INTERVAL_MS);
     }
@@ -188,7 +189,7 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Writes the report of each incident that has had no activity for {@link Incident#QUIET_MS}. */
-  private void reportIncidents() throws IOException, CibException {
+  private void reportIncidents() throws IOException {
     Timeline past;
     synchronized (timeline) {
       past = timeline.build();
@@ -244,15 +245,18 @@ public final class TimelineRecorder implements AutoCloseable {
     return all.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
   }
 
-  private String remedy(Incident incident) throws CibException {
+  private String remedy(Incident incident) {
     if (lastIdleCib == null || incident.subject().isEmpty()) {
       return null;
     }
-    Element before = Cibs.upgraded(lastIdleCib);
-    return new FailureReport(before, incident.fromMs() / 1000, policies.get(), RuntimeFacts.UNKNOWN)
-        .single(incident.subject())
-        .map(FailureForecast::remedy)
-        .orElse(null);
+    try {
+      return analyzer.run(
+          new RemedyAnalysis(
+              lastIdleCib, incident.fromMs() / 1000, policies.get(), incident.subject()));
+    } catch (AdminException e) {
+      LOG.warn("Cannot find a remedy for incident {}: {}", incident.id(), e.getMessage());
+      return null;
+    }
   }
 
   private void save(Reply.Incidents report) throws IOException {

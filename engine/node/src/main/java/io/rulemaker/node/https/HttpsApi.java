@@ -10,6 +10,7 @@ import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.SchedulerQueries;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.connection.LiveConnection;
@@ -34,7 +35,11 @@ import java.util.function.LongSupplier;
 
 /** The routes of a node's HTTPS server, as described by {@code openapi.json}. */
 record HttpsApi(
-    String node, MemberAccess member, StateCache cache, LongSupplier certificateExpiresAtMs) {
+    String node,
+    MemberAccess member,
+    Analyzer analyzer,
+    StateCache cache,
+    LongSupplier certificateExpiresAtMs) {
   static final String V1 = "/api/v1";
   private static final WireFormat WIRE = new WireFormat();
 
@@ -111,8 +116,7 @@ record HttpsApi(
     http.sendJson(admin(http.user()).policies().compare(candidates, null));
   }
 
-  /** Explains a resource's placement. Synchronized because each request runs the full scheduler. */
-  private synchronized SchedulerQueries.Explanation explain(Exchange http) {
+  private SchedulerQueries.Explanation explain(Exchange http) {
     return scheduler(http).explain(http.pathParameter("resource"));
   }
 
@@ -173,7 +177,7 @@ record HttpsApi(
   }
 
   private Admin admin(User user) {
-    return new Admin(connection(user), user.caller());
+    return new Admin(connection(user), user.caller(), analyzer);
   }
 
   /** Returns a connection to the member that applies the ACLs of a user. */

@@ -1,15 +1,14 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
-import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
@@ -42,7 +41,7 @@ public final class HttpsService implements AutoCloseable {
   private final HttpsSettings settings;
   private final String node;
   private final MemberAccess member;
-  private final Supplier<PolicySet> policies;
+  private final Analyzer analyzer;
   private final TaskTimer timers;
   private final Set<InetAddress> members;
 
@@ -59,13 +58,13 @@ public final class HttpsService implements AutoCloseable {
       HttpsSettings settings,
       String node,
       MemberAccess member,
-      Supplier<PolicySet> policies,
+      Analyzer analyzer,
       TaskTimer timers,
       Set<InetAddress> members) {
     this.settings = settings;
     this.node = node;
     this.member = member;
-    this.policies = policies;
+    this.analyzer = analyzer;
     this.timers = timers;
     this.members = members;
   }
@@ -112,8 +111,8 @@ public final class HttpsService implements AutoCloseable {
     Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
 
     Router router = new Router(new Authentication(new Users(settings.users())));
-    StateCache cache = new StateCache(member.forUser(null), policies);
-    new HttpsApi(node, member, cache, tls::expiresAtMs).addRoutes(router);
+    StateCache cache = new StateCache(member.forUser(null), analyzer);
+    new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs).addRoutes(router);
     SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);
     sizeLimit.setHandler(router);
     ConnectionDeadlines deadlines = new ConnectionDeadlines(sizeLimit, members, timeouts);

@@ -5,18 +5,17 @@ import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.SchedulerQueries;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
-import io.rulemaker.rules.PolicySet;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Caches the cluster state for polling clients. Regardless of the number of clients, the member is
@@ -26,10 +25,9 @@ import java.util.function.Supplier;
 final class StateCache {
   private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long TIMEOUT_MS = 5_000;
-  private static final Caller ANY_VIEWER = new Caller("https", Caller.Role.VIEWER);
 
   private final MemberClient member;
-  private final Supplier<PolicySet> policies;
+  private final Analyzer analyzer;
   private final ReentrantLock lock = new ReentrantLock(true);
 
   /**
@@ -38,9 +36,9 @@ final class StateCache {
    */
   private WeakReference<Entry> latest = new WeakReference<>(null);
 
-  StateCache(MemberClient member, Supplier<PolicySet> policies) {
+  StateCache(MemberClient member, Analyzer analyzer) {
     this.member = member;
-    this.policies = policies;
+    this.analyzer = analyzer;
   }
 
   Reply.State state() {
@@ -49,11 +47,8 @@ final class StateCache {
 
   /** Returns the queries of the admin API, which read the cached state. */
   SchedulerQueries queries(Caller caller) {
-    return queries(state(), caller);
-  }
-
-  private SchedulerQueries queries(Reply.State state, Caller caller) {
-    return new Admin(query -> state, caller).scheduler(policies.get());
+    Reply.State state = state();
+    return new Admin(query -> state, caller, analyzer).scheduler();
   }
 
   StatusView view() {
@@ -108,7 +103,7 @@ final class StateCache {
     StatusView view() {
       if (view == null) {
         try {
-          view = queries(state(), ANY_VIEWER).status();
+          view = StatusView.of(state());
         } catch (AdminException e) {
           throw new HttpError(SERVICE_UNAVAILABLE_503, e.getMessage(), e);
         }

@@ -1,30 +1,39 @@
 package io.rulemaker.node.integration;
 
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Recording.Decided;
-import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Explains the leader's decisions by rerunning the scheduler on the calling thread. Keeps the
+ * Explains the leader's decisions by rerunning the scheduler while the caller waits. Keeps the
  * inputs of the most recent decisions unless they are too large. Thread-safe.
  */
 public final class Reasons {
+  private static final Logger LOG = LoggerFactory.getLogger(Reasons.class);
   private static final int MAX_INPUTS = 8;
 
   /** The largest cluster, measured as nodes times resources, for which decisions are explained. */
   private static final int MAX_CLUSTER_SIZE = 20_000;
 
-  private final Supplier<PolicySet> policies;
+  private final Analyzer analyzer;
+  private final Supplier<List<PolicySource>> policies;
   private final Map<Long, Element> inputs = new LinkedHashMap<>();
 
-  public Reasons(Supplier<PolicySet> policies) {
+  public Reasons(Analyzer analyzer, Supplier<List<PolicySource>> policies) {
+    this.analyzer = analyzer;
     this.policies = policies;
   }
 
@@ -44,7 +53,7 @@ public final class Reasons {
    * Returns one explanatory sentence for each effect of a decision.
    *
    * @return an empty list if the decision's input is unavailable (for example, a previous leader
-   *     made the decision), or if rerunning the scheduler gives a different result
+   *     made the decision), or if rerunning the scheduler fails or gives a different result
    */
   List<String> of(Decided decided) {
     Element cib;
@@ -54,14 +63,27 @@ public final class Reasons {
     if (cib == null) {
       return List.of();
     }
-    long now = Long.parseLong(cib.get("execution-date", "0"));
-    ExplainedDecision explained = ExplainedDecision.of(cib.copy(), policies.get(), now);
-    if (!explained.decision().summary().lines().equals(decided.summary())) {
+    try {
+      return analyzer.run(new Explain(cib.copy(), policies.get(), decided.summary()));
+    } catch (AdminException e) {
+      LOG.warn("Cannot explain decision {}: {}", decided.transition(), e.getMessage());
       return List.of();
     }
-    return ExplainedEffect.of(explained.decision(), explained.explainer()).stream()
-        .map(ExplainedEffect::sentence)
-        .flatMap(Optional::stream)
-        .toList();
+  }
+
+  private record Explain(Element cib, List<PolicySource> policies, List<String> summary)
+      implements Analysis<List<String>> {
+    @Override
+    public List<String> run() {
+      long now = Long.parseLong(cib.get("execution-date", "0"));
+      ExplainedDecision explained = ExplainedDecision.of(cib, EffectivePolicies.of(policies), now);
+      if (!explained.decision().summary().lines().equals(summary)) {
+        return List.of();
+      }
+      return ExplainedEffect.of(explained.decision(), explained.explainer()).stream()
+          .map(ExplainedEffect::sentence)
+          .flatMap(Optional::stream)
+          .toList();
+    }
   }
 }

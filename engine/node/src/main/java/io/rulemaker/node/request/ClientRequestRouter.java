@@ -1,6 +1,5 @@
 package io.rulemaker.node.request;
 
-import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
@@ -12,11 +11,9 @@ import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReports;
 import io.rulemaker.node.diagnostics.TimelineRecorder;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.worker.Worker;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * timeline, report requests to the respective host, and everything else to the member.
  *
  * @param links supplies this node's connections, which the member does not track
+ * @param analyses tests configuration changes
  * @param policies supplies the active user policies
  */
 public record ClientRequestRouter(
@@ -36,13 +34,10 @@ public record ClientRequestRouter(
     TimelineRecorder timeline,
     HostReports reports,
     Supplier<List<PeerLink>> links,
+    Worker analyses,
     Supplier<List<PolicySource>> policies)
     implements MemberAccess {
   private static final Logger LOG = LoggerFactory.getLogger(ClientRequestRouter.class);
-
-  /** A thread without real-time priority, so that analyses do not delay the member thread. */
-  private static final Executor ANALYSIS =
-      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "warnings"));
 
   @Override
   public MemberClient forUser(String user) {
@@ -59,37 +54,10 @@ public record ClientRequestRouter(
       timers.after(0, () -> callback.accept(timeline.query(request)));
     } else if (command instanceof Command.GetDiagnostics request) {
       reports.ask(request, callback);
-    } else if (command instanceof Command.ChangeConfiguration change) {
-      sendToMember(new Command.Query(), before -> change(change, before, callback));
+    } else if (ConfigurationChangeHandler.handles(command)) {
+      new ConfigurationChangeHandler(this::sendToMember, analyses).handle(command, callback);
     } else {
       sendToMember(command, callback);
-    }
-  }
-
-  /**
-   * Forwards a configuration change, and adds a warning to the reply for each failure that the
-   * cluster would no longer survive. The analysis runs in the service because a CLI process would
-   * take too long to load the required classes.
-   */
-  private void change(Command.ChangeConfiguration change, Reply before, Consumer<Reply> callback) {
-    member.ask(
-        change,
-        reply -> {
-          if (reply instanceof Reply.Done done && before instanceof Reply.State state) {
-            ANALYSIS.execute(
-                () -> callback.accept(new Reply.Done(done.text(), warnings(state, change))));
-          } else {
-            callback.accept(reply);
-          }
-        });
-  }
-
-  private static List<String> warnings(Reply.State before, Command.ChangeConfiguration change) {
-    try {
-      return SurvivalWarnings.after(before, change.configuration());
-    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-      LOG.error("Cannot analyze failure tolerance after a configuration change", e);
-      return List.of();
     }
   }
 

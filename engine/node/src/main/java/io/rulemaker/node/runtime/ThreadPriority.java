@@ -23,8 +23,6 @@ public final class ThreadPriority {
   /** A nice value that gives about nine times the CPU share of a normal process. */
   private static final int HIGH_PRIORITY_NICE = -10;
 
-  private static final int LOWEST_PRIORITY_NICE = 19;
-
   private ThreadPriority() {}
 
   /** Gives real-time priority to all threads except the JIT compilers. New threads inherit it. */
@@ -48,18 +46,12 @@ public final class ThreadPriority {
     }
   }
 
-  /**
-   * Gives the calling thread a high, but not real-time, priority. Returns its kernel thread ID, or
-   * null on failure.
-   */
-  public static String setCompute() {
+  /** Gives the calling thread a high, but not real-time, priority. */
+  public static void setCompute() {
     try {
-      String thread = THIS_THREAD.toRealPath().getFileName().toString();
-      setCompute(thread);
-      return thread;
+      setCompute(THIS_THREAD.toRealPath().getFileName().toString());
     } catch (IOException e) {
       LOG.debug("Cannot change the priority of a compute thread: {}", e.toString());
-      return null;
     }
   }
 
@@ -71,15 +63,6 @@ public final class ThreadPriority {
           task.run();
         };
     return new DaemonThread(prioritized, name);
-  }
-
-  /** Lowers a thread to the smallest CPU share. */
-  public static void setLowest(String thread) {
-    try {
-      HostCommand.run("renice", "-n", "" + LOWEST_PRIORITY_NICE, "-p", thread);
-    } catch (IOException e) {
-      LOG.debug("Cannot lower the priority of thread {}: {}", thread, e.toString());
-    }
   }
 
   private static void setCompute(String thread) throws IOException {

@@ -1,6 +1,7 @@
 package io.rulemaker.node.tools;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.MatchingObjects;
 import io.rulemaker.admin.status.StatusView;
@@ -59,13 +60,18 @@ record CibQueryTools(Admin admin, AgentChanges changes) {
       throw new UsageException("agents can only simulate the live cluster; use -L");
     }
     StringBuilder text = new StringBuilder("Transition Summary:\n");
-    synchronized (SCHEDULER_LOCK) {
-      ClusterSnapshot now = new ClusterSnapshot(admin.state().cib().copy(), Cibs.nowSeconds());
-      for (String line : new Scheduler(PolicySet.builtIn()).schedule(now).summary().lines()) {
-        text.append("  * ").append(line.strip()).append('\n');
-      }
+    for (String line : admin.analyze(new NextTransition(admin.state().cib().copy()))) {
+      text.append("  * ").append(line.strip()).append('\n');
     }
     return Result.of(text.toString());
+  }
+
+  private record NextTransition(Element cib) implements Analysis<List<String>> {
+    @Override
+    public List<String> run() {
+      ClusterSnapshot now = new ClusterSnapshot(cib, Cibs.nowSeconds());
+      return new Scheduler(PolicySet.builtIn()).schedule(now).summary().lines();
+    }
   }
 
   /** Handles {@code cibadmin}: prints the CIB or a part of it, and changes constraints. */

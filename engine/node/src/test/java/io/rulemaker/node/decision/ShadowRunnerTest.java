@@ -9,7 +9,10 @@ import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.runtime.LowPriorityProcesses;
+import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.worker.Worker;
+import io.rulemaker.node.worker.WorkerKind;
+import io.rulemaker.node.worker.WorkerLimits;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +63,18 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
       then insertLogical( new NodeBan( $r, "%s", "full" ) ); end
       """;
 
+  private static final NodeTimers TIMERS = new NodeTimers(1);
+
+  /** Not a background worker, which would get no CPU time on a busy machine. */
+  private static final Worker WORKER =
+      new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), TIMERS);
+
+  @AfterAll
+  static void stopWorker() {
+    WORKER.close();
+    TIMERS.close();
+  }
+
   @TempDir Path directory;
   private final BlockingQueue<MemberInput> answers = new LinkedBlockingQueue<>();
 
@@ -66,10 +82,8 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   void reportsDifferenceBetweenShadowAndActivePolicies() throws Exception {
     List<PolicySource> active = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
     PolicySource shadow = new PolicySource("site.drl", BAN.formatted("n1"));
-    try (LowPriorityProcesses idle = new LowPriorityProcesses();
-        InputSeries inputs =
-            new InputSeries(
-                directory, new ShadowRunner(idle, () -> active, answers::add)::onSaved)) {
+    try (InputSeries inputs =
+        new InputSeries(directory, new ShadowRunner(WORKER, () -> active, answers::add)::onSaved)) {
       Element cib = CibReader.parse(CIB, "test");
       // Decision 6 has no shadow-mode policies, so it must not be re-evaluated.
       inputs.save(new MemberOutput.SaveInput(6, "pe-input", -1, cib));
@@ -94,27 +108,21 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
           new Thread(work).start();
           return () -> {};
         };
-    try (LowPriorityProcesses idle = new LowPriorityProcesses();
-        InputSeries inputs =
-            new InputSeries(
-                directory,
-                new SurvivalRunner(
-                        idle,
-                        immediately,
-                        () -> RuntimeFacts.UNKNOWN,
-                        (command, answer) -> answer.accept(new Reply.Done("")),
-                        () -> active,
-                        answers::add)
-                    ::onSaved)) {
-      Element cib = CibReader.parse(RUNNING, "test");
-      inputs.save(new MemberOutput.SaveInput(1, "pe-input", -1, cib));
-      MemberInput.SurvivalFound reported =
-          (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
-      assertEquals("0.5", reported.survival().version());
-      assertEquals(
-          List.of("web"),
-          reported.survival().forecasts().get(0).stopped().stream().toList(),
-          "the policy bans web from n2");
-    }
+    SurvivalRunner runner =
+        new SurvivalRunner(
+            WORKER,
+            immediately,
+            () -> RuntimeFacts.UNKNOWN,
+            (command, answer) -> answer.accept(new Reply.Done("")),
+            () -> active,
+            answers::add);
+    runner.onSaved(new MemberOutput.SaveInput(1, "pe-input", -1, CibReader.parse(RUNNING, "test")));
+    MemberInput.SurvivalFound reported =
+        (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
+    assertEquals("0.5", reported.survival().version());
+    assertEquals(
+        List.of("web"),
+        reported.survival().forecasts().get(0).stopped().stream().toList(),
+        "the policy bans web from n2");
   }
 }

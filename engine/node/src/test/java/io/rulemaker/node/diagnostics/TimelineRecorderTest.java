@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
@@ -13,7 +14,6 @@ import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySet;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -55,7 +55,8 @@ class TimelineRecorderTest {
         1_000,
         (command, answer) ->
             answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
-        PolicySet::builtIn,
+        Analyzer.IN_PROCESS,
+        List::of,
         () -> BEGIN_MS + 100_000,
         listener);
   }

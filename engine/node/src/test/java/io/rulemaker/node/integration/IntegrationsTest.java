@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.analysis.history.TimelineBuilder;
@@ -50,7 +51,7 @@ class IntegrationsTest {
   private final FakeCluster cluster = new FakeCluster();
   private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
   private final List<Integrations> members = new ArrayList<>();
-  private final Reasons reasons = new Reasons(PolicySet::builtIn);
+  private final Reasons reasons = new Reasons(Analyzer.IN_PROCESS, List::of);
   private volatile int httpStatus = 204;
   private volatile String leader = "n1";
   private CountDownLatch unblock = new CountDownLatch(0);

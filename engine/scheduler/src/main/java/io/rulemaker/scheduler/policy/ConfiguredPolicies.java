@@ -85,6 +85,13 @@ public final class ConfiguredPolicies {
     return new PolicySource(name(policy), policy.get(TEXT, ""));
   }
 
+  /** Returns a copy of a {@code <configuration>} element without its policies. */
+  public static Element without(Element configuration) {
+    Element copy = configuration.copy();
+    copy.removeChildren(child -> child.is(SECTION));
+    return copy;
+  }
+
   public static Element section(List<PolicySource> policies) {
     Element configuration = new Element("configuration");
     policies.forEach(policy -> put(configuration, policy));

@@ -17,7 +17,6 @@ import io.rulemaker.harness.lab.LabIo;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.LiveClient;
-import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.ClusterKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -329,7 +328,7 @@ public final class RulemakerStack implements ClusterStack {
         state(lab, host)
             .orElseThrow(() -> new LabException("the service on " + host + " is not responding"));
     try {
-      return StatusView.of(state, PolicySet.builtIn()).xml();
+      return StatusView.of(state).xml();
     } catch (AdminException e) {
       throw new LabException(host + ": " + e.getMessage(), e);
     }

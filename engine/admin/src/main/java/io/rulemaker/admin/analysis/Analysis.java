@@ -1,0 +1,20 @@
+package io.rulemaker.admin.analysis;
+
+import io.rulemaker.admin.common.AdminException;
+
+/**
+ * A computation that runs the scheduler or custom policies, and may therefore take any amount of
+ * time or memory. An {@link Analyzer} may run it in another process, so an implementation is a
+ * record that contains all of its input, and both it and its result can be converted to JSON.
+ *
+ * @param <R> the type of the result
+ */
+public interface Analysis<R> {
+
+  /**
+   * Computes the result in this process. In a worker process, files and sockets are unavailable.
+   *
+   * @throws AdminException if the input is invalid
+   */
+  R run();
+}

@@ -1,0 +1,30 @@
+package io.rulemaker.admin.analysis;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.rules.PolicySource;
+import java.util.List;
+
+/** Simulates every single failure of the cluster in a scheduler input. */
+public record ResilienceAnalysis(Element cib, List<PolicySource> policies, RuntimeFacts facts)
+    implements Analysis<ResilienceSummary> {
+
+  @Override
+  public ResilienceSummary run() {
+    try {
+      return new FailureReport(
+              Cibs.upgraded(cib), Cibs.decisionTime(cib, 0), EffectivePolicies.of(policies), facts)
+          .summary(CibVersion.of(cib).configuration());
+    } catch (CibException e) {
+      throw INVALID_CONFIGURATION.exception(e);
+    }
+  }
+}

@@ -1,0 +1,83 @@
+package io.rulemaker.node.decision;
+
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.analysis.guard.OscillationDetector;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.ElementDecoder;
+import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.worker.Deadline;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import java.util.List;
+
+/**
+ * Computes one decision in the worker process, which keeps the CIB and the scheduler's caches from
+ * one decision to the next.
+ *
+ * @param changes the changes to the CIB since the previous task in the same process
+ * @param now the time of the decision, in epoch seconds
+ * @param cancelAfterMs when to stop the custom rules, so that the failure names the running rule
+ */
+record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long cancelAfterMs)
+    implements Analysis<DecisionTask.Outcome> {
+
+  /**
+   * Either a plan, or the reason why there is none.
+   *
+   * @param file the policy file that caused the failure; null if there is none or it is unknown
+   */
+  record Outcome(TransitionPlan plan, String failure, String file) {}
+
+  @Override
+  public Outcome run() {
+    try {
+      return new Outcome(ProcessState.INSTANCE.decide(this), null, null);
+    } catch (PolicyException e) {
+      return new Outcome(null, e.problems().get(0), e.fileAmong(policies));
+    } catch (PolicyFailure e) {
+      return new Outcome(null, e.getMessage(), e.file());
+    } catch (CibException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The state that a worker process keeps between decisions. */
+  private static final class ProcessState {
+    static final ProcessState INSTANCE = new ProcessState();
+
+    private final ElementDecoder cib = new ElementDecoder();
+    private final NodeTimers timers = new NodeTimers(1);
+    private List<PolicySource> sources;
+    private SchedulerSession session;
+    private Deadline deadline;
+
+    TransitionPlan decide(DecisionTask task) throws CibException, PolicyException {
+      ClusterSnapshot snapshot = new ClusterSnapshot(cib.decode(task.changes), task.now);
+      SchedulerSession current = task.policies.equals(sources) ? session : open(task.policies);
+      sources = null; // A session is not reused after a failure.
+      deadline = new Deadline(timers, task.cancelAfterMs, () -> {});
+      try {
+        Decision decision = current.decide(snapshot);
+        OscillationDetector.check(snapshot, decision);
+        TransitionPlan plan = TransitionPlan.of(decision);
+        session = current;
+        sources = task.policies;
+        return plan;
+      } finally {
+        deadline.close();
+      }
+    }
+
+    private SchedulerSession open(List<PolicySource> policies) throws PolicyException {
+      PolicySet all = PolicySet.of(policies);
+      return new SchedulerSession(new Scheduler(all.withCancellation(() -> deadline.hasExpired())));
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.rulemaker.node.request;
+
+import io.rulemaker.admin.analysis.SurvivalWarnings;
+import io.rulemaker.admin.analysis.TrialDecision;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Command.ChangeConfiguration;
+import io.rulemaker.membership.Command.OnBehalfOf;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.MemberClient;
+import io.rulemaker.node.worker.Worker;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes a client's configuration change to the member, unless a {@link TrialDecision} on it
+ * exceeds the worker's limits. Adds a warning to the reply for each failure that the cluster would
+ * no longer survive. No method blocks.
+ */
+record ConfigurationChangeHandler(MemberClient member, Worker worker) {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigurationChangeHandler.class);
+
+  static boolean handles(Command command) {
+    return unwrap(command) instanceof ChangeConfiguration;
+  }
+
+  private static Command unwrap(Command command) {
+    return command instanceof OnBehalfOf user ? user.command() : command;
+  }
+
+  void handle(Command command, Consumer<Reply> callback) {
+    member.ask(
+        new Command.Query(),
+        reply -> {
+          if (reply instanceof Reply.State state && state.cib() != null) {
+            handle(command, state, callback);
+          } else if (reply instanceof Reply.Refused) {
+            callback.accept(reply);
+          } else {
+            callback.accept(
+                new Reply.Refused(
+                    Reply.Kind.NO_LEADER,
+                    "the member has no configuration yet; try again in a moment"));
+          }
+        });
+  }
+
+  private void handle(Command command, Reply.State before, Consumer<Reply> callback) {
+    Element configuration = ((ChangeConfiguration) unwrap(command)).configuration();
+    OnBehalfOf user = command instanceof OnBehalfOf wrapper ? wrapper : null;
+    // The warnings could reveal resources that the ACLs hide from the user.
+    Consumer<Reply> replies =
+        user != null ? callback : reply -> addWarnings(reply, before, configuration, callback);
+    trial(new TrialDecision(before.cib(), configuration, user))
+        .thenAccept(
+            rejection -> {
+              if (rejection instanceof Reply.Refused) {
+                callback.accept(rejection);
+              } else {
+                member.ask(command, replies);
+              }
+            });
+  }
+
+  private CompletableFuture<Reply> trial(TrialDecision trial) {
+    return trial.isNeeded()
+        ? worker.submit(trial).exceptionally(ConfigurationChangeHandler::rejection)
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private static Reply rejection(Throwable failure) {
+    boolean busy =
+        failure instanceof AdminException known && known.kind() == AdminException.Kind.TRY_AGAIN;
+    return new Reply.Refused(
+        busy ? Reply.Kind.NO_LEADER : Reply.Kind.INVALID,
+        "nothing was changed, because a trial run of the scheduler on the new configuration failed: "
+            + failure.getMessage());
+  }
+
+  private void addWarnings(
+      Reply reply, Reply.State before, Element configuration, Consumer<Reply> callback) {
+    if (!(reply instanceof Reply.Done done)) {
+      callback.accept(reply);
+      return;
+    }
+    worker
+        .submit(new SurvivalWarnings(before, configuration))
+        .exceptionally(
+            failure -> {
+              LOG.warn(
+                  "Cannot analyze the failure tolerance after a change: {}", failure.getMessage());
+              return List.of();
+            })
+        .thenAccept(warnings -> callback.accept(new Reply.Done(done.text(), warnings)));
+  }
+}

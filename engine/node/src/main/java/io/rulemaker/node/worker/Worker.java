@@ -1,0 +1,191 @@
+package io.rulemaker.node.worker;
+
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.node.runtime.ThreadPriority;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs analyses in a confined child process, one at a time and in order. The process is started
+ * when needed. If it dies or exceeds a limit, only the running analysis fails, with an {@link
+ * AdminException}, and the next one gets a new process. Thread-safe.
+ */
+public final class Worker implements Analyzer, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+  /** How long an idle process is kept, unless it computes decisions. */
+  private static final long IDLE_MS = 30_000;
+
+  private final WorkerKind kind;
+  private final WorkerLimits limits;
+  private final TaskTimer timers;
+  private final Runnable onExit;
+  private final ExecutorService thread;
+  private volatile WorkerProcess process;
+  private volatile boolean closed;
+
+  // These fields are confined to the thread.
+  private long processes;
+  private long analyses;
+  private long readyNanos = System.nanoTime();
+
+  /** Creates a worker without starting its process. */
+  public Worker(WorkerKind kind, WorkerLimits limits, TaskTimer timers) {
+    this(kind, limits, timers, () -> {});
+  }
+
+  /**
+   * Creates a worker that calls {@code onExit} after each exit of a process, until it is closed.
+   */
+  public Worker(WorkerKind kind, WorkerLimits limits, TaskTimer timers, Runnable onExit) {
+    this.kind = kind;
+    this.limits = limits;
+    this.timers = timers;
+    this.onExit = onExit;
+    // A process inherits the priority of the thread that starts it.
+    this.thread =
+        Executors.newSingleThreadExecutor(
+            task -> ThreadPriority.computeThread(task, kind + "-worker"));
+  }
+
+  @Override
+  public <R> R run(Analysis<R> analysis) {
+    return runStateful(process -> analysis);
+  }
+
+  /**
+   * Runs an analysis that depends on state that earlier analyses left in the process.
+   *
+   * @param analysis creates the analysis, given a number that identifies the process
+   */
+  public <R> R runStateful(LongFunction<Analysis<R>> analysis) {
+    try {
+      return enqueue(analysis).get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof AdminException failure
+          ? failure
+          : AdminException.Kind.INTERNAL.exception(e, "internal error: %s", e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw shuttingDown();
+    }
+  }
+
+  /** Queues an analysis. The future's callbacks must not block. */
+  public <R> CompletableFuture<R> submit(Analysis<R> analysis) {
+    return enqueue(process -> analysis);
+  }
+
+  private <R> CompletableFuture<R> enqueue(LongFunction<Analysis<R>> analysis) {
+    long queuedNanos = System.nanoTime();
+    CompletableFuture<R> result = new CompletableFuture<>();
+    Runnable task =
+        () -> {
+          try {
+            result.complete(execute(analysis, queuedNanos));
+          } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+            result.completeExceptionally(e);
+          }
+        };
+    try {
+      thread.execute(task);
+    } catch (RejectedExecutionException e) {
+      result.completeExceptionally(shuttingDown());
+    }
+    return result;
+  }
+
+  private <R> R execute(LongFunction<Analysis<R>> analysis, long queuedNanos) {
+    // Waiting for a process to start does not count.
+    long waitedNanos = Math.min(System.nanoTime() - queuedNanos, System.nanoTime() - readyNanos);
+    if (kind == WorkerKind.REQUESTS
+        && waitedNanos > TimeUnit.MILLISECONDS.toNanos(limits.timeoutMs())) {
+      throw TRY_AGAIN.exception("the node is busy with other analyses; try again later");
+    }
+    WorkerProcess running = isRunning() ? process : start();
+    try {
+      return running.run(analysis.apply(processes));
+    } finally {
+      long number = ++analyses;
+      if (kind != WorkerKind.DECISIONS && !closed) {
+        timers.after(IDLE_MS, () -> stopIfIdleSince(number));
+      }
+    }
+  }
+
+  private WorkerProcess start() {
+    requireOpen();
+    WorkerProcess started;
+    try {
+      started = new WorkerProcess(kind, limits, timers);
+    } catch (IOException e) {
+      throw UNAVAILABLE.exception(e, "cannot start a worker process: %s", e.getMessage());
+    }
+    process = started;
+    processes++;
+    requireOpen();
+    started.onExit(
+        () -> {
+          if (!closed) {
+            onExit.run();
+          }
+        });
+    started.awaitReady();
+    readyNanos = System.nanoTime();
+    LOG.info("Started worker process {} for {}", started.pid(), kind);
+    return started;
+  }
+
+  private void requireOpen() {
+    if (closed) {
+      close(); // A process may have started in the meantime.
+      throw shuttingDown();
+    }
+  }
+
+  private void stopIfIdleSince(long analysis) {
+    if (!closed) {
+      thread.execute(
+          () -> {
+            if (analyses == analysis) {
+              process.kill();
+            }
+          });
+    }
+  }
+
+  /** Returns whether the process is running. */
+  public boolean isRunning() {
+    WorkerProcess current = process;
+    return current != null && current.isUsable();
+  }
+
+  private static AdminException shuttingDown() {
+    return TRY_AGAIN.exception("the node service is shutting down");
+  }
+
+  /** Kills the process. Running and queued analyses fail. */
+  @Override
+  public void close() {
+    closed = true;
+    thread.shutdown();
+    WorkerProcess current = process;
+    if (current != null) {
+      current.kill();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package io.rulemaker.node.worker;
+
+import io.rulemaker.common.process.ConfinedJvm;
+import java.util.Locale;
+
+/** The workers of a node. Each has its own process, so that none of them waits for another. */
+public enum WorkerKind {
+  /** Computes the leader's decisions. It keeps running while idle. */
+  DECISIONS(-10, "--other", 8),
+
+  /** Runs the analyses for which a client waits. */
+  REQUESTS(0, "--other", 16),
+
+  /** Runs the analyses for which nobody waits, when the CPU is otherwise idle. */
+  BACKGROUND(19, "--idle", 16);
+
+  /**
+   * Starts a command with a scheduling policy in a session of its own, which terminal signals for
+   * the service do not reach. The kernel may share the CPU between sessions first, so the session
+   * gets the nice value too.
+   */
+  private static final String WRAPPER =
+      "{ echo %d > /proc/self/autogroup; } 2> /dev/null; exec chrt %s 0 \"$0\" \"$@\"";
+
+  /** The nice value if the service runs as root, where a worker inherits that of decisions. */
+  private final int niceness;
+
+  private final String policy;
+  private final int heapToResultRatio;
+
+  WorkerKind(int niceness, String policy, int heapToResultRatio) {
+    this.niceness = niceness;
+    this.policy = policy;
+    this.heapToResultRatio = heapToResultRatio;
+  }
+
+  ConfinedJvm jvm(int heapMb) {
+    ConfinedJvm jvm =
+        new ConfinedJvm(WorkerMain.class, heapMb)
+            .wrapper("setsid", "sh", "-c", WRAPPER.formatted(niceness, policy))
+            .niceness(niceness - DECISIONS.niceness);
+    // Keep the resident worker's heap small; save the compilation time of the short-lived ones.
+    return this == DECISIONS
+        ? jvm.options("-Xms16m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30")
+        : jvm.options("-Xms32m", "-XX:TieredStopAtLevel=1");
+  }
+
+  /** Returns the size of the largest result that the service can safely hold and parse. */
+  int maxResultBytes() {
+    return (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / heapToResultRatio);
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,26 @@
+package io.rulemaker.node.worker;
+
+import io.rulemaker.controller.port.TaskTimer;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Timers of which only those with one delay ever fire, and only when a test asks for it. */
+public final class ManualTimers implements TaskTimer {
+  /** The time limit whose ticks the test controls. */
+  public static final long TIMEOUT_MS = 770_000;
+
+  private final BlockingQueue<Runnable> ticks = new LinkedBlockingQueue<>();
+
+  @Override
+  public Timer after(long delayMs, Runnable task) {
+    if (delayMs == TIMEOUT_MS / 10) {
+      ticks.add(task);
+    }
+    return () -> ticks.remove(task);
+  }
+
+  /** Waits until a worker has begun an analysis, and lets a tenth of its time limit pass. */
+  public void tick() throws InterruptedException {
+    ticks.take().run();
+  }
+}
