@@ -1,6 +1,5 @@
 package io.rulemaker.harness;
 
-import io.rulemaker.cli.console.Console;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -21,6 +20,6 @@ public final class Main {
 
   /** Runs a command; the exit codes are those of {@link io.rulemaker.common.command.ExitCodes}. */
   public static void main(String[] args) {
-    System.exit(io.rulemaker.cli.Main.run(args, Console.standard(), COMMANDS));
+    io.rulemaker.cli.Main.runAndExit(args, COMMANDS);
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.cli.live.CommandFactory;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -26,7 +27,14 @@ public final class Main {
 
   /** Runs a command and exits with one of the {@link ExitCodes}. */
   public static void main(String[] args) {
-    System.exit(run(args, Console.standard()));
+    runAndExit(args, Map.of());
+  }
+
+  /** Runs a built-in or additional command as the only task of this process. */
+  public static void runAndExit(String[] args, Map<String, Class<?>> extraCommands) {
+    Console console = Console.standard();
+    ConfinedPolicyCompiler.install(console::warn);
+    System.exit(run(args, console, extraCommands));
   }
 
   /** Runs a command and returns its exit code. */

@@ -3,10 +3,12 @@ package io.rulemaker.cli.node;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeRole;
 import java.util.concurrent.Callable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,6 +50,7 @@ public final class NodeRunCommand implements Callable<Integer> {
           "%s: the role is '%s', but --role specifies '%s'.", nodeConfig.file, written, role);
     }
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
+    ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
     NodeService service = new NodeService(config, nodeConfig.file);
     Thread hook =
         new Thread(

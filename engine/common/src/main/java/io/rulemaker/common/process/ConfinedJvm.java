@@ -72,7 +72,7 @@ public final class ConfinedJvm {
     return this;
   }
 
-  /** Makes the kernel kill the process after it has used this much CPU time. */
+  /** Makes the kernel kill the process with SIGXCPU after it has used this much CPU time. */
   public ConfinedJvm cpuLimitSeconds(int seconds) {
     cpuLimitSeconds = seconds;
     return this;

@@ -67,10 +67,11 @@ final class Confinement {
   }
 
   private void limit(long memoryMb, long cpuSeconds) {
-    lower(RLIMIT_CORE, 0);
-    lower(RLIMIT_DATA, memoryMb << 20);
+    lower(RLIMIT_CORE, 0, 0);
+    lower(RLIMIT_DATA, memoryMb << 20, memoryMb << 20);
     if (cpuSeconds > 0) {
-      lower(RLIMIT_CPU, cpuSeconds);
+      // The soft limit sends SIGXCPU, so the exit status shows the reason.
+      lower(RLIMIT_CPU, cpuSeconds, cpuSeconds + 1);
     }
     try {
       int file = libc.open("/proc/self/oom_score_adj", O_WRONLY);
@@ -82,11 +83,12 @@ final class Confinement {
     }
   }
 
-  private void lower(int resource, long limit) {
+  private void lower(int resource, long soft, long hard) {
     long[] current = new long[2];
     libc.getrlimit(resource, current);
-    long lowest = Long.compareUnsigned(current[1], limit) < 0 ? current[1] : limit;
-    libc.setrlimit(resource, new long[] {lowest, lowest});
+    if (Long.compareUnsigned(current[1], hard) >= 0) {
+      libc.setrlimit(resource, new long[] {soft, hard});
+    }
   }
 
   private void restrict(List<Path> readable) throws IOException {

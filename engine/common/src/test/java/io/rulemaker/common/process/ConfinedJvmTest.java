@@ -112,7 +112,7 @@ class ConfinedJvmTest {
   @Tag("long")
   void kernelKillsProcessAtItsCpuLimit() throws Exception {
     Process spinner = confined(new ConfinedJvm(Spinner.class, 32).cpuLimitSeconds(2));
-    assertEquals(128 + 9, spinner.waitFor());
+    assertEquals(128 + 24, spinner.waitFor());
   }
 
   @Test
