@@ -23,6 +23,12 @@ public interface Participant {
     return SelfFencing.NEVER;
   }
 
+  /**
+   * Sets how far the wall clock is ahead of the monotonic time, in ms. Unlike {@link
+   * MemberInput.ClockStepped}, this causes no decision; a simulation uses it to skip idle periods.
+   */
+  default void setWallOffsetMs(long offsetMs) {}
+
   /** Returns the failure timeout that this node currently uses. */
   default FailureTimeout failureTimeout() {
     return FailureTimeout.DEFAULT;

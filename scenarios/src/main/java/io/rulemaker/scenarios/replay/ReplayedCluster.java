@@ -39,7 +39,7 @@ import java.util.function.Consumer;
  * each step and runs the cluster until it converges.
  */
 final class ReplayedCluster {
-  /** The number of decisions after which the cluster is assumed never to converge. */
+  /** The number of decisions without a pause after which the cluster will never converge. */
   private static final int MAX_DECISIONS = 200;
 
   private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
@@ -50,6 +50,12 @@ final class ReplayedCluster {
    * How long the cluster must be idle to count as converged. Exceeds the maximum message latency.
    */
   private static final long IDLE_PERIOD_MS = 100;
+
+  /** How long the cluster must make no decision to count as having paused. */
+  private static final long PAUSE_MS = 60_000;
+
+  /** How much of a wait is simulated in full, before idle periods are skipped. */
+  private static final long UNSKIPPED_WAIT_MS = 3_600_000;
 
   private static final long COMMAND_TIMEOUT_MS = 60_000;
 
@@ -291,7 +297,26 @@ final class ReplayedCluster {
 
   /** Advances time without waiting for actions in progress to complete. */
   void run(long ms) {
-    run(ms, decisions, "while waiting");
+    long startMs = cluster.time().nowMs();
+    long endMs = startMs + ms;
+    int before = decisions;
+    while (cluster.time().nowMs() < endMs) {
+      long fromMs = cluster.time().nowMs();
+      int known = decisions;
+      boolean maySkip = fromMs - startMs >= UNSKIPPED_WAIT_MS && isClusterIdle();
+      // The pause must include a heartbeat, which renews all leases.
+      run(
+          Math.min(endMs - fromMs, Math.max(PAUSE_MS, cluster.failureTimeoutMs())),
+          before,
+          "while waiting");
+      if (decisions == known) {
+        before = decisions;
+        if (maySkip && isClusterIdle()) {
+          cluster.skipIdleTime(fromMs + 1, endMs);
+        }
+      }
+    }
+    run(0, before, "while waiting");
   }
 
   private void run(long ms, int before, String when) {

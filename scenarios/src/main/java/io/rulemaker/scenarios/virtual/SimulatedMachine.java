@@ -44,7 +44,7 @@ public final class SimulatedMachine {
   private final long driftPpm;
 
   private final boolean votes;
-  private long wallOffsetMs;
+  private long steppedMs;
 
   /** The member list in this machine's node file. */
   private QuorumCounter.Settings quorum;
@@ -198,20 +198,25 @@ public final class SimulatedMachine {
 
   /** Steps the wall clock forward, or back if the offset is negative. */
   public void stepClock(long byMs) {
-    wallOffsetMs += byMs;
+    steppedMs += byMs;
     if (serves()) {
-      service.clockStepped(wallOffsetMs);
+      service.clockStepped(wallOffsetMs());
     }
+  }
+
+  /** Returns how far the wall clock is ahead of the monotonic clock, in ms. */
+  long wallOffsetMs() {
+    return steppedMs + cluster.time().nowMs() - cluster.time().runningMs();
   }
 
   /** Returns this machine's wall-clock time, in ms since 1970. */
   public long wallMs() {
-    return nowMs() + wallOffsetMs;
+    return nowMs() + wallOffsetMs();
   }
 
   /** Returns the time of this machine's monotonic clock, in ms. */
   public long nowMs() {
-    return cluster.time().nowMs()
+    return cluster.time().runningMs()
         + clockErrorMs
         + cluster.trace().sinceStartMs() * driftPpm / 1_000_000;
   }
@@ -325,8 +330,8 @@ public final class SimulatedMachine {
     MemberSettings settings =
         new MemberSettings(name, VirtualCluster.NAME, quorum, localFailureTimeoutMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
-    if (wallOffsetMs != 0) {
-      service.clockStepped(wallOffsetMs);
+    if (wallOffsetMs() != 0) {
+      service.clockStepped(wallOffsetMs());
     }
     if (votes) {
       service.policiesLoaded();

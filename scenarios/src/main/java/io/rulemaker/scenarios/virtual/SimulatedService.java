@@ -144,6 +144,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     take(new MemberInput.ClockStepped(offsetMs));
   }
 
+  void timeSkipped() {
+    member.setWallOffsetMs(machine.wallOffsetMs());
+  }
+
   /** Returns the id of this incarnation. */
   public String instance() {
     return instance;

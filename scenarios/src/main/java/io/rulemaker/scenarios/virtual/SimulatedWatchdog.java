@@ -45,7 +45,7 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
 
   /** Creates the production watchdog feeder for a new service process. */
   WatchdogFeeder newFeeder(BooleanSupplier idle) {
-    LongSupplier clock = machine.cluster().time()::nowMs;
+    LongSupplier clock = machine.cluster().time()::runningMs;
     return new WatchdogFeeder(
         this, REQUESTED_TIMEOUT_MS, this, clock, idle, warning -> machine.log(() -> warning));
   }

@@ -53,7 +53,8 @@ public final class SimulatedWitness {
 
   private void respond(
       String node, WitnessVoteRequest request, Consumer<WitnessVoteResponse> whenAnswered) {
-    WitnessVoteResponse response = witness.response(request, time.nowMs(), state -> disk = state);
+    WitnessVoteResponse response =
+        witness.response(request, time.runningMs(), state -> disk = state);
     if (response.refusal() == null) {
       holders.put(Voters.witness(response.witness()), node);
     }
@@ -90,7 +91,7 @@ public final class SimulatedWitness {
   public void start() {
     if (witness == null) {
       trace.log("witness", () -> "started with " + disk);
-      witness = new Witness(disk, time.nowMs());
+      witness = new Witness(disk, time.runningMs());
     }
   }
 

@@ -409,6 +409,18 @@ public final class VirtualCluster {
     return time.nowMs() - lastPartitionedMs > FAULT_FREE_PERIOD_MS;
   }
 
+  /**
+   * Skips the heartbeats and monitors of an idle cluster, up to its next timer. Wall clocks
+   * advance, but the clocks for leases and watchdogs do not.
+   *
+   * @param idleSinceMs the time since which the cluster has only repeated recurring work
+   * @param untilMs the latest time to skip to
+   */
+  public void skipIdleTime(long idleSinceMs, long untilMs) {
+    time.skip(idleSinceMs, untilMs);
+    all().stream().filter(SimulatedMachine::serves).forEach(m -> m.service().timeSkipped());
+  }
+
   /** Advances virtual time. */
   public void pass(long ms) {
     long untilMs = time.nowMs() + ms;

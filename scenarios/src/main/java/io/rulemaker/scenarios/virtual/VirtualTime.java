@@ -3,14 +3,16 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.TaskTimer;
 import java.util.Comparator;
+import java.util.List;
 import java.util.TreeMap;
 
 /** A discrete-event clock that jumps from one scheduled event to the next. */
 public final class VirtualTime implements Clock, TaskTimer {
-  private final TreeMap<Due, Runnable> tasks =
+  private final TreeMap<Due, Task> tasks =
       new TreeMap<>(Comparator.comparingLong(Due::atMs).thenComparingLong(Due::number));
   private long nowMs;
   private long counter;
+  private long skippedMs;
 
   /** Creates a clock that starts at the given time, in ms since 1970. */
   public VirtualTime(long startMs) {
@@ -23,6 +25,27 @@ public final class VirtualTime implements Clock, TaskTimer {
    */
   private record Due(long atMs, long number) {}
 
+  /** A scheduled event. */
+  private final class Task implements Timer {
+    private final Runnable action;
+    private final long scheduledMs = nowMs;
+    private Due due;
+
+    private Task(Runnable action) {
+      this.action = action;
+    }
+
+    private void scheduleAt(Due time) {
+      due = time;
+      tasks.put(time, this);
+    }
+
+    @Override
+    public void cancel() {
+      tasks.remove(due);
+    }
+  }
+
   @Override
   public long nowMs() {
     return nowMs;
@@ -30,9 +53,33 @@ public final class VirtualTime implements Clock, TaskTimer {
 
   @Override
   public Timer after(long delayMs, Runnable task) {
-    Due due = new Due(nowMs + delayMs, ++counter);
-    tasks.put(due, task);
-    return () -> tasks.remove(due);
+    Task scheduled = new Task(task);
+    scheduled.scheduleAt(new Due(nowMs + delayMs, ++counter));
+    return scheduled;
+  }
+
+  /** Returns the time without the skipped periods, in ms. Timeouts are measured on this clock. */
+  public long runningMs() {
+    return nowMs - skippedMs;
+  }
+
+  /**
+   * Skips a period in which only recurring events, such as heartbeats, would occur. The events that
+   * were scheduled recently count as recurring and are postponed by the skipped time. The period
+   * ends before any other event is due.
+   *
+   * @param recentSinceMs the time since which only recurring events were scheduled
+   * @param untilMs the latest end of the period
+   */
+  void skip(long recentSinceMs, long untilMs) {
+    List<Task> recurring =
+        tasks.values().stream().filter(task -> task.scheduledMs >= recentSinceMs).toList();
+    recurring.forEach(Task::cancel);
+    long endMs = tasks.isEmpty() ? untilMs : Math.min(untilMs, tasks.firstKey().atMs());
+    long byMs = Math.max(0, endMs - nowMs);
+    recurring.forEach(task -> task.scheduleAt(new Due(task.due.atMs() + byMs, task.due.number())));
+    nowMs += byMs;
+    skippedMs += byMs;
   }
 
   /**
@@ -45,7 +92,7 @@ public final class VirtualTime implements Clock, TaskTimer {
       return false;
     }
     nowMs = Math.max(nowMs, tasks.firstKey().atMs());
-    tasks.pollFirstEntry().getValue().run();
+    tasks.pollFirstEntry().getValue().action.run();
     return true;
   }
 }

@@ -128,6 +128,11 @@ public final class Member implements Participant {
   }
 
   @Override
+  public void setWallOffsetMs(long offsetMs) {
+    self.setWallOffsetMs(offsetMs);
+  }
+
+  @Override
   public FailureTimeout failureTimeout() {
     return self.lease().timeout();
   }
