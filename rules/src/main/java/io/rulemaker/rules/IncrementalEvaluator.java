@@ -2,23 +2,35 @@ package io.rulemaker.rules;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * Reuses the rule engine session of the user policies across decisions, so that only added, removed
- * or changed facts are matched again. The conclusions are the same as for a full evaluation. Not
- * thread-safe, and unusable after a failure.
+ * or changed facts are matched again. The conclusions are the same as for a full evaluation: if a
+ * change cannot be applied incrementally, the session is replaced. Not thread-safe.
  */
 public final class IncrementalEvaluator {
+  /** Statements whose effect is not undone when the facts that caused them are removed. */
+  private static final Pattern IRREVERSIBLE =
+      Pattern.compile("\\b(?:insert|insertAsync|modify|update|delete|retract)\\s*\\(");
+
   private final UserPolicies policies;
-  private final PolicySession session;
+  private final Supplier<PolicySession> sessions;
   private final UnaryOperator<List<Object>> factOrder;
+  private final boolean reversible;
 
   /** The facts of the previous decision. */
-  private final Map<Object, TrackedFact> tracked = new HashMap<>();
+  private final Map<Object, TrackedFact> tracked = new LinkedHashMap<>();
+
+  /** The standing session; null before the first decision and after a failure. */
+  private PolicySession session;
 
   private int decision;
 
@@ -33,14 +45,20 @@ public final class IncrementalEvaluator {
   }
 
   /**
-   * Creates an evaluator for an empty session. {@code factOrder} determines the order in which new
-   * facts are inserted.
+   * Creates an evaluator without facts.
+   *
+   * @param sessions opens an empty session
+   * @param factOrder determines the order in which new facts are inserted
    */
   IncrementalEvaluator(
-      UserPolicies policies, PolicySession session, UnaryOperator<List<Object>> factOrder) {
+      UserPolicies policies,
+      Supplier<PolicySession> sessions,
+      UnaryOperator<List<Object>> factOrder) {
     this.factOrder = factOrder;
     this.policies = policies;
-    this.session = session;
+    this.sessions = sessions;
+    this.reversible =
+        policies.sources().stream().noneMatch(source -> IRREVERSIBLE.matcher(source.text()).find());
   }
 
   /**
@@ -50,9 +68,28 @@ public final class IncrementalEvaluator {
    * @throws PolicyFailure if a rule fails or the rules together exceed their limits
    */
   public Conclusions derive(Collection<?> facts) {
+    List<Object> added = new ArrayList<>();
+    List<Object> removed = track(facts, added);
+    long timeMs = SessionTime.of(facts);
+    if (session == null || !reversible || !session.canFollow(timeMs, removed, added)) {
+      close();
+      session = sessions.get();
+      removed.clear();
+      added = facts.stream().distinct().map(fact -> tracked.get(fact).fact).toList();
+    }
+    List<Object> ordered = factOrder.apply(new ArrayList<>(added));
+    run(() -> session.change(timeMs, removed, ordered));
+    Conclusions supplementary = new Conclusions();
+    supplementary.addIf(session.conclusions(), (fact, rule) -> policies.isSupplementary(rule));
+    return supplementary;
+  }
+
+  /**
+   * Updates the tracked facts, collects the new ones in {@code added}, and returns the old ones.
+   */
+  private List<Object> track(Collection<?> facts, List<Object> added) {
     decision++;
     int distinct = 0;
-    List<Object> added = new ArrayList<>();
     for (Object fact : facts) {
       TrackedFact entry = tracked.get(fact);
       if (entry == null) {
@@ -72,10 +109,69 @@ public final class IncrementalEvaluator {
           .forEach(each -> removed.add(each.fact));
       removed.forEach(tracked::remove);
     }
-    session.begin();
-    session.change(removed, factOrder.apply(added));
-    Conclusions supplementary = new Conclusions();
-    supplementary.addIf(session.conclusions(), (fact, rule) -> policies.isSupplementary(rule));
-    return supplementary;
+    return removed;
+  }
+
+  /**
+   * Returns when a time window, a temporal operator or a rule's effective date can next change the
+   * last conclusions, in ms since 1970; {@link Long#MAX_VALUE} if never.
+   */
+  public long nextTimerMs() {
+    return session == null ? Long.MAX_VALUE : session.nextTimerMs();
+  }
+
+  /**
+   * Returns the conclusions for the last facts with different values for those that change with the
+   * clock. The session's clock is not advanced, so the result holds only before {@link
+   * #nextTimerMs}. Later decisions are not affected.
+   *
+   * @param later maps a fact that changes with the clock to its value at a later time
+   * @throws PolicyFailure if a rule fails or the rules together exceed their limits
+   */
+  public Set<Object> preview(UnaryOperator<Object> later) {
+    List<Object> facts = tracked.values().stream().map(each -> each.fact).toList();
+    if (session == null || !reversible) {
+      List<Object> all = facts.stream().map(f -> isClockFact(f) ? later.apply(f) : f).toList();
+      return recordsOf(new IncrementalEvaluator(policies, sessions, factOrder).derive(all));
+    }
+    List<Object> present = facts.stream().filter(IncrementalEvaluator::isClockFact).toList();
+    List<Object> future = present.stream().map(later).toList();
+    run(() -> session.change(session.timeMs(), present, future));
+    Set<Object> result = recordsOf(session.conclusions());
+    run(() -> session.change(session.timeMs(), future, present));
+    return result;
+  }
+
+  private static boolean isClockFact(Object fact) {
+    return TimeDependence.CLOCK_FACTS.contains(fact.getClass());
+  }
+
+  /** Returns the conclusions without the intermediate facts of types that a policy declares. */
+  private static Set<Object> recordsOf(Conclusions conclusions) {
+    Set<Object> records = new HashSet<>();
+    conclusions.each((fact, rule) -> records.add(fact));
+    records.removeIf(fact -> !(fact instanceof Record));
+    return records;
+  }
+
+  /** Runs a change within a fresh budget. A session in which a rule has failed is discarded. */
+  private void run(Runnable change) {
+    boolean succeeded = false;
+    try {
+      session.begin();
+      change.run();
+      succeeded = true;
+    } finally {
+      if (!succeeded) {
+        close();
+      }
+    }
+  }
+
+  private void close() {
+    if (session != null) {
+      session.close();
+      session = null;
+    }
   }
 }

@@ -1,12 +1,16 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.event.ClusterEvent;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.drools.core.time.TimerService;
 import org.kie.api.KieBase;
 import org.kie.api.KieServices;
 import org.kie.api.definition.rule.Rule;
@@ -17,12 +21,17 @@ import org.kie.api.event.rule.ObjectDeletedEvent;
 import org.kie.api.event.rule.ObjectInsertedEvent;
 import org.kie.api.runtime.KieSession;
 import org.kie.api.runtime.KieSessionConfiguration;
+import org.kie.api.runtime.conf.ClockTypeOption;
 import org.kie.api.runtime.conf.KeepReferenceOption;
 import org.kie.api.runtime.rule.FactHandle;
+import org.kie.api.time.SessionPseudoClock;
 
 /**
  * Evaluates rules incrementally, updating the conclusions as the facts change. Must be closed after
  * use. Not thread-safe.
+ *
+ * <p>The session has a pseudo clock, which follows the {@code DecisionTime} and the events among
+ * its facts.
  */
 public final class PolicySession implements AutoCloseable {
   /** Session options that stop a knowledge base from retaining its sessions in memory. */
@@ -33,6 +42,9 @@ public final class PolicySession implements AutoCloseable {
   private Consumer<Runnable> limits;
   private final Conclusions conclusions = new Conclusions();
   private final Map<Object, FactHandle> handles = new IdentityHashMap<>();
+
+  /** The time of the latest event in the session, in ms since 1970. */
+  private long latestEventMs = Long.MIN_VALUE;
 
   /** The facts that the firing rule matched; null if justifications are not needed. */
   private List<Object> matched;
@@ -81,6 +93,7 @@ public final class PolicySession implements AutoCloseable {
   private static KieSessionConfiguration configuration() {
     KieSessionConfiguration configuration = KieServices.get().newKieSessionConfiguration();
     configuration.setOption(KeepReferenceOption.NO);
+    configuration.setOption(ClockTypeOption.PSEUDO);
     return configuration;
   }
 
@@ -97,12 +110,60 @@ public final class PolicySession implements AutoCloseable {
    * @throws PolicyFailure if a user rule fails or exceeds its limits
    */
   public void change(Collection<?> removed, Collection<?> added) {
+    change(Math.max(timeMs(), SessionTime.of(added)), removed, added);
+  }
+
+  /** Like {@link #change(Collection, Collection)}, but advances the clock to a time in ms. */
+  void change(long toMs, Collection<?> removed, Collection<?> added) {
     limits.accept(
         () -> {
+          clock().advanceTime(toMs - timeMs(), TimeUnit.MILLISECONDS);
           removed.forEach(fact -> session.delete(handles.remove(fact)));
-          added.forEach(fact -> handles.put(fact, session.insert(fact)));
+          added.stream().filter(fact -> !(fact instanceof ClusterEvent)).forEach(this::insert);
+          for (ClusterEvent event : inOrder(added)) {
+            insert(event);
+            latestEventMs = event.timestamp();
+          }
           session.fireAllRules();
         });
+  }
+
+  private void insert(Object fact) {
+    handles.put(fact, session.insert(fact));
+  }
+
+  /** Returns the events among facts, oldest first, because a length window keeps the last ones. */
+  private static List<ClusterEvent> inOrder(Collection<?> facts) {
+    return facts.stream()
+        .filter(ClusterEvent.class::isInstance)
+        .map(ClusterEvent.class::cast)
+        .sorted(Comparator.comparingLong(ClusterEvent::timestamp).thenComparing(Object::toString))
+        .toList();
+  }
+
+  /**
+   * Returns whether a change gives the same result as a new session. Drools expects that the clock
+   * never goes back, and that events arrive in order and are not removed.
+   */
+  boolean canFollow(long toMs, Collection<?> removed, Collection<?> added) {
+    return toMs >= timeMs()
+        && removed.stream().noneMatch(ClusterEvent.class::isInstance)
+        && inOrder(added).stream().allMatch(event -> event.timestamp() > latestEventMs);
+  }
+
+  /** Returns the time of the session's clock, in ms since 1970. */
+  long timeMs() {
+    return clock().getCurrentTime();
+  }
+
+  /** Returns when time can next change a conclusion, in ms; {@link Long#MAX_VALUE} if never. */
+  long nextTimerMs() {
+    long delayMs = ((TimerService) clock()).getTimeToNextJob();
+    return delayMs < 0 ? Long.MAX_VALUE : timeMs() + delayMs;
+  }
+
+  private SessionPseudoClock clock() {
+    return session.getSessionClock();
   }
 
   /** Returns a live view of the conclusions drawn from the current facts. */

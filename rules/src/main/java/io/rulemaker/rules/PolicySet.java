@@ -265,7 +265,7 @@ public final class PolicySet {
    * @throws IllegalStateException if there are no user policies
    */
   public IncrementalEvaluator newUserEvaluator() {
-    return new IncrementalEvaluator(user, openUser(), factOrder);
+    return new IncrementalEvaluator(requireUser(), this::openUser, factOrder);
   }
 
   /**
@@ -282,10 +282,14 @@ public final class PolicySet {
   }
 
   private PolicySession openUser() {
+    return requireUser().open(cancelled);
+  }
+
+  private UserPolicies requireUser() {
     if (user == null) {
       throw new IllegalStateException("No custom policies are loaded");
     }
-    return user.open(cancelled);
+    return user;
   }
 
   /**

@@ -268,7 +268,9 @@ class WireFormatTest {
             List.of("a note"),
             null,
             true,
-            FINDINGS),
+            FINDINGS,
+            new MemberMessage.EventChanges(
+                List.of(new Element("event").set("time", "9")), List.of(1_767_225_600_000L))),
         new MemberMessage.VoteResponse(
             129,
             "web2#1",
@@ -303,7 +305,8 @@ class WireFormatTest {
         List.of("a note"),
         List.of(new Reply.Fencing("web3", "off", "web2", 12, "done", "by ipmi", 0)),
         true,
-        FINDINGS);
+        FINDINGS,
+        List.of(new Element("event").set("time", "9")));
   }
 
   @ParameterizedTest

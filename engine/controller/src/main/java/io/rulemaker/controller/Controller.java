@@ -10,6 +10,7 @@ import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effect.TransitionEnded;
 import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.controller.status.EventRecorder;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
@@ -40,10 +41,12 @@ public final class Controller {
   private final Decider decider;
   private final WorkingCib cib;
   private final Identity identity;
+  private final EventRecorder history;
   private final ActionStarter starter;
   private final ResultProcessor results;
   private final EventHandler events;
   private final DecisionTimer timer;
+  private final FollowUp followUp = new FollowUp();
   private final List<String> causes = new ArrayList<>();
 
   private Settings settings = new Settings(Options.DEFAULT);
@@ -100,6 +103,7 @@ public final class Controller {
     this.decider = decider;
     this.identity = identity;
     this.cib = new WorkingCib(cib);
+    this.history = new EventRecorder(cib, identity.term());
     this.starter = new ActionStarter(this);
     this.results = new ResultProcessor(this, policies);
     this.events = new EventHandler(this, results);
@@ -201,6 +205,7 @@ public final class Controller {
       pendingDecision = null;
     }
     Step step = new Step(nowMs);
+    history.setTime(nowMs);
     batch.forEach(event -> handle(event, step));
     advance(step);
     return step.effects();
@@ -255,11 +260,14 @@ public final class Controller {
     switch (fired.kind()) {
       case ACTION -> results.handleTimeout(fired, step);
       case DECIDE -> timer.markBatchDelayElapsed();
-      case RECHECK -> {
-        if (timer.isNewest(fired) && transition == null) {
-          abortAndDecide("recheck timer expired");
-        }
-      }
+      case RECHECK -> decideIfIdle(fired, "recheck timer expired");
+      case WAKE_UP -> decideIfIdle(fired, "a time condition of a policy changed");
+    }
+  }
+
+  private void decideIfIdle(ControllerTimer fired, String cause) {
+    if (timer.isNewest(fired) && transition == null) {
+      requestDecision(cause);
     }
   }
 
@@ -325,6 +333,7 @@ public final class Controller {
     isRetryForUnexecutedActions = reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
     pendingDecision = null;
     timer.decided();
+    followUp.decided(reasons, history.count());
     decision = result;
     settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
     transitions++;
@@ -343,6 +352,12 @@ public final class Controller {
     TransitionEnded ended = new TransitionEnded(transitions, transition.outcome());
     if (ended.outcome() == TransitionRun.Outcome.TERMINATED) {
       handleUnexecutedActions(transition.deadlockedActions(), step);
+    }
+    if (ended.outcome() == TransitionRun.Outcome.COMPLETE) {
+      history.transitionCompleted(decision.resourceNames(), node -> decision.node(node) != null);
+      if (!decisionDue && followUp.isDue(decision, transition.actions(), history.count())) {
+        requestDecision(FollowUp.CAUSE);
+      }
     }
     releaseLeavingNodes(true, step);
     leaving.clear();
@@ -404,6 +419,7 @@ public final class Controller {
     for (String node : List.copyOf(leaving)) {
       if (transition.hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
         leaving.remove(node);
+        history.nodeLeft(node);
         cib.nodeState(node).set("expected", "down");
         cib.statusChanged();
         step.add(new LetLeave(key(0, 0), identity.term(), node));
@@ -417,6 +433,10 @@ public final class Controller {
 
   WorkingCib working() {
     return cib;
+  }
+
+  EventRecorder history() {
+    return history;
   }
 
   Settings settings() {

@@ -22,6 +22,8 @@ public record ControllerTimer(Kind kind, long term, long number, int action) {
     /** The delay for batching events before a decision has elapsed (L-2, transition-delay). */
     DECIDE,
     /** Time-based rules or timeouts must be re-evaluated (L-2, cluster-recheck-interval). */
-    RECHECK
+    RECHECK,
+    /** A time condition of a user policy changes. */
+    WAKE_UP
   }
 }

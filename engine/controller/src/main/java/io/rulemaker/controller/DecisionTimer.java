@@ -2,6 +2,7 @@ package io.rulemaker.controller;
 
 import io.rulemaker.controller.ControllerTimer.Kind;
 import io.rulemaker.controller.Effect.SetTimer;
+import io.rulemaker.scheduler.WakeUp;
 
 /**
  * Schedules the controller's decisions. Sets the timers that batch events (L-2, transition-delay),
@@ -91,7 +92,15 @@ final class DecisionTimer {
     if (recheckAt > 0) {
       delayMs = Math.min(delayMs, Math.max(1000, recheckAt * 1000 - step.nowMs()));
     }
-    if (delayMs < Long.MAX_VALUE) {
+    if (last != null && last.timeDependent()) {
+      delayMs = Math.min(delayMs, WakeUp.HORIZON_SECONDS * 1000);
+    }
+    // After a failed decision, the wake-up of the previous decision would defeat the backoff.
+    boolean wakes = last != null && last.wakeUpAt() > 0 && maxDelayMs == Long.MAX_VALUE;
+    long wakeUpMs = wakes ? Math.max(1, last.wakeUpAt() * 1000 - step.nowMs()) : Long.MAX_VALUE;
+    if (wakes && wakeUpMs <= delayMs) {
+      set(Kind.WAKE_UP, wakeUpMs, step);
+    } else if (delayMs < Long.MAX_VALUE) {
       set(Kind.RECHECK, delayMs, step);
     }
   }

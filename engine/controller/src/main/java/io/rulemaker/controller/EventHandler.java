@@ -1,7 +1,9 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.Note;
+import io.rulemaker.controller.status.EventRecorder;
 import java.time.Instant;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
@@ -14,11 +16,13 @@ final class EventHandler {
   private final Controller controller;
   private final WorkingCib cib;
   private final ResultProcessor results;
+  private final EventRecorder history;
 
   EventHandler(Controller controller, ResultProcessor results) {
     this.controller = controller;
     this.cib = controller.working();
     this.results = results;
+    this.history = controller.history();
   }
 
   /** Handles any event except a timer event. */
@@ -39,10 +43,12 @@ final class EventHandler {
       controller.abortAndDecide(DecisionCauses.of(e));
     } else if (event instanceof Event.RemoteJoined e) {
       results.abandon(e.node());
+      history.nodeJoined(e.node());
       cib.remoteJoined(e.node());
       controller.abortAndDecide("executor " + e.node() + " joined");
     } else if (event instanceof Event.RemoteLost e) {
       results.abandon(e.node());
+      recordDeparture(e.node());
       cib.remoteLost(e.node(), e.unknown(), step.nowSeconds());
     } else if (event instanceof Event.RemoteLeft e) {
       results.abandon(e.node());
@@ -58,29 +64,53 @@ final class EventHandler {
     }
   }
 
+  private void recordDeparture(String executor) {
+    if (cib.isShuttingDown(executor)) {
+      history.nodeLeft(executor);
+    } else {
+      history.nodeLost(executor);
+    }
+  }
+
   private void changeMembership(Event.MembershipChanged event, Step step) {
+    // The history marks each event with whether it was recorded with quorum.
+    boolean quorumChanged = cib.setQuorate(event.quorate());
     for (String node : event.lost()) {
       results.abandon(node);
+      history.nodeLost(node);
       cib.markNodeLost(node);
       controller.abortAndDecide(node + " was lost");
     }
     for (String node : event.left()) {
       results.abandon(node);
+      history.nodeLeft(node);
       cib.markNodeDown(cib.nodeState(node));
       controller.abortAndDecide(node + " left");
     }
     for (String node : event.joined()) {
       results.abandon(node);
-      boolean joined = cib.join(node, event.historyOf(node), step.nowSeconds());
+      boolean joined = join(node, event.historyOf(node), step);
       controller.abortAndDecide(joined ? node + " joined" : event.leader() + BECAME_LEADER);
     }
     cib.stopUnprobed(step.nowSeconds());
     if (cib.setLeader(event.leader(), FEATURE_SET)) {
       controller.abortAndDecide(event.leader() + BECAME_LEADER);
     }
-    if (cib.setQuorate(event.quorate())) {
+    if (quorumChanged) {
       controller.abortAndDecide(event.quorate() ? "quorum was acquired" : "quorum was lost");
     }
+  }
+
+  /** Adds a member, and returns whether it has newly joined rather than followed a new leader. */
+  private boolean join(String node, Element retained, Step step) {
+    if (retained == null && history.isPresent(node)) {
+      history.nodeLost(node); // It restarted before a leader noticed its absence.
+    }
+    boolean joined = cib.join(node, retained, step.nowSeconds());
+    if (joined || history.isAbsent(node)) {
+      history.nodeJoined(node);
+    }
+    return joined;
   }
 
   /** Records a shutdown request. Ignores requests from lost nodes, which must still be fenced. */

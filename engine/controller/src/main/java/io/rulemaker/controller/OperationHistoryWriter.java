@@ -97,8 +97,13 @@ final class OperationHistoryWriter {
 
   /** Returns the expected exit code. For a probe, any conclusive code counts as expected. */
   private static int expected(GraphAction action, OperationResult result) {
-    boolean conclusive = action.isProbe() && CONCLUSIVE_EXIT_CODES.contains(result.exitCode());
+    boolean conclusive = action.isProbe() && isConclusive(result);
     return conclusive ? result.exitCode() : action.expectedExitCode();
+  }
+
+  /** Returns whether the result of a probe establishes whether the resource is running. */
+  static boolean isConclusive(OperationResult result) {
+    return CONCLUSIVE_EXIT_CODES.contains(result.exitCode());
   }
 
   private void removeCancelledEntry(Element state, GraphAction cancel) {

@@ -57,6 +57,7 @@ final class ResultProcessor {
       return;
     }
     controller.records().recordResult(action, event, step.nowSeconds());
+    recordEvent(event);
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
       controller.transition().confirm(action.id());
@@ -65,6 +66,29 @@ final class ResultProcessor {
     countFailure(request, step);
     controller.transition().fail(action.id());
     controller.requestDecision(DecisionCauses.of(request, result));
+  }
+
+  /** Adds an operation's result to the event history. Finding a resource active is no failure. */
+  private void recordEvent(OperationFinished event) {
+    OperationRequest request = event.request();
+    OperationResult result = event.result();
+    if (OperationHistoryWriter.isExpectedResult(event.key().targetRc(), result)) {
+      controller
+          .history()
+          .operationSucceeded(request.resource(), request.node(), request.type(), request.meta());
+      if (request.is(Task.START) && isRemoteNode(request.resource())) {
+        controller.history().nodeJoined(request.resource());
+      }
+    } else if (!request.is(Task.NOTIFY)
+        && !request.is(Task.CANCEL)
+        && !(request.probes() && isProbeAnswer(result))) {
+      controller.history().operationFailed(request.resource(), request.node(), request.task());
+    }
+  }
+
+  private static boolean isProbeAnswer(OperationResult result) {
+    return result.exitCode() == ExitCode.NOT_INSTALLED
+        || OperationHistoryWriter.isConclusive(result);
   }
 
   /** Returns whether an operation was rejected without being run. */
@@ -92,6 +116,7 @@ final class ResultProcessor {
       OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
     } else {
       OperationHistoryWriter.recordForeign(cib, event, step.nowSeconds());
+      recordEvent(event);
       if (!OperationHistoryWriter.isExpectedResult(event.key().targetRc(), event.result())) {
         countFailure(request, step);
       }
@@ -156,6 +181,7 @@ final class ResultProcessor {
     if (event.confirmsTargetDown()) {
       String target = event.request().target();
       abandon(target);
+      controller.history().nodeFenced(target);
       cib.markNodeDown(cib.nodeState(target));
       markRemoteFenced(target, step);
       controller.abortAndDecide(target + " was fenced");
@@ -171,6 +197,7 @@ final class ResultProcessor {
       return;
     }
     abandon(action.node());
+    controller.history().nodeFenced(action.node());
     cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
     action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
     markRemoteFenced(action.node(), step);
@@ -178,13 +205,15 @@ final class ResultProcessor {
 
   /** Marks a remote node as fenced, to distinguish it from one that was never seen. */
   private void markRemoteFenced(String name, Step step) {
-    if (controller.decision() == null) {
-      return; // Remote nodes are not known until the first decision.
-    }
-    var node = controller.decision().node(name);
-    if (node != null && node.remoteNode()) {
+    if (isRemoteNode(name)) {
       cib.nodeState(name).set("node_fenced", Long.toString(step.nowSeconds()));
     }
+  }
+
+  /** Returns whether a name is that of a remote node. None is known before the first decision. */
+  private boolean isRemoteNode(String name) {
+    var node = controller.decision() == null ? null : controller.decision().node(name);
+    return node != null && node.remoteNode();
   }
 
   private void fencingFailed(GraphAction action, FencingResult result, Step step) {

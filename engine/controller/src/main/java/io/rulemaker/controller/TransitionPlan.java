@@ -1,7 +1,11 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.rules.TimeDependence;
+import io.rulemaker.rules.fact.NodeCapacity;
+import io.rulemaker.rules.fact.Running;
 import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.WakeUp;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
@@ -24,6 +28,10 @@ import java.util.Set;
  * @param summary the lines of the transition summary
  * @param properties the configured cluster properties, by name
  * @param recheckAt the latest time for the next decision, in epoch seconds; 0 if there is none
+ * @param timeDependent whether user policies depend on time or events
+ * @param placementDependent whether user policies depend on where resources run
+ * @param wakeUpAt when a time condition of a user policy requires a decision, in epoch seconds; 0
+ *     if none does within {@link WakeUp#HORIZON_SECONDS}
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
  * @param activeResources the ids of the resources that are active before the transition
@@ -37,6 +45,9 @@ public record TransitionPlan(
     boolean unfencingInUse,
     QuorumPolicy noQuorumPolicy,
     long recheckAt,
+    boolean timeDependent,
+    boolean placementDependent,
+    long wakeUpAt,
     Map<String, ObservedNode> nodes,
     Set<String> resourceNames,
     Set<String> activeResources,
@@ -59,7 +70,10 @@ public record TransitionPlan(
     }
   }
 
-  /** Extracts the plan from a decision. */
+  /**
+   * Extracts the plan from a decision. This can evaluate user policies, so it must directly follow
+   * the decision, on the same thread.
+   */
   public static TransitionPlan of(Decision decision) {
     Cluster cluster = decision.cluster();
     Map<String, ObservedNode> nodes = new LinkedHashMap<>();
@@ -73,6 +87,7 @@ public record TransitionPlan(
             active.add(id);
           }
         });
+    TimeDependence dependence = TimeDependence.of(cluster.policies);
     return new TransitionPlan(
         decision.graph(),
         decision.summary().lines(),
@@ -81,6 +96,13 @@ public record TransitionPlan(
         cluster.unfencingInUse(),
         cluster.noQuorumPolicy(),
         cluster.recheckAt(),
+        dependence.exists(),
+        cluster
+            .policies
+            .user()
+            .filter(user -> user.match(Running.class) || user.match(NodeCapacity.class))
+            .isPresent(),
+        WakeUp.after(decision, dependence),
         nodes,
         ActionNames.resourceNames(cluster),
         active,

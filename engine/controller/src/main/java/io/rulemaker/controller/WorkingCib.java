@@ -246,6 +246,12 @@ final class WorkingCib {
     return state != null && "down".equals(state.get("expected"));
   }
 
+  boolean isShuttingDown(String node) {
+    Element state = status.find(node);
+    String since = state == null ? null : StatusDocument.transientAttribute(state, "shutdown");
+    return since != null && !since.equals("0");
+  }
+
   boolean isMember(String node) {
     Element state = status.find(node);
     return state != null && "member".equals(state.get("join"));

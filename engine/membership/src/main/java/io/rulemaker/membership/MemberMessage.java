@@ -260,6 +260,7 @@ public sealed interface MemberMessage extends Message {
    * @param fencings the most recent fencings if they changed; null otherwise
    * @param settled whether the leader has no pending actions or decisions
    * @param findings the results of background analysis if they changed; null otherwise
+   * @param events the changes to the event history; null if there are none
    */
   record StatusUpdate(
       long term,
@@ -272,7 +273,8 @@ public sealed interface MemberMessage extends Message {
       List<String> notes,
       List<Reply.Fencing> fencings,
       boolean settled,
-      Reply.Findings findings)
+      Reply.Findings findings,
+      EventChanges events)
       implements MemberMessage {
     public StatusUpdate {
       Require.present(root, "root");
@@ -468,6 +470,19 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
+  /**
+   * The changes to the event history.
+   *
+   * @param added the new {@code event} elements
+   * @param removed the times of the removed entries, in ms since 1970
+   */
+  record EventChanges(List<Element> added, List<Long> removed) {
+    public EventChanges {
+      added = Require.all(added, "added");
+      removed = Require.all(removed, "removed");
+    }
+  }
+
   /** A full snapshot of the cluster status. See {@link StatusUpdate} for the shared fields. */
   record StatusSnapshot(
       long term,
@@ -479,7 +494,8 @@ public sealed interface MemberMessage extends Message {
       List<String> notes,
       List<Reply.Fencing> fencings,
       boolean settled,
-      Reply.Findings findings) {
+      Reply.Findings findings,
+      List<Element> events) {
     public StatusSnapshot {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
@@ -487,6 +503,7 @@ public sealed interface MemberMessage extends Message {
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
       findings = findings == null ? Reply.Findings.NONE : findings;
+      events = Require.copyOrEmpty(events, "events");
     }
   }
 }

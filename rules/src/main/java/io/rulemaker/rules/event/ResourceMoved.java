@@ -6,20 +6,20 @@ import org.kie.api.definition.type.Timestamp;
 
 /**
  * A resource started on a different node than before, or its promoted role moved to a different
- * node. A group moves with its first member. Unpromoted clone instances do not move.
+ * node. A group moves with its first member. An anonymous clone moves only with its promoted role.
  *
- * @param resource the configured id of the primitive, group or clone, without an instance number
- * @param topLevel the outermost group, clone or bundle that contains the resource; otherwise the
- *     resource itself
+ * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param from the previous node
  * @param node the new node
- * @param failover whether it moved because it failed or its node was lost, rather than because of
- *     an operator, a constraint or a policy
+ * @param failover whether it left the previous node because that node was lost or an operation
+ *     failed there, rather than because of an operator, a constraint or a policy
  * @param timestamp the time of the event in milliseconds since 1970
+ * @param implied whether the event repeats that of a primitive under the name of its group or
+ *     clone; only a pattern that selects a resource by name matches it
  */
 @Role(Role.Type.EVENT)
 @Timestamp("timestamp")
 @Expires(ClusterEvent.EXPIRY)
 public record ResourceMoved(
-    String resource, String topLevel, String from, String node, boolean failover, long timestamp)
+    String resource, String from, String node, boolean failover, long timestamp, boolean implied)
     implements ClusterEvent {}

@@ -8,14 +8,14 @@ import org.kie.api.definition.type.Timestamp;
  * A resource was promoted. A group is promoted with its last member, and a clone with each
  * instance.
  *
- * @param resource the configured id of the primitive, group or clone, without an instance number
- * @param topLevel the outermost group, clone or bundle that contains the resource; otherwise the
- *     resource itself
+ * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param node the node on which it was promoted
  * @param timestamp the time of the event in milliseconds since 1970
+ * @param implied whether the event repeats that of a primitive under the name of its group or
+ *     clone; only a pattern that selects a resource by name matches it
  */
 @Role(Role.Type.EVENT)
 @Timestamp("timestamp")
 @Expires(ClusterEvent.EXPIRY)
-public record ResourcePromoted(String resource, String topLevel, String node, long timestamp)
+public record ResourcePromoted(String resource, String node, long timestamp, boolean implied)
     implements ClusterEvent {}

@@ -1,7 +1,8 @@
 package io.rulemaker.rules.fact;
 
 /**
- * The most recent recorded start of a resource, even if the resource is now stopped.
+ * The most recent recorded start of a resource, even if the resource is now stopped or its node was
+ * fenced.
  *
  * @param resource the primitive or clone instance; in an implied fact, the group, clone, bundle or
  *     cloned resource, with the most recent start of any of its parts

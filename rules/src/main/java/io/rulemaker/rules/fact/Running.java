@@ -12,7 +12,8 @@ import java.util.List;
  * @param node the node
  * @param role the role in which it runs; the highest role of its parts
  * @param failed whether it, or a part of it, has failed on the node
- * @param lost whether it was lost with the node and is not running anywhere
+ * @param lost whether it was lost with the node and has not started elsewhere; true both before and
+ *     after the node is fenced
  * @param partOf the other names that include this resource, such as {@code db} and {@code db-clone}
  *     for {@code db:0}
  * @param implied whether the fact summarizes the facts about members or instances

@@ -36,6 +36,7 @@ final class PolicyReplay {
       """;
   private static final String IMPORTS =
       """
+      import io.rulemaker.rules.event.*;
       import io.rulemaker.rules.fact.*;
       import io.rulemaker.rules.place.*;
       import io.rulemaker.rules.demand.*;
@@ -50,7 +51,7 @@ final class PolicyReplay {
   }
 
   /** Asserts that the steps pass. Fencing is disabled unless there is a fence device. */
-  static void passes(Path directory, String resources, String policy, String... steps)
+  static ReplayResult passes(Path directory, String resources, String policy, String... steps)
       throws Exception {
     String fencing = "property stonith-enabled=" + resources.contains("stonith:") + "\n";
     Files.writeString(directory.resolve("cluster.crm"), NODES + fencing + resources);
@@ -63,5 +64,7 @@ final class PolicyReplay {
     ReplayResult result = Replay.run(ScenarioReader.read(scenario), new ReplayListener() {});
     assertTrue(result.checks() > 0);
     assertEquals(List.of(), result.passed() ? List.of() : ReplayPrinter.verdict(result));
+    assertEquals(List.of(), result.disabledPolicies());
+    return result;
   }
 }

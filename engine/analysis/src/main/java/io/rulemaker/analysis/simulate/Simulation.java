@@ -123,6 +123,7 @@ public final class Simulation {
 
   private Cluster modify(Cluster cluster) {
     listeners.forEach(SimulationListener::modifying);
+    SimulatedEvents.of(cib, cluster).ifPresent(events -> events.inject(request.injections()));
     request.injections().apply(cib, cluster, clockSeconds, this::modified, this::error);
     EffectiveTime time = effectiveTime();
     Cluster modified = observe(time);
@@ -171,6 +172,7 @@ public final class Simulation {
     ActionNames names = new ActionNames(ActionNames.resourceNames(decision.cluster()));
     HistoryEffects effects = new HistoryEffects(status, names, this::error);
     ExecutionFailures failures = new ExecutionFailures(request.failingOperations(), this::error);
+    Optional<SimulatedEvents> events = SimulatedEvents.of(cib, decision.cluster());
     TransitionRun.Outcome outcome =
         TransitionRun.walk(
             decision.graph(),
@@ -181,6 +183,7 @@ public final class Simulation {
                   action.isResourceOperation()
                       ? failures.exitCodeFor(action, names.resource(action))
                       : null;
+              events.ifPresent(history -> history.execute(action, exitCode == null));
               return exitCode == null
                   ? effects.apply(action, clockSeconds)
                   : fail(action, exitCode, decision.cluster(), effects);

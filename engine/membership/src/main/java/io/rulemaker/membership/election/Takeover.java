@@ -17,6 +17,7 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.status.EventReplica;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ public final class Takeover {
   private final MemberDocument document;
   private final boolean startupFencing;
   private final StatusSnapshot newest;
+  private final List<Element> events;
 
   /**
    * The newest status produced by a leader with quorum. This is the best source of executor state,
@@ -83,6 +85,7 @@ public final class Takeover {
         .forEach(sources::add);
     this.newest = newest(source -> true).orElseThrow();
     this.executorStatusCopy = newest(Takeover::isQuorate).orElse(newest);
+    this.events = EventReplica.mostAuthoritative(sources);
     mergeFollower(
         self.name(),
         self.instance(),
@@ -268,7 +271,8 @@ public final class Takeover {
         newest.notes(),
         newest.fencings(),
         false,
-        newest.findings());
+        newest.findings(),
+        events);
   }
 
   /** Returns the initial CIB for the leader's controller. */
@@ -290,6 +294,7 @@ public final class Takeover {
     }
     // Apply the committed tickets, because the newest status may come from a leader without quorum.
     tickets().applyTo(status);
+    EventReplica.addTo(status, events);
     return cib;
   }
 

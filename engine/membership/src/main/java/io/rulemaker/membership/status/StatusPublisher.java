@@ -4,12 +4,14 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage.EventChanges;
 import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.status.StatusReplica.NodeEntry;
+import io.rulemaker.scheduler.status.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -33,6 +35,9 @@ public final class StatusPublisher {
   private boolean processedReportsChanged;
   private List<Reply.Fencing> fencings;
   private Reply.Findings findings;
+
+  /** The revision of the event history at the last comparison; null before the first. */
+  private Integer eventsRevision;
 
   public StatusPublisher(StatusReplica replica, long term) {
     this.replica = replica;
@@ -119,6 +124,7 @@ public final class StatusPublisher {
             && update.notes().isEmpty()
             && update.fencings() == null
             && update.findings() == null
+            && update.events() == null
             && !processedReportsChanged
             && settled == replica.settled()
             && update.root().contentEquals(root);
@@ -147,7 +153,16 @@ public final class StatusPublisher {
         List.copyOf(notes),
         fencings,
         settled,
-        findings);
+        findings,
+        compareEvents(cib.child("status").child(RecordedEvent.SECTION)));
+  }
+
+  private EventChanges compareEvents(Element history) {
+    if (history == null || Objects.equals(eventsRevision, history.revision())) {
+      return null;
+    }
+    eventsRevision = history.revision();
+    return replica.events().changesTo(history.children());
   }
 
   private NodeChange compare(Element state) {

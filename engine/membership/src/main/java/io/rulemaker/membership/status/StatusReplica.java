@@ -24,6 +24,7 @@ public final class StatusReplica {
 
   private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();
   private final Deque<String> notes = new ArrayDeque<>();
+  private final EventReplica events = new EventReplica();
   private long term;
   private long number;
   private Element root = new Element("root");
@@ -75,6 +76,10 @@ public final class StatusReplica {
     return acknowledgements;
   }
 
+  EventReplica events() {
+    return events;
+  }
+
   Element tickets() {
     return tickets;
   }
@@ -99,6 +104,7 @@ public final class StatusReplica {
     fencings = copy.fencings();
     settled = copy.settled();
     findings = copy.findings();
+    events.replace(copy.events());
     notes.addAll(copy.notes());
     for (NodeSnapshot node : copy.nodes()) {
       Map<String, Element> histories = new LinkedHashMap<>();
@@ -144,6 +150,9 @@ public final class StatusReplica {
     if (update.fencings() != null) {
       fencings = update.fencings();
     }
+    if (update.events() != null) {
+      events.apply(update.events());
+    }
     for (String note : update.notes()) {
       notes.add(note);
       if (notes.size() > MAX_NOTES) {
@@ -181,7 +190,8 @@ public final class StatusReplica {
         List.copyOf(notes),
         fencings,
         settled,
-        findings);
+        findings,
+        events.all());
   }
 
   /**
@@ -195,6 +205,7 @@ public final class StatusReplica {
     if (tickets != null) {
       status.add(tickets.copy());
     }
+    EventReplica.addTo(status, events.all());
     return cib;
   }
 

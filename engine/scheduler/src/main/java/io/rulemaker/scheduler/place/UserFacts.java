@@ -2,16 +2,17 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
-import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
 import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.NodeKind;
 import io.rulemaker.rules.fact.NodeUptime;
 import io.rulemaker.rules.fact.Quorum;
+import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.fact.TicketState;
 import io.rulemaker.rules.place.ColocationConstraint;
 import io.rulemaker.rules.place.LocationConstraint;
@@ -24,8 +25,6 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.LastKnownLocations;
 import io.rulemaker.scheduler.status.StatusReader;
-import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -119,10 +118,10 @@ public final class UserFacts {
 
   private void addClusterFacts() {
     facts.add(new Quorum(cluster.quorate));
-    ZonedDateTime now = Instant.ofEpochSecond(cluster.now).atZone(cluster.zone);
-    facts.add(
-        new DecisionTime(
-            cluster.now, now.getHour(), now.getMinute(), now.getDayOfWeek().getValue()));
+    facts.add(ClockFacts.decisionTime(cluster.now, cluster.zone));
+    if (policies != null) {
+      facts.addAll(EventFacts.of(cluster, TimeDependence.eventTypes(policies)));
+    }
     if (matched(ClusterOption.class)) {
       cluster.options().texts.forEach((name, value) -> facts.add(new ClusterOption(name, value)));
     }
@@ -174,13 +173,23 @@ public final class UserFacts {
     }
     int first = facts.size();
     for (Primitive primitive : top.primitives()) {
-      facts.addAll(ResourceFacts.running(primitive));
+      facts.addAll(
+          isLost(primitive) ? awaitingFencing(primitive) : ResourceFacts.running(primitive));
       addHistoryFacts(primitive);
     }
     facts.addAll(failures.failuresOfParts(top));
     if (top.isCollective()) {
       facts.addAll(CollectiveFacts.of(cluster, top, facts.subList(first, facts.size())));
     }
+  }
+
+  /** Returns whether a primitive counts as active only because its lost nodes are not fenced. */
+  private static boolean isLost(Primitive primitive) {
+    return primitive.seen.active() && primitive.seen.activeOn.stream().noneMatch(Node::online);
+  }
+
+  private static List<Running> awaitingFencing(Primitive primitive) {
+    return primitive.seen.activeOn.stream().map(n -> ResourceFacts.lost(primitive, n)).toList();
   }
 
   private void addHistoryFacts(Primitive primitive) {

@@ -5,12 +5,14 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.status.RecordedEvent.Type;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
  * Determines where resources last ran. With fencing disabled, the history of a lost node is not
- * replayed (ST-15), but operators still need to know which resources were running there.
+ * replayed (ST-15), but operators still need to know which resources were running there. Fencing
+ * clears a node's operation history, so the event history is read as well.
  */
 public final class LastKnownLocations {
   /**
@@ -29,6 +31,9 @@ public final class LastKnownLocations {
   private Map<String, StateChange> changes;
   private Map<String, StateChange> starts;
 
+  /** When each node last joined, in epoch seconds. */
+  private final Map<Node, Long> joins = new HashMap<>();
+
   public LastKnownLocations(Cluster cluster) {
     this.cluster = cluster;
   }
@@ -43,11 +48,14 @@ public final class LastKnownLocations {
     }
     read();
     StateChange last = changes.get(resource.historyId());
-    return last != null && last.active() && lost(last.node()) ? last.node() : null;
+    if (last == null || !last.active() || !lost(last.node())) {
+      return null;
+    }
+    return last.since() >= joins.getOrDefault(last.node(), 0L) ? last.node() : null;
   }
 
   private static boolean lost(Node node) {
-    return !node.remote && !node.online() && !node.historyRead();
+    return !node.online();
   }
 
   /** Returns the last start of a resource, or null if there was none. */
@@ -70,6 +78,22 @@ public final class LastKnownLocations {
         if (!table.idle(i)) {
           add(node, table.history(i));
         }
+      }
+    }
+    RecordedEvent.in(cluster.cib).forEach(this::add);
+  }
+
+  private void add(RecordedEvent event) {
+    Node node = cluster.nodes.named(event.node());
+    boolean started = event.type() == Type.START;
+    boolean active = started || event.type() == Type.RESOURCE_LOST;
+    if (event.type() == Type.NODE_JOINED) {
+      joins.put(node, event.timeMs() / 1000);
+    } else if (node != null && (active || event.type() == Type.STOP)) {
+      StateChange change = new StateChange(node, event.timeMs() / 1000, active);
+      changes.merge(event.resource(), change, StateChange::later);
+      if (started) {
+        starts.merge(event.resource(), change, StateChange::later);
       }
     }
   }

@@ -1,0 +1,59 @@
+package io.rulemaker.analysis.simulate;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.status.EventRecorder;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.Optional;
+
+/**
+ * Adds the events of a simulation to the event history, as a leader would, so that user policies
+ * see them in the following decision. Without user policies, the CIB is left as {@code
+ * crm_simulate} would leave it.
+ */
+final class SimulatedEvents {
+  private final EventRecorder recorder;
+
+  private SimulatedEvents(Element cib, long nowSeconds) {
+    recorder = new EventRecorder(cib, 0);
+    recorder.setTime(nowSeconds * 1000);
+  }
+
+  /** Opens the history of a CIB at the time of a cluster; empty if it has no user policies. */
+  static Optional<SimulatedEvents> of(Element cib, Cluster cluster) {
+    return cluster.policies.user().map(user -> new SimulatedEvents(cib, cluster.now));
+  }
+
+  /** Records requested changes before they are applied. */
+  void inject(Injections changes) {
+    changes.nodesUp().forEach(recorder::nodeJoined);
+    changes.nodesDown().forEach(recorder::nodeLeft);
+    changes.nodesFailed().forEach(recorder::nodeLost);
+    changes.operations().forEach(this::inject);
+  }
+
+  private void inject(String operation) {
+    FailedOperationSpec spec;
+    try {
+      spec = FailedOperationSpec.parse(operation);
+    } catch (IllegalArgumentException e) {
+      return; // Injections reports the error.
+    }
+    if (spec.exitCode() != ExitCode.OK) {
+      recorder.operationFailed(spec.resource(), spec.node(), spec.task());
+    }
+  }
+
+  /** Records an action before its result is applied. */
+  void execute(GraphAction action, boolean succeeds) {
+    if (action.isFencing() && !"on".equals(action.meta().get("stonith_action"))) {
+      recorder.nodeFenced(action.node());
+    } else if (action.isResourceOperation() && succeeds) {
+      recorder.operationSucceeded(
+          action.primitive().id(), action.node(), action.type(), action.meta());
+    } else if (action.isResourceOperation()) {
+      recorder.operationFailed(action.primitive().id(), action.node(), action.task());
+    }
+  }
+}

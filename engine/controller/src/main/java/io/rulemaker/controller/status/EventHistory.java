@@ -1,0 +1,124 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.scheduler.status.RecordedEvent;
+import io.rulemaker.scheduler.status.RecordedEvent.Type;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Write access to the event history of a working CIB, which keeps the history bounded.
+ *
+ * <p>The latest entry of each type for each resource or node is always kept, because it records
+ * where a resource last ran. Earlier entries are limited by age and, for each type, by number. The
+ * resource or node with the most entries loses its oldest one first, so a flood of events does not
+ * evict those of another type, resource or node.
+ */
+final class EventHistory {
+  /** The maximum number of entries of one type, not counting the latest one of each subject. */
+  static final int MAX_EARLIER_ENTRIES = 1_000;
+
+  private static final Comparator<Deque<RecordedEvent>> EVICTION_PRIORITY =
+      Comparator.<Deque<RecordedEvent>>comparingInt(Deque::size)
+          .thenComparingLong(entries -> -entries.getFirst().timeMs());
+
+  private final Element cib;
+  private final TreeMap<Long, Element> elements = new TreeMap<>();
+  private final Map<Type, Map<String, Deque<RecordedEvent>>> subjects = new EnumMap<>(Type.class);
+  private final Map<Type, Integer> sizes = new EnumMap<>(Type.class);
+
+  /** Opens the history of a CIB, which is modified in place. */
+  EventHistory(Element cib) {
+    this.cib = cib;
+    rewrite(0);
+  }
+
+  /** Appends an entry. Its time is increased if necessary, so that times are strictly ascending. */
+  void add(RecordedEvent entry) {
+    alignWithClock(entry.timeMs());
+    append(entry);
+  }
+
+  /**
+   * Moves all entries back by the same amount if the newest one is in the future, because the clock
+   * was set back or the previous leader's clock was ahead. Otherwise events would stay in time
+   * windows until the clock had caught up.
+   */
+  void alignWithClock(long nowMs) {
+    if (!elements.isEmpty() && elements.lastKey() > nowMs + RecordedEvent.MAX_AHEAD_MS) {
+      rewrite(nowMs - elements.lastKey());
+    }
+  }
+
+  private void rewrite(long offsetMs) {
+    List<RecordedEvent> entries = RecordedEvent.in(cib);
+    cib.child("status").children(RecordedEvent.SECTION).forEach(s -> s.removeChildren(e -> true));
+    elements.clear();
+    subjects.clear();
+    sizes.clear();
+    entries.forEach(entry -> append(entry.at(entry.timeMs() + offsetMs)));
+  }
+
+  private void append(RecordedEvent given) {
+    long earliestMs = elements.isEmpty() ? Long.MIN_VALUE : elements.lastKey() + 1;
+    RecordedEvent entry = given.at(Math.max(given.timeMs(), earliestMs));
+    Element section = cib.child("status").getOrCreateChild(RecordedEvent.SECTION);
+    elements.put(entry.timeMs(), section.add(entry.toElement()));
+    Map<String, Deque<RecordedEvent>> ofType = subjects(entry.type());
+    Deque<RecordedEvent> own = ofType.computeIfAbsent(entry.subject(), s -> new ArrayDeque<>(2));
+    own.add(entry);
+    int earlier = sizes.merge(entry.type(), 1, Integer::sum) - ofType.size();
+    if (earlier > MAX_EARLIER_ENTRIES) {
+      removeOldest(Collections.max(ofType.values(), EVICTION_PRIORITY));
+    } else if (!entry.type().isVisible() && own.size() > 1) {
+      removeOldest(own);
+    }
+  }
+
+  /** Removes expired entries, and all entries about resources and nodes that no longer exist. */
+  void prune(long nowMs, Predicate<RecordedEvent> subjectExists) {
+    long oldestMs = nowMs - ClusterEvent.RETENTION.toMillis();
+    for (Map<String, Deque<RecordedEvent>> ofType : subjects.values()) {
+      for (Deque<RecordedEvent> entries : ofType.values()) {
+        boolean exists = subjectExists.test(entries.getFirst());
+        while (exists
+            ? entries.size() > 1 && entries.getFirst().timeMs() < oldestMs
+            : !entries.isEmpty()) {
+          removeOldest(entries);
+        }
+      }
+      ofType.values().removeIf(Deque::isEmpty);
+    }
+  }
+
+  private void removeOldest(Deque<RecordedEvent> entries) {
+    RecordedEvent oldest = entries.removeFirst();
+    elements.remove(oldest.timeMs()).detach();
+    sizes.merge(oldest.type(), -1, Integer::sum);
+  }
+
+  /** Returns the latest entry about a resource or node that has one of the types, or null. */
+  RecordedEvent latest(String subject, Type... types) {
+    RecordedEvent latest = null;
+    for (Type type : types) {
+      Deque<RecordedEvent> entries = subjects(type).get(subject);
+      if (entries != null && (latest == null || entries.getLast().timeMs() > latest.timeMs())) {
+        latest = entries.getLast();
+      }
+    }
+    return latest;
+  }
+
+  private Map<String, Deque<RecordedEvent>> subjects(Type type) {
+    return subjects.computeIfAbsent(type, each -> new HashMap<>());
+  }
+}

@@ -1,0 +1,244 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.status.RecordedEvent;
+import io.rulemaker.scheduler.status.RecordedEvent.Type;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Records cluster events in the event history of a working CIB, and recognizes moves and failovers.
+ * Its whole state follows from the history, so a new leader continues where the previous one ended.
+ * Call {@link #setTime} before recording.
+ */
+public final class EventRecorder {
+  private final Element cib;
+  private final long term;
+  private final EventHistory history;
+
+  /** The nodes with a failed operation to which the cluster has not finished reacting. */
+  private final Set<String> recovering = new HashSet<>();
+
+  private long nowMs;
+  private long recorded;
+
+  /**
+   * Opens the history of a CIB with a status section. The CIB is modified in place.
+   *
+   * @param term the term of the leader that records the events
+   */
+  public EventRecorder(Element cib, long term) {
+    this.cib = cib;
+    this.term = term;
+    this.history = new EventHistory(cib);
+    for (RecordedEvent entry : RecordedEvent.in(cib)) {
+      if (entry.type() == Type.RECOVERY) {
+        recovering.clear();
+      } else if (entry.type() == Type.FAILURE) {
+        recovering.add(entry.node());
+      }
+    }
+  }
+
+  /** Sets the time of the following events, in ms since 1970. */
+  public void setTime(long timeMs) {
+    nowMs = timeMs;
+    history.alignWithClock(timeMs);
+  }
+
+  /** Returns the number of entries that this recorder has added. */
+  public long count() {
+    return recorded;
+  }
+
+  /** Records that a node is in the cluster, unless the history already shows that. */
+  public void nodeJoined(String node) {
+    if (membership(node) != Type.NODE_JOINED) {
+      add(Type.NODE_JOINED, node, "", "", false);
+    }
+  }
+
+  /** Returns whether the history shows a node as being in the cluster. */
+  public boolean isPresent(String node) {
+    return membership(node) == Type.NODE_JOINED;
+  }
+
+  /** Returns whether the history shows a node as having left or been lost. */
+  public boolean isAbsent(String node) {
+    return membership(node) != null && !isPresent(node);
+  }
+
+  /** Records that a node left gracefully, unless it is already absent. */
+  public void nodeLeft(String node) {
+    if (!isAbsent(node)) {
+      add(Type.NODE_LEFT, node, "", "", false);
+    }
+  }
+
+  /**
+   * Records the loss of a node and of its resources, unless it is already absent. Call this before
+   * the node's operation history is cleared.
+   */
+  public void nodeLost(String node) {
+    if (isAbsent(node)) {
+      return;
+    }
+    add(Type.NODE_LOST, node, "", "", false);
+    StatusDocument.stateOf(cib, node).stream()
+        .flatMap(state -> StatusDocument.historiesOf(state).stream())
+        .forEach(operations -> recordLossIfActive(operations, node));
+  }
+
+  /** Records that a node was fenced. Call this before the node's operation history is cleared. */
+  public void nodeFenced(String node) {
+    boolean member =
+        StatusDocument.stateOf(cib, node).filter(s -> "member".equals(s.get("join"))).isPresent();
+    if (member || isPresent(node)) {
+      nodeLost(node);
+    }
+    add(Type.NODE_FENCED, node, "", "", false);
+  }
+
+  private Type membership(String node) {
+    RecordedEvent last = history.latest(node, Type.NODE_JOINED, Type.NODE_LEFT, Type.NODE_LOST);
+    return last == null ? null : last.type();
+  }
+
+  private void recordLossIfActive(Element operations, String node) {
+    Element last =
+        operations.children("lrm_rsc_op").stream()
+            .filter(entry -> Integers.parse(entry.get("interval"), 0) == 0)
+            .filter(entry -> Task.of(entry.get("operation", "")) != Task.NOTIFY)
+            .max(
+                Comparator.comparing(HistoryWriter::isPending)
+                    .thenComparingLong(HistoryWriter::callId))
+            .orElse(null);
+    if (last == null) {
+      return;
+    }
+    Task task = Task.of(last.get("operation", ""));
+    int exitCode = HistoryWriter.isPending(last) ? -1 : Integers.parse(last.get("rc-code"), -1);
+    boolean promoted =
+        task == Task.PROMOTE ? exitCode == ExitCode.OK : exitCode == ExitCode.PROMOTED;
+    boolean active =
+        switch (task) {
+          case STOP -> exitCode != ExitCode.OK;
+          case MONITOR -> exitCode == ExitCode.OK || promoted;
+          default -> true;
+        };
+    if (active) {
+      if (promoted || isPromoted(operations.id(), node)) {
+        add(Type.DEMOTION, node, operations.id(), "", true);
+      }
+      add(Type.RESOURCE_LOST, node, operations.id(), "", true);
+    }
+  }
+
+  /** Records a failed operation. */
+  public void operationFailed(String resource, String node, String operation) {
+    recovering.add(node);
+    add(Type.FAILURE, node, resource, operation, false);
+  }
+
+  /**
+   * Records a successful operation, if it changed the state of its resource.
+   *
+   * @param meta the operation's meta-attributes, as in the transition graph
+   */
+  public void operationSucceeded(
+      String resource, String node, Task task, Map<String, String> meta) {
+    boolean anonymous =
+        meta.containsKey("clone") && InstanceIds.stripInstanceNumber(resource).equals(resource);
+    switch (task) {
+      case START, MIGRATE_FROM -> started(resource, node, anonymous, meta.get("migrate_source"));
+      case STOP -> stopped(resource, node);
+      case PROMOTE -> promoted(resource, node);
+      case DEMOTE -> demoted(resource, node);
+      default -> {}
+    }
+  }
+
+  private void started(String resource, String node, boolean anonymous, String migratedFrom) {
+    RecordedEvent before = history.latest(resource, Type.START, Type.STOP, Type.RESOURCE_LOST);
+    add(Type.START, node, resource, "", false);
+    if (migratedFrom != null) {
+      add(Type.MOVE, node, resource, migratedFrom, recovering.contains(migratedFrom));
+    } else if (!anonymous && before != null && !before.node().equals(node)) {
+      // A resource that was never stopped on its previous node has disappeared with that node.
+      boolean failover = before.failover() || before.type() == Type.START;
+      add(Type.MOVE, node, resource, before.node(), failover);
+    }
+  }
+
+  private void stopped(String resource, String node) {
+    if (isPromoted(resource, node)) {
+      demoted(resource, node);
+    }
+    if (!isCleanup(resource, node, Task.START, Type.START)) {
+      add(Type.STOP, node, resource, "", recovering.contains(node));
+    }
+  }
+
+  private void promoted(String resource, String node) {
+    RecordedEvent before = history.latest(resource, Type.PROMOTION, Type.DEMOTION);
+    add(Type.PROMOTION, node, resource, "", false);
+    if (before != null && before.type() == Type.DEMOTION && !before.node().equals(node)) {
+      add(Type.MOVE, node, resource, before.node(), before.failover());
+    }
+  }
+
+  private void demoted(String resource, String node) {
+    if (!isCleanup(resource, node, Task.PROMOTE, Type.PROMOTION)) {
+      add(Type.DEMOTION, node, resource, "", recovering.contains(node));
+    }
+  }
+
+  private boolean isPromoted(String resource, String node) {
+    RecordedEvent last = history.latest(resource, Type.PROMOTION, Type.DEMOTION);
+    return last != null && last.type() == Type.PROMOTION && last.node().equals(node);
+  }
+
+  /**
+   * Returns whether a stop or demotion only cleans up after a failed start or promotion, so that
+   * the resource does not give up anything.
+   */
+  private boolean isCleanup(String resource, String node, Task attempt, Type success) {
+    RecordedEvent last = history.latest(resource, Type.FAILURE, success);
+    return last != null && last.node().equals(node) && last.detail().equals(attempt.toString());
+  }
+
+  /**
+   * Records that a transition completed, so that later stops no longer count as reactions to
+   * earlier failures. Also removes expired and obsolete entries.
+   *
+   * @param resources the ids of all resources, including clone instances
+   * @param isNode tests whether a node exists
+   */
+  public void transitionCompleted(Set<String> resources, Predicate<String> isNode) {
+    if (!recovering.isEmpty()) {
+      recovering.clear();
+      add(Type.RECOVERY, "", "", "", false);
+    }
+    history.prune(
+        nowMs,
+        entry ->
+            entry.resource().isEmpty()
+                ? entry.type() == Type.RECOVERY || isNode.test(entry.node())
+                : resources.contains(entry.resource())
+                    || resources.contains(entry.resource() + ":0"));
+  }
+
+  private void add(Type type, String node, String resource, String detail, boolean failover) {
+    long quorateTerm = Booleans.isTrue(cib.get("have-quorum")) ? term : 0;
+    history.add(new RecordedEvent(type, nowMs, node, resource, detail, failover, quorateTerm));
+    recorded++;
+  }
+}

@@ -1,0 +1,80 @@
+package io.rulemaker.membership.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.MemberMessage.EventChanges;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.scheduler.status.RecordedEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A member's copy of the leader's event history. Entries are identified by their time. */
+public final class EventReplica {
+  private static final Comparator<RecordedEvent> BY_TERM_AND_TIME =
+      Comparator.comparingLong(RecordedEvent::term).thenComparingLong(RecordedEvent::timeMs);
+
+  private final Map<Long, Element> entries = new TreeMap<>();
+
+  /**
+   * Returns the history that a new leader continues: the one that a leader with quorum extended
+   * last. Histories are not merged, because an isolated minority records the loss of healthy nodes.
+   */
+  public static List<Element> mostAuthoritative(List<StatusSnapshot> copies) {
+    return copies.stream()
+        .max(
+            Comparator.comparing(
+                    EventReplica::lastWithQuorum, Comparator.nullsFirst(BY_TERM_AND_TIME))
+                .thenComparingLong(StatusSnapshot::term)
+                .thenComparingLong(StatusSnapshot::number))
+        .map(StatusSnapshot::events)
+        .orElse(List.of());
+  }
+
+  private static RecordedEvent lastWithQuorum(StatusSnapshot copy) {
+    return RecordedEvent.parse(copy.events()).stream()
+        .filter(entry -> entry.term() > 0)
+        .max(BY_TERM_AND_TIME)
+        .orElse(null);
+  }
+
+  /** Adds copies of history entries to a {@code status} element that has no history yet. */
+  public static void addTo(Element status, List<Element> events) {
+    if (!events.isEmpty()) {
+      Element section = status.add(new Element(RecordedEvent.SECTION));
+      events.forEach(event -> section.add(event.copy()));
+    }
+  }
+
+  /** Returns the entries, oldest first. */
+  List<Element> all() {
+    return List.copyOf(entries.values());
+  }
+
+  void replace(List<Element> events) {
+    entries.clear();
+    apply(new EventChanges(events, List.of()));
+  }
+
+  void apply(EventChanges changes) {
+    changes.removed().forEach(entries::remove);
+    changes.added().forEach(event -> entries.put(RecordedEvent.timeOf(event), event));
+  }
+
+  /** Returns the changes that turn this copy into the given history, or null if there are none. */
+  EventChanges changesTo(List<Element> events) {
+    Map<Long, Element> removed = new HashMap<>(entries);
+    List<Element> added = new ArrayList<>();
+    for (Element event : events) {
+      Element known = removed.remove(RecordedEvent.timeOf(event));
+      if (known == null || !known.contentEquals(event)) {
+        added.add(event.copy());
+      }
+    }
+    return added.isEmpty() && removed.isEmpty()
+        ? null
+        : new EventChanges(added, removed.keySet().stream().sorted().toList());
+  }
+}

@@ -1,0 +1,112 @@
+package io.rulemaker.scheduler;
+
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.TimeDependence;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.TimeConditions;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Determines when the passing of time alone requires a new decision from the user policies.
+ *
+ * <p>Drools reports when a window or a temporal operator expires. An ordinary comparison such as
+ * {@code seconds >= 120} has no timer, so the rules are evaluated for a series of future times. If
+ * their conclusions change, a trial decision shows whether the cluster would act. A score that
+ * changes every second therefore causes no decision until it matters.
+ */
+public final class WakeUp {
+  /** How far ahead conditions are evaluated. The controller must decide again within this time. */
+  public static final long HORIZON_SECONDS = 900;
+
+  /** The maximum distance between evaluated times. A shorter-lived condition can be missed. */
+  private static final long MAX_STEP_SECONDS = 30;
+
+  private final Cluster cluster;
+  private final TimeDependence dependence;
+  private final TimeConditions conditions;
+
+  /** The latest conclusions that are known to require no action. */
+  private List<Set<Object>> harmless;
+
+  private WakeUp(Cluster cluster, TimeDependence dependence) {
+    this.cluster = cluster;
+    this.dependence = dependence;
+    this.conditions = new TimeConditions(cluster);
+  }
+
+  /**
+   * Returns the time of the next required decision in epoch seconds, or 0 if none is required
+   * within the horizon. Must be called before the CIB changes and before the scheduler session is
+   * used again. Comparisons are evaluated only for a decision without actions, so that they never
+   * delay a failover; the controller decides again when the actions are complete.
+   */
+  public static long after(Decision decision, TimeDependence dependence) {
+    if (!dependence.exists()) {
+      return 0;
+    }
+    Cluster cluster = decision.cluster();
+    WakeUp search = new WakeUp(cluster, dependence);
+    long timer = search.conditions.nextTimer();
+    long horizon = cluster.now + HORIZON_SECONDS;
+    if (dependence.resolutionSeconds() > 0 && !hasActions(decision)) {
+      long found = search.firstActionUntil(Math.min(horizon, timer - 1));
+      if (found > 0) {
+        return found;
+      }
+    }
+    return timer <= horizon ? timer : 0;
+  }
+
+  private static boolean hasActions(Decision decision) {
+    return !decision.graph().actions().stream().allMatch(GraphAction::isPseudo);
+  }
+
+  private long firstActionUntil(long end) {
+    long resolution = dependence.resolutionSeconds();
+    long idle = cluster.now;
+    while (idle < end) {
+      long step = Math.max(2, Math.min(MAX_STEP_SECONDS, (idle - cluster.now) / 2));
+      long time =
+          resolution == 1 ? Math.min(end, idle + step) : (idle / resolution + 1) * resolution;
+      if (time <= end && actsAt(time)) {
+        return resolution == 1 ? bisect(idle, time) : time;
+      }
+      idle = time;
+    }
+    return 0;
+  }
+
+  private long bisect(long idle, long acting) {
+    if (acting - idle == 1) {
+      return acting;
+    }
+    long middle = (idle + acting) / 2;
+    return actsAt(middle) ? bisect(idle, middle) : bisect(middle, acting);
+  }
+
+  private boolean actsAt(long time) {
+    try {
+      if (dependence.inOverrides()) {
+        return decidesToActAt(time);
+      }
+      if (harmless == null) {
+        harmless = conditions.conclusionsAt(cluster.now);
+      }
+      List<Set<Object>> conclusions = conditions.conclusionsAt(time);
+      if (!conclusions.equals(harmless) && decidesToActAt(time)) {
+        return true;
+      }
+      harmless = conclusions;
+      return false;
+    } catch (PolicyFailure e) {
+      return true; // The decision at that time will report the failure.
+    }
+  }
+
+  private boolean decidesToActAt(long time) {
+    return hasActions(
+        new Scheduler(cluster.policies).schedule(new ClusterSnapshot(cluster.cib, time)));
+  }
+}

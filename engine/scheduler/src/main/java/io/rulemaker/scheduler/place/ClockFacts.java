@@ -1,0 +1,34 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.rules.fact.DecisionTime;
+import io.rulemaker.rules.fact.LastStart;
+import io.rulemaker.rules.fact.NodeUptime;
+import io.rulemaker.scheduler.model.Cluster;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+
+/** Computes the facts whose values change with the clock. Times are in epoch seconds. */
+public final class ClockFacts {
+  private ClockFacts() {}
+
+  /** Returns the fact for a time, with the calendar fields of a time zone. */
+  public static DecisionTime decisionTime(long time, ZoneId zone) {
+    ZonedDateTime local = Instant.ofEpochSecond(time).atZone(zone);
+    return new DecisionTime(
+        time, local.getHour(), local.getMinute(), local.getDayOfWeek().getValue());
+  }
+
+  /** Returns the value that a fact of a cluster's decision has at a later time. */
+  public static Object at(Object fact, Cluster cluster, long time) {
+    long elapsed = time - cluster.now;
+    if (fact instanceof NodeUptime uptime) {
+      return new NodeUptime(uptime.node(), uptime.seconds() + elapsed);
+    }
+    if (fact instanceof LastStart start) {
+      return new LastStart(
+          start.resource(), start.node(), start.seconds() + elapsed, start.implied());
+    }
+    return fact instanceof DecisionTime ? decisionTime(time, cluster.zone) : fact;
+  }
+}

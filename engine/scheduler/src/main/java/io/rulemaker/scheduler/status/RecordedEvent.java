@@ -1,0 +1,124 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Integers;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * An entry of the event history, which is stored in the status section as {@code <events><event
+ * type="start" time="…" node="n1" resource="db"/></events>}.
+ *
+ * @param timeMs the time in ms since 1970; unique within a history
+ * @param resource the id of the resource's operation history; empty for a node event
+ * @param detail the operation of a failure, or the previous node of a move; otherwise empty
+ * @param failover whether a failure or the loss of a node caused a stop, demotion or move
+ * @param term the term of the leader that recorded the entry; 0 if that leader had no quorum
+ */
+public record RecordedEvent(
+    Type type,
+    long timeMs,
+    String node,
+    String resource,
+    String detail,
+    boolean failover,
+    long term) {
+  /** The tag of the history in the status section. */
+  public static final String SECTION = "events";
+
+  /**
+   * How far an entry may be ahead of the clock, in ms. Timestamps are unique, so a burst of events
+   * runs ahead by one millisecond for each event.
+   */
+  public static final long MAX_AHEAD_MS = 10_000;
+
+  private static final Map<String, Type> TYPES =
+      Arrays.stream(Type.values()).collect(Collectors.toMap(Type::text, Function.identity()));
+
+  /** What happened. */
+  public enum Type {
+    NODE_JOINED,
+    NODE_LEFT,
+    NODE_LOST,
+    NODE_FENCED,
+    FAILURE,
+    START,
+    STOP,
+    PROMOTION,
+    MOVE,
+    /** A resource was active on a node when that node was lost. */
+    RESOURCE_LOST,
+    /** A resource gave up the promoted role, or lost it with its node. */
+    DEMOTION,
+    /** The cluster finished reacting to all earlier failures. */
+    RECOVERY;
+
+    /** Returns whether policies see entries of this type. The others only identify failovers. */
+    public boolean isVisible() {
+      return this != RESOURCE_LOST && this != DEMOTION && this != RECOVERY;
+    }
+
+    private String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Returns the history of a CIB, oldest first. Entries of an unknown type are skipped. */
+  public static List<RecordedEvent> in(Element cib) {
+    Element status = cib.child("status");
+    return status == null ? List.of() : parse(status.childrenOf(SECTION));
+  }
+
+  /** Parses {@code <event>} elements, and returns the entries of known types, oldest first. */
+  public static List<RecordedEvent> parse(List<Element> elements) {
+    return elements.stream()
+        .filter(element -> TYPES.containsKey(element.get("type")))
+        .map(RecordedEvent::of)
+        .sorted(Comparator.comparingLong(RecordedEvent::timeMs))
+        .toList();
+  }
+
+  private static RecordedEvent of(Element element) {
+    return new RecordedEvent(
+        TYPES.get(element.get("type")),
+        timeOf(element),
+        element.get("node", ""),
+        element.get("resource", ""),
+        element.get("detail", ""),
+        Booleans.isTrue(element.get("failover")),
+        Integers.parse(element.get("term")).orElse(0));
+  }
+
+  /** Returns the time of an {@code <event>} element in ms, which also identifies it. */
+  public static long timeOf(Element element) {
+    return Integers.parse(element.get("time")).orElse(0);
+  }
+
+  /** Returns this entry as an {@code <event>} element. */
+  public Element toElement() {
+    return new Element("event")
+        .set("type", type.text())
+        .set("time", Long.toString(timeMs))
+        .set("node", node.isEmpty() ? null : node)
+        .set("resource", resource.isEmpty() ? null : resource)
+        .set("detail", detail.isEmpty() ? null : detail)
+        .set("failover", failover ? "true" : null)
+        .set("term", Long.toString(term));
+  }
+
+  /** Returns the resource or, for a node event, the node that the entry is about. */
+  public String subject() {
+    return resource.isEmpty() ? node : resource;
+  }
+
+  /** Returns a copy with a different time. */
+  public RecordedEvent at(long otherMs) {
+    return new RecordedEvent(type, otherMs, node, resource, detail, failover, term);
+  }
+}

@@ -1,0 +1,109 @@
+package io.rulemaker.scenarios.policy;
+
+import static io.rulemaker.scenarios.policy.PolicyReplay.APP;
+import static io.rulemaker.scenarios.policy.PolicyReplay.CLONE;
+import static io.rulemaker.scenarios.policy.PolicyReplay.GROUP;
+import static io.rulemaker.scenarios.policy.PolicyReplay.passes;
+import static io.rulemaker.scenarios.policy.PolicyReplay.rule;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks which events a policy sees. The resource {@code flag} runs until the rule bans it. */
+class EventsTest {
+  private static final String CLUSTER =
+      """
+      primitive fence stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
+      primitive flag Dummy
+      location flag-on-n3 flag 1000: n3
+      location fence-on-n3 fence 1000: n3
+      rsc_defaults resource-stickiness=100 migration-threshold=1
+      """;
+  private static final String BAN = "NodeBan( \"flag\", \"\", \"seen\" )";
+  private static final String UNSEEN = "expect: {running: {flag: n3}}";
+  private static final String SEEN = "expect: {stopped: flag}";
+
+  @TempDir Path directory;
+
+  /** The node n1 is the leader and runs the group and the promoted instance. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          node-lost: n1      | 1 | NodeLost( node == "n1" )
+          node-lost: n1      | 1 | NodeFenced( node == "n1" )
+          node-lost: n1      | 1 | ResourceMoved( resource == "shop", from == "n1", failover )
+          node-lost: n1      | 1 | ResourceMoved( resource == "db-clone", from == "n1", failover )
+          node-lost: n1      | 3 | ResourceMoved( failover )
+          node-leaves: n1    | 1 | NodeLeft( node == "n1" )
+          node-leaves: n1    | 3 | ResourceMoved( !failover )
+          service-fails: web | 1 | OperationFailed( resource == "shop", operation == "monitor" )
+          service-fails: web | 1 | ResourceMoved( resource == "shop", failover )
+          standby: n1        | 1 | ResourceStopped( resource == "shop", node == "n1" )
+          standby: n1        | 2 | ResourceStarted( resource == "shop" )
+          standby: n1        | 2 | ResourcePromoted( resource == "db" )
+          """)
+  void recordsEachEventOnce(String fault, int count, String pattern) throws Exception {
+    passes(
+        directory,
+        CLUSTER + GROUP + CLONE + "location home shop 10: n1\n",
+        rule(counted(pattern, count), BAN),
+        "expect: {running: {flag: n3, shop: n1}, promoted: {db: n1}}",
+        fault + ", " + SEEN);
+  }
+
+  @Test
+  void plannedMoveAfterAnEarlierRecoveryIsNoFailover() throws Exception {
+    passes(
+        directory,
+        CLUSTER + APP.strip() + " meta migration-threshold=5\n",
+        rule("ResourceMoved( resource == \"app\", !failover )", BAN),
+        "service-fails: app, " + UNSEEN,
+        "move: {resource: app, to: n2}, " + SEEN);
+  }
+
+  @Test
+  void failedStartDuringAFailoverDoesNotCountAsAnotherMove() throws Exception {
+    passes(
+        directory,
+        CLUSTER + APP,
+        rule(
+            "ResourceMoved( from == \"n1\", node == \"n3\", failover ) "
+                + counted("ResourceMoved( resource == \"app\" )", 1),
+            BAN),
+        "operation-fails: {resource: app, operation: start, node: n2}, " + UNSEEN,
+        "node-lost: n1, " + SEEN);
+  }
+
+  @Test
+  void lostResourceStaysLostAfterItsNodeIsFenced() throws Exception {
+    passes(
+        directory,
+        CLUSTER + APP,
+        rule("Running( resource == \"app\", lost )", "NodeBan( \"app\", \"\", \"lost\" )"),
+        "node-lost: n1, expect: {stopped: app, fenced: n1}",
+        "wait: 20m, expect: {stopped: app}",
+        "node-joined: n1, expect: {running: {app: n1}}");
+  }
+
+  @Test
+  void lastStartSurvivesFencing() throws Exception {
+    passes(
+        directory,
+        CLUSTER + APP,
+        rule(
+            "LastStart( resource == \"app\", $home : node ) ClusterNode( $n : name, name != $home )",
+            "NodeBan( \"app\", $n, \"manual failover\" )"),
+        "node-lost: n1, expect: {stopped: app, fenced: n1}",
+        "wait: 20m, expect: {stopped: app}",
+        "node-joined: n1, expect: {running: {app: n1}}");
+  }
+
+  private static String counted(String pattern, int count) {
+    return "accumulate( %s; $count : count(); $count == %d )".formatted(pattern, count);
+  }
+}

@@ -1,0 +1,79 @@
+package io.rulemaker.scenarios.policy;
+
+import static io.rulemaker.scenarios.policy.PolicyReplay.APP;
+import static io.rulemaker.scenarios.policy.PolicyReplay.passes;
+import static io.rulemaker.scenarios.policy.PolicyReplay.rule;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks that the cluster acts when a time condition changes. Replays begin at midnight UTC. */
+class WakeUpTest {
+  private static final String CLUSTER = APP + "property time-zone=UTC\n";
+  private static final String BAN = "NodeBan( \"app\", \"\", \"time\" )";
+  private static final String RUNS = "expect: {running: {app: n1}}";
+  private static final String STOPPED = "expect: {stopped: app}";
+
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          121  | LastStart( resource == "app", seconds >= 120 )
+          200  | NodeUptime( node == "n2", seconds >= 200, seconds < 231 )
+          1000 | NodeUptime( node == "n2", $s : seconds ) DecisionTime( $s * 2 >= 2000 )
+          420  | DecisionTime( minute == 7 )
+          3600 | DecisionTime( hour == 1 )
+          """)
+  void actsWhenAConditionBecomesTrue(int seconds, String condition) throws Exception {
+    passes(
+        directory,
+        CLUSTER + "property cluster-recheck-interval=0\n",
+        rule(condition, BAN),
+        "wait: " + (seconds - 4) + "s, " + RUNS,
+        "wait: 4s, " + STOPPED);
+  }
+
+  @Test
+  void wakesUpForAnOverrideOfABuiltInRule() throws Exception {
+    passes(
+        directory,
+        CLUSTER,
+        "package io.rulemaker.policies.place;\n"
+            + rule("NodeUptime( node == \"n2\", seconds >= 100 )", BAN),
+        "wait: 96s, " + RUNS,
+        "wait: 4s, " + STOPPED);
+  }
+
+  @Test
+  void scoreThatChangesEverySecondCausesNoDecisionUntilItMatters() throws Exception {
+    int decisions =
+        passes(
+                directory,
+                CLUSTER + "location home app 300: n1\n",
+                rule(
+                    "NodeUptime( node == \"n2\", $s : seconds )",
+                    "LocationScore( \"app\", \"n2\", Math.round( $s ), \"uptime\" )"),
+                "wait: 296s, " + RUNS,
+                "wait: 60s, expect: {running: {app: n2}}")
+            .decisions();
+    assertEquals(4, decisions, "the start, the move, and one follow-up for each");
+  }
+
+  /** The wait includes more rechecks than the limit for a cluster that does not converge. */
+  @Test
+  void keepsTimeWhileSkippingIdlePeriodsOfALongWait() throws Exception {
+    passes(
+        directory,
+        CLUSTER + "property cluster-recheck-interval=90s\n",
+        rule("DecisionTime( hour == 6 )", BAN),
+        "wait: 21595s, expect: {nothing-moved: true, fenced: []}",
+        "wait: 5s, " + STOPPED);
+  }
+}
