@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.Conclusions;
@@ -14,8 +15,13 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.DecisionTime;
+import io.rulemaker.scheduler.place.ClockFacts;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,16 +32,23 @@ import java.util.Set;
 /**
  * A file of policy test cases. Each case has a {@code name}, input facts ({@code given}), expected
  * conclusions ({@code expect}) and forbidden conclusion types ({@code never}). Only the fields
- * listed in an expected conclusion are compared.
+ * listed in an expected conclusion are compared. A case can set the {@code time} of the decision,
+ * and an event can specify how long {@code ago} it happened.
  */
 public final class PolicyTestFile {
   private static final ObjectMapper FACTS = new ObjectMapper();
+
+  /** The time of a case that has events but specifies no time. */
+  private static final String DEFAULT_TIME = "2026-01-01T00:00:00Z";
+
+  private static final String AGO = "ago";
+  private static final String TIMESTAMP = "timestamp";
 
   private final YamlFile yaml;
   private final Case[] cases;
 
   private record Case(
-      String name, List<JsonNode> given, List<JsonNode> expect, List<String> never) {}
+      String name, String time, List<JsonNode> given, List<JsonNode> expect, List<String> never) {}
 
   private PolicyTestFile(YamlFile yaml) throws YamlException {
     this.yaml = yaml;
@@ -72,10 +85,7 @@ public final class PolicyTestFile {
     if (test.expect().isEmpty() && test.never().isEmpty()) {
       throw yaml.error(at, "the test case checks nothing; add 'expect' or 'never'");
     }
-    List<Object> facts = new ArrayList<>();
-    for (JsonNode given : test.given()) {
-      facts.add(fact(at + "/given/" + facts.size(), given));
-    }
+    List<Object> facts = facts(test, at);
     Conclusions conclusions;
     try {
       conclusions = conclusions(policies, facts);
@@ -102,6 +112,61 @@ public final class PolicyTestFile {
     return new Outcome(name, failures, conclusions.rules());
   }
 
+  private List<Object> facts(Case test, String at) throws YamlException {
+    DecisionTime time = time(test, at);
+    List<Object> facts = new ArrayList<>();
+    for (JsonNode given : test.given()) {
+      facts.add(fact(at + "/given/" + facts.size(), given, time.epochSeconds() * 1000));
+    }
+    boolean timed = test.time() != null || facts.stream().anyMatch(ClusterEvent.class::isInstance);
+    if (timed && !facts.contains(time)) {
+      facts.add(time);
+    }
+    return facts;
+  }
+
+  /** Returns the time of a case, from its {@code time} key or its {@code DecisionTime} fact. */
+  private DecisionTime time(Case test, String at) throws YamlException {
+    for (int i = 0; i < test.given().size(); i++) {
+      if (test.given().get(i).has(DecisionTime.class.getSimpleName())) {
+        if (test.time() != null) {
+          throw yaml.error(at + "/time", "specify either 'time' or a DecisionTime fact, not both");
+        }
+        return (DecisionTime) fact(at + "/given/" + i, test.given().get(i), 0);
+      }
+    }
+    try {
+      OffsetDateTime time =
+          OffsetDateTime.parse(Objects.requireNonNullElse(test.time(), DEFAULT_TIME));
+      return ClockFacts.decisionTime(time.toEpochSecond(), time.getOffset());
+    } catch (DateTimeParseException e) {
+      throw yaml.error(
+          at + "/time",
+          "invalid time '%s'; expected a date, time and offset, such as 2026-01-05T22:30:00+01:00"
+              .formatted(test.time()));
+    }
+  }
+
+  /** Converts the {@code ago} key of an event to its timestamp. Without either, it happens now. */
+  private void setTimestamp(String at, ObjectNode event, long nowMs) throws YamlException {
+    JsonNode ago = event.remove(AGO);
+    if (ago != null && event.has(TIMESTAMP)) {
+      throw yaml.error(at, "specify either 'ago' or 'timestamp', not both");
+    }
+    long agoMs = ago == null ? 0 : Durations.interval(ago.asText()).orElse(-1);
+    if (agoMs < 0 || agoMs >= ClusterEvent.RETENTION.toMillis()) {
+      throw yaml.error(
+          at,
+          "invalid value '%s' for 'ago'; expected a duration of less than %s days, such as 90s or 2h"
+              .formatted(ago.asText(), ClusterEvent.RETENTION.toDays()));
+    }
+    if (!event.has(TIMESTAMP)) {
+      event.put(TIMESTAMP, nowMs - agoMs);
+    } else if (event.get(TIMESTAMP).asLong() >= nowMs + 1000) {
+      throw yaml.error(at, "the event is later than the test case; use 'ago', or set 'time'");
+    }
+  }
+
   /**
    * Evaluates the user rules. Also evaluates the built-in rules of every phase in which a user
    * policy overrides them.
@@ -123,7 +188,7 @@ public final class PolicyTestFile {
     return node.properties().iterator().next();
   }
 
-  private Object fact(String at, JsonNode given) throws YamlException {
+  private Object fact(String at, JsonNode given, long nowMs) throws YamlException {
     Map.Entry<String, JsonNode> entry = onlyEntry(at, given);
     Class<? extends Record> type = type(at, entry.getKey());
     ObjectNode values = FACTS.createObjectNode();
@@ -134,6 +199,9 @@ public final class PolicyTestFile {
     }
     if (entry.getValue() instanceof ObjectNode written) {
       values.setAll(written);
+    }
+    if (ClusterEvent.class.isAssignableFrom(type)) {
+      setTimestamp(at, values, nowMs);
     }
     try {
       return FACTS.treeToValue(values, type);

@@ -26,6 +26,9 @@ class PolicyTestFileTest {
           given: [ClusterNode]               | expected one 'Record: {component: value}'
           given: [ClusterNode: {onlin: yes}] | unknown component 'onlin' (did you mean 'online'?)
           given: [ClusterNode: {online: x}]  | invalid value 'x' for 'online' of ClusterNode
+          time: noon                         | invalid time 'noon'
+          given: [NodeLost: {ago: soon}]     | invalid value 'soon' for 'ago'
+          given: [NodeLost: {ago: 200h}]     | invalid value '200h' for 'ago'
           """)
   void reportsInvalidCaseWithItsLine(String line, String expected) throws IOException {
     Path file = directory.resolve("tests.yaml");
