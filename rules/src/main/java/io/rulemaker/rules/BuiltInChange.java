@@ -71,7 +71,10 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
           "prevents a resource from being active on several nodes; add @EndangersData"
               + " after its name to override it anyway");
     }
-    if (!change.endangers() && !disjoint(change.concludes(), protectedTypes)) {
+    // Further placement conclusions can only restrict resources.
+    if (!change.endangers()
+        && phase != Phase.PLACE
+        && !disjoint(change.concludes(), protectedTypes)) {
       return Optional.of(
           "inserts a conclusion that affects split-brain protection; add"
               + " @EndangersData after its name to accept the risk");

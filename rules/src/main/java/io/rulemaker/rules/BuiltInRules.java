@@ -41,6 +41,10 @@ final class BuiltInRules {
 
   /** The conclusions for one query fact, and the rule that derived each conclusion. */
   record Answers(List<?> facts, List<Derivation> rules) {
+    Derivation ruleOf(Object fact) {
+      return rules.get(facts.indexOf(fact));
+    }
+
     static Answers of(Conclusions conclusions, Class<?> type) {
       List<?> facts = List.copyOf(conclusions.of(type));
       return new Answers(facts, facts.stream().map(conclusions::derivationOf).toList());

@@ -39,8 +39,8 @@ public final class Conclusions {
     add(fact, derivation, null);
   }
 
-  /** Removes a conclusion that no longer holds. */
-  void remove(Object fact) {
+  /** Removes a conclusion, which is compared by identity. */
+  public void remove(Object fact) {
     List<Object> list = byType.get(fact.getClass());
     if (list != null) {
       list.removeIf(other -> other == fact);

@@ -1,6 +1,7 @@
 package io.rulemaker.rules;
 
 import io.rulemaker.rules.fact.Subject;
+import io.rulemaker.rules.safety.SplitBrainRisk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -298,21 +299,45 @@ public final class PolicySet {
    * fence device") is evaluated once, however many resources it applies to. Such facts therefore
    * contain no resource or node names. Supplementary user rules are not evaluated here, because
    * they match named objects; see {@link #deriveUser}.
+   *
+   * <p>If overrides lead to conflicting answers, only the safest is returned, and listeners receive
+   * a {@link Conflict}.
    */
   @SuppressWarnings("unchecked")
   public <T> List<T> ask(Phase phase, Record shape, Class<T> answer) {
     BuiltInRules.Answers answers = builtIn.ask(phase, shape, answer, cancelled);
-    for (int i = 0; listener != null && i < answers.rules().size(); i++) {
-      listener.accept(answers.facts().get(i), answers.rules().get(i));
+    List<?> facts = builtIn.isOverridden(phase) ? safest(shape, answers) : answers.facts();
+    for (int i = 0; listener != null && i < facts.size(); i++) {
+      listener.accept(facts.get(i), answers.ruleOf(facts.get(i)));
     }
-    return (List<T>) answers.facts();
+    return (List<T>) facts;
+  }
+
+  /** Resolves the conflicts among answers, and rejects an override's answer that risks data. */
+  private List<?> safest(Record shape, BuiltInRules.Answers answers) {
+    UserPolicies overrides = builtIn.overrides();
+    List<?> facts = Conflict.resolve(answers.facts(), answers::ruleOf, this::report);
+    for (Object fact : facts) {
+      SplitBrainRisk.of(shape, fact)
+          .ifPresent(risk -> overrides.requireEndangersData(answers.ruleOf(fact), risk));
+    }
+    return facts;
+  }
+
+  private void report(Conflict conflict) {
+    if (listener != null) {
+      boolean saferIsOverride = builtIn.overrides().has(conflict.safer());
+      listener.accept(conflict, saferIsOverride ? conflict.safer() : conflict.other());
+    }
   }
 
   /** Like {@link #ask}, but expects at most one conclusion. Returns null if there is none. */
   public <T> T askOne(Phase phase, Record shape, Class<T> answer) {
     List<T> all = ask(phase, shape, answer);
     if (all.size() > 1) {
-      String problem = "rules reach conflicting conclusions for " + shape + ": " + all;
+      List<Derivation> rules = builtIn.ask(phase, shape, answer, cancelled).rules();
+      String problem =
+          "rules reach conflicting conclusions for " + shape + ": " + all + ", by " + rules;
       throw failure(phase, shape, problem, builtIn);
     }
     return all.isEmpty() ? null : all.get(0);

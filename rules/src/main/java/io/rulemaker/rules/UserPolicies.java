@@ -4,6 +4,7 @@ import io.rulemaker.rules.language.CompiledPolicy;
 import io.rulemaker.rules.language.EvaluationBudget;
 import io.rulemaker.rules.language.RecursionDetector;
 import io.rulemaker.rules.language.RuleFailure;
+import io.rulemaker.rules.safety.SplitBrainRisk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,6 +42,7 @@ public final class UserPolicies {
   private final List<PolicySource> sources;
 
   private final boolean needsStatusPass;
+  private final Set<Derivation> endangering = new HashSet<>();
   private final Set<Derivation> placementDependent = new HashSet<>();
   private final Map<Class<? extends Record>, Boolean> matched = new ConcurrentHashMap<>();
   private KieBase base;
@@ -68,6 +70,7 @@ public final class UserPolicies {
           .computeIfAbsent(phase(policy), phase -> new TreeMap<>())
           .put(change.rule(), new BuiltInChange(policy.file(), change));
     }
+    policy.endangeringRules().forEach(name -> endangering.add(new Derivation(policy.file(), name)));
     policy.lines().forEach((name, line) -> lines.put(new Derivation(policy.file(), name), line));
     policy
         .placementDependentRules()
@@ -262,10 +265,21 @@ public final class UserPolicies {
 
   /** Describes each rule that is annotated with {@code EndangersData}, in one line. */
   public List<String> unsafeRules() {
-    return changes().stream()
-        .filter(change -> change.change().endangers())
-        .map(change -> "\"" + change.change().rule() + "\" is " + change)
+    return endangering.stream()
+        .map(rule -> "rule \"%s\" (%s:%s)".formatted(rule.rule(), rule.policy(), line(rule)))
+        .sorted()
         .toList();
+  }
+
+  /**
+   * Checks a rule whose conclusion can cause split brain. Built-in rules are always accepted.
+   *
+   * @throws PolicyFailure if the rule is not annotated with {@code EndangersData}
+   */
+  public void requireEndangersData(Derivation rule, SplitBrainRisk risk) {
+    if (has(rule) && !endangering.contains(rule)) {
+      throw new PolicyFailure(rule.policy(), line(rule), rule.rule(), " " + risk.problem(), null);
+    }
   }
 
   public Set<Derivation> rules() {

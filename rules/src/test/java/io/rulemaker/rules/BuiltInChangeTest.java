@@ -155,7 +155,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void blamesAddedRuleForConflictingConclusions() throws PolicyException {
+  void usesSaferConclusionIfAddedRuleConflictsWithBuiltInRule() throws PolicyException {
     PolicySet policies =
         PolicySet.builtIn()
             .with(
@@ -166,11 +166,14 @@ class BuiltInChangeTest {
                     rule "ignore quorum loss" when QuorumSetting( !quorate )
                     then insertLogical( new QuorumPosture( "ignore" ) ); end
                     """));
-    PolicyFailure failure =
-        assertThrows(
-            PolicyFailure.class,
-            () -> policies.answer(Phase.OBSERVE, WITHOUT_QUORUM, QuorumPosture.class));
-    assertTrue(failure.getMessage().startsWith("mine.drl:3: rule 'ignore quorum loss'"));
+    List<Object> heard = new ArrayList<>();
+    PolicySet listening = policies.withOverrideListener((fact, rule) -> heard.add(fact));
+    assertEquals(
+        new QuorumPosture("stop"),
+        listening.answer(Phase.OBSERVE, WITHOUT_QUORUM, QuorumPosture.class));
+    assertEquals(
+        "[rule \"the configured no-quorum-policy applies\" (io.rulemaker.policies.observe) concludes stop for no-quorum-policy, but rule \"ignore quorum loss\" (mine.drl) concludes ignore; using stop]",
+        heard.toString());
   }
 
   @Test
@@ -221,6 +224,10 @@ class BuiltInChangeTest {
                 + " then insertLogical( new HealthTolerated( \"n1\" ) ); end",
             "add import io.rulemaker.rules.place.RecordedLock;"),
         Arguments.of(
+            place
+                + "rule \"loss-policy=stop stops the resource when its ticket is lost\" enabled false when then end",
+            "add @EndangersData"),
+        Arguments.of(
             "package io.rulemaker.policies; rule \"x\" enabled false when then end",
             "has no built-in rules"));
   }
@@ -238,7 +245,6 @@ class BuiltInChangeTest {
     return Stream.of(
         "package io.rulemaker.policies.place; rule \"no such rule\" enabled false when then end",
         "package io.rulemaker.policies.place; rule \"x\" @Other when then end",
-        "package site; rule \"x\" @EndangersData when then end",
         "package io.rulemaker.policies.nowhere; import io.rulemaker.rules.place.*;"
             + " rule \"x\" when then insertLogical( LossPolicy.STOP ); end");
   }

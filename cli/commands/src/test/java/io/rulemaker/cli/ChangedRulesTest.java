@@ -320,8 +320,12 @@ class ChangedRulesTest {
     String text = BuiltInTexts.all().get(change.file());
     assertTrue(text.contains(change.from()), change.from());
     Path mine = directory.resolve("mine.drl");
+    String quorumRule = "rule \"the configured no-quorum-policy applies\"";
     Files.writeString(
-        mine, text.replace(change.from(), change.to()).replace("@ProtectsData", "@EndangersData"));
+        mine,
+        text.replace(change.from(), change.to())
+            .replace("@ProtectsData", "@EndangersData")
+            .replace(quorumRule, quorumRule + " @EndangersData"));
     String before = explain(change);
     assertTrue(before.lines().findFirst().orElse("").contains(change.before()), before);
     String after = explain(change, "--policy", mine.toString());

@@ -177,6 +177,11 @@ public final class CompiledPolicy {
     return named;
   }
 
+  /** Returns the names of the rules that are annotated with {@code EndangersData}. */
+  public List<String> endangeringRules() {
+    return policy.rules().stream().filter(RuleText::endangers).map(RuleText::name).toList();
+  }
+
   /** Returns the first line of each rule, keyed by rule name. */
   public Map<String, Integer> lines() {
     Map<String, Integer> lines = new HashMap<>();

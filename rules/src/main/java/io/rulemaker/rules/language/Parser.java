@@ -126,7 +126,7 @@ final class Parser {
         in.next();
         in.next();
         on = false;
-      } else if (builtIn && in.peek().is("@")) {
+      } else if (in.peek().is("@") && (builtIn || in.peek(1).text().endsWith("Data"))) {
         endangers |= endangers(name);
       } else {
         attribute(name, ignored);

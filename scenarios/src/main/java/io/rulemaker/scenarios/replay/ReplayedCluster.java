@@ -22,11 +22,9 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
-import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +60,7 @@ final class ReplayedCluster {
   private final VirtualCluster cluster;
   private final Consumer<String> notes;
   private final Map<TransitionGraph, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
-  private final Set<Problem> reportedProblems = new HashSet<>();
+
   private final Element initial;
   private MemberDocument backup;
   private int decisions;
@@ -120,12 +118,9 @@ final class ReplayedCluster {
     return decision;
   }
 
-  /** Returns the reasons for a decision and reports any new policy problems. */
+  /** Returns the reasons for a decision. */
   List<ExplainedEffect> reasonsOf(TransitionPlan decision) {
     decisions++;
-    decision.problems().stream()
-        .filter(problem -> problem.isCausedByPolicy() && reportedProblems.add(problem))
-        .forEach(problem -> notes.accept(problem.toString()));
     return reasons.remove(decision.graph());
   }
 

@@ -199,7 +199,7 @@ public record StatusText(
       out.item("SCHEDULER FAILED, resources are frozen", policies.undecided());
     }
     for (Map.Entry<String, String> node : policies.unusableBy().entrySet()) {
-      out.item("Policy UNUSABLE on " + node.getKey(), node.getValue());
+      out.item("Policies REJECTED by " + node.getKey(), node.getValue());
     }
     ShadowReport.of(state).summary().ifPresent(text -> out.item("Policies in shadow mode", text));
   }

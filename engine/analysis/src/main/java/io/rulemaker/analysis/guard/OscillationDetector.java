@@ -6,15 +6,8 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.rules.Conclusions;
-import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.UserPolicies;
-import io.rulemaker.rules.place.ColocationPreference;
-import io.rulemaker.rules.place.LocationScore;
-import io.rulemaker.rules.place.NodeBan;
-import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -69,13 +62,16 @@ public final class OscillationDetector {
     String moved = oscillating.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
     Map<String, Set<String>> before = placements.get(placements.size() - 2);
-    Derivation rule = rule(cluster, moved, policies.user().get());
+
     String problem =
         ": %s would move back and forth between %s and %s at every decision"
                 .formatted(moved, places(before.get(moved)), places(last.get(moved)))
             + "; base the rule on configuration or measurements, not on current placement";
-    throw new PolicyFailure(
-        rule.policy(), policies.user().get().line(rule), rule.rule(), problem, null);
+    throw Blame.failure(
+        cluster,
+        oscillating,
+        fewer -> !findOscillating(placements(snapshot, fewer)).isEmpty(),
+        problem);
   }
 
   /** Returns whether a healthy service on an available node is about to be moved or demoted. */
@@ -167,37 +163,5 @@ public final class OscillationDetector {
 
   private static String places(Set<String> nodes) {
     return nodes.isEmpty() ? "nowhere" : String.join(", ", nodes);
-  }
-
-  /**
-   * Returns a rule that affects a resource's placement, or an arbitrary user rule if no rule refers
-   * to the resource.
-   */
-  static Derivation rule(Cluster cluster, String resource, UserPolicies user) {
-    Conclusions conclusions = cluster.userConclusions;
-    List<Object> named = new ArrayList<>();
-    conclusions.of(Stickiness.class).stream()
-        .filter(each -> isInstanceOf(each.resource(), resource))
-        .forEach(named::add);
-    conclusions.of(LocationScore.class).stream()
-        .filter(each -> isInstanceOf(each.resource(), resource))
-        .forEach(named::add);
-    conclusions.of(NodeBan.class).stream()
-        .filter(each -> isInstanceOf(each.resource(), resource))
-        .forEach(named::add);
-    conclusions.of(ColocationPreference.class).stream()
-        .filter(
-            each ->
-                isInstanceOf(each.dependent(), resource) || isInstanceOf(each.primary(), resource))
-        .forEach(named::add);
-    return named.stream()
-        .map(conclusions::derivationOf)
-        .findFirst()
-        .or(() -> cluster.changedRules.values().stream().findFirst())
-        .orElseGet(() -> user.rules().iterator().next());
-  }
-
-  private static boolean isInstanceOf(String named, String resource) {
-    return InstanceIds.stripInstanceNumber(named).equals(resource);
   }
 }

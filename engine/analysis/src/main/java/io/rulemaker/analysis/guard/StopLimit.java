@@ -1,10 +1,8 @@
 package io.rulemaker.analysis.guard;
 
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -12,6 +10,7 @@ import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Prevents a faulty user policy from stopping most services. Policies may stop more than a set
@@ -51,19 +50,24 @@ final class StopLimit {
     if (stopped.size() <= limit) {
       return;
     }
-    stopped.removeAll(stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot)));
+    Set<String> anyway = stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot));
+    stopped.removeAll(anyway);
     if (stopped.size() <= limit) {
       return; // The stops caused by user policies are within the limit.
     }
-    UserPolicies user = policies.user().get();
-    Derivation rule = OscillationDetector.rule(decision.cluster(), stopped.iterator().next(), user);
     String problem =
         ": %s of %s services would stop; correct the rule, or allow this with"
                 .formatted(stopped.size(), running)
             + " 'rulemaker property set "
             + OPTION
             + "=100%'";
-    throw new PolicyFailure(rule.policy(), user.line(rule), rule.rule(), problem, null);
+    Predicate<PolicySet> exceedsLimit =
+        fewer ->
+            stopped(new Scheduler(fewer).schedule(snapshot)).stream()
+                    .filter(id -> !anyway.contains(id))
+                    .count()
+                > limit;
+    throw Blame.failure(decision.cluster(), stopped, exceedsLimit, problem);
   }
 
   private static int percent(ClusterSnapshot snapshot) {

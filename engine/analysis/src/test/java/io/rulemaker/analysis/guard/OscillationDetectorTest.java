@@ -131,6 +131,24 @@ class OscillationDetectorTest {
         failure.getMessage());
   }
 
+  @Test
+  void blamesFileThatOscillatesRatherThanOthersAboutSameService() throws Exception {
+    String harmless = RULE.formatted("ClusterNode( $node : name )", "1").replace("moves", "keeps");
+    String restless = RULE.formatted("Running( resource == \"web\", $node : node )", "-5");
+    PolicySet policies =
+        PolicySet.of(
+            List.of(
+                new PolicySource("a.drl", harmless),
+                new PolicySource("b.drl", restless),
+                new PolicySource("c.drl", harmless.replace("keeps", "holds"))));
+    ClusterSnapshot snapshot = cluster(WEB.formatted(""));
+    Decision decision = new Scheduler(policies).schedule(snapshot);
+    assertEquals(
+        "b.drl",
+        assertThrows(PolicyFailure.class, () -> OscillationDetector.check(snapshot, decision))
+            .file());
+  }
+
   private static ClusterSnapshot many(int services, String option) throws CibException {
     StringBuilder resources = new StringBuilder();
     StringBuilder histories = new StringBuilder();

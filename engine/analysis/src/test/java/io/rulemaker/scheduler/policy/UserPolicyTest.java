@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.analysis.explain.Explainer;
@@ -10,6 +11,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
@@ -17,10 +19,17 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.place.ScoreListener;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that user policies can make the same decisions as built-in rules, and that explanations
@@ -174,6 +183,67 @@ class UserPolicyTest {
     String held = demand + rule("new FencingHold( \"n2\" )").replace("\"r\"", "\"h\"");
     Decision notFenced = decide(cib, held, new PlacementReasons());
     assertTrue(notFenced.cluster().actions.stream().noneMatch(UserPolicyTest::isFencing));
+    assertEquals(
+        List.of(
+            "rule \"h\" (site.drl) concludes hold for node n2, but rule \"r\" (site.drl) concludes fence; using hold"),
+        PolicyReport.of(notFenced.cluster()).conflicts());
+  }
+
+  /** Returns one rule for each conclusion, named r0, r1 and so on. */
+  private static String rules(String... conclusions) {
+    return IntStream.range(0, conclusions.length)
+        .mapToObj(i -> rule(conclusions[i].replace('\'', '"')).replace("\"r\"", "\"r" + i + "\""))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void saferValueWinsEachConflict() throws Exception {
+    String rules =
+        rules(
+            "new QuorumDemand( 'freeze' )",
+            "new QuorumDemand( 'ignore' )",
+            "new FailureLimit( 'a', 0 )",
+            "new FailureLimit( 'a', 10 )",
+            "new FailureLimit( 'a', 9 )",
+            "new FailureLimit( 'b', 20 )",
+            "new CapacityDemand( 'a', 'memory', 10 )",
+            "new CapacityDemand( 'a', 'memory', 9 )",
+            "new OnFailDemand( 'a', 'stop', 'fence' )",
+            "new OnFailDemand( 'a', 'stop', 'ignore' )",
+            "new OnFailDemand( 'a', 'monitor', 'ignore' )");
+    Cluster cluster =
+        decide(CIB.replace("FENCING", "true"), rules, new PlacementReasons()).cluster();
+    assertEquals(QuorumPolicy.FREEZE, cluster.noQuorumPolicy());
+    assertEquals(9, cluster.migrationThreshold(cluster.resource("a")));
+    assertEquals(20, cluster.migrationThreshold(cluster.resource("b")));
+    assertEquals(10, cluster.resource("a").config.utilization().get("memory"));
+    assertEquals(Map.of("a/stop", "fence", "a/monitor", "ignore"), cluster.policyOnFail);
+    assertEquals(
+        List.of("r0 r1", "r4 r3", "r4 r2", "r6 r7", "r8 r9"),
+        cluster.conflicts().stream()
+            .map(each -> each.safer().rule() + " " + each.other().rule())
+            .toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new QuorumDemand( 'IGNORE'.toLowerCase() )",
+        "new OnFailDemand( 'a', 'demote'.trim(), 'ignore' )",
+        "new LocationScore( 'a', Map.of( 'n1', 0 ), RoleFilter.ANY, ProbeMode.NEVER, '', 0 )"
+      })
+  void computedConclusionThatCanCauseSplitBrainNeedsAnnotation(String conclusion) {
+    String rules = "import java.util.Map;\n" + rules(conclusion);
+    PolicyFailure failure =
+        assertThrows(PolicyFailure.class, () -> decide(CIB, rules, new PlacementReasons()));
+    assertEquals("site.drl", failure.file());
+    assertTrue(failure.getMessage().contains("add @EndangersData"), failure.getMessage());
+  }
+
+  @Test
+  void quorumDemandToFenceStopsResourcesIfFencingIsDisabled() throws Exception {
+    Decision decision = decide(CIB, rules("new QuorumDemand( 'fence' )"), new PlacementReasons());
+    assertEquals(QuorumPolicy.STOP, decision.cluster().noQuorumPolicy());
   }
 
   @Test
@@ -196,7 +266,7 @@ class UserPolicyTest {
   void policyOverridesNoQuorumPolicy() throws Exception {
     String cib = CIB.replace("have-quorum=\"1\"", "have-quorum=\"0\"");
     assertTrue(!start(decide(cib, "", new PlacementReasons()), "a").runnable());
-    String ignore = rule("new QuorumDemand( \"ignore\" )");
+    String ignore = rule("new QuorumDemand( \"ignore\" )").replace(" when", " @EndangersData when");
     assertTrue(start(decide(cib, ignore, new PlacementReasons()), "a").runnable());
   }
 

@@ -146,10 +146,19 @@ public final class PolicyWatcher {
    * Returns the error message, or null if the policies are valid.
    */
   public String problem(Element section) {
-    List<PolicySource> local = loaded.files().stream().filter(valid::contains).toList();
+    List<PolicySource> local = loaded.files().stream().filter(PolicyWatcher::compiles).toList();
     return ConfiguredPolicies.problem(section, local)
         .map(why -> formatOneLine(List.of(why)))
         .orElse(null);
+  }
+
+  private static boolean compiles(PolicySource source) {
+    try {
+      UserPolicies.compile(List.of(source));
+      return true;
+    } catch (PolicyException e) {
+      return false;
+    }
   }
 
   /**

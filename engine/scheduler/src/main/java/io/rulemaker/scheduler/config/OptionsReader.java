@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads the cluster options, and derives settings from them (CF-25 to CF-28). */
-final class OptionsReader {
+public final class OptionsReader {
   private static final List<String> QUORUM_POLICIES =
       List.of("stop", "freeze", "ignore", "demote", "fence", "suicide");
 
@@ -58,8 +58,8 @@ final class OptionsReader {
     return policy;
   }
 
-  private void readQuorumPolicy() {
-    String policy = quorumPolicy();
+  /** Sets the no-quorum policy that the rules derive from a requested one, given in lower case. */
+  public static void applyQuorumPolicy(Cluster cluster, String policy) {
     boolean everQuorate = Integers.parse(cluster.cib.get("no-quorum-panic"), 0) != 0;
     QuorumPosture posture =
         cluster.policies.answer(
@@ -68,6 +68,11 @@ final class OptionsReader {
                 policy, cluster.quorate, cluster.options().fencingEnabled, everQuorate),
             QuorumPosture.class);
     cluster.noQuorumPolicy(QuorumPolicy.valueOf(posture.policy().toUpperCase(Locale.ROOT)));
+  }
+
+  private void readQuorumPolicy() {
+    String policy = quorumPolicy();
+    applyQuorumPolicy(cluster, policy);
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
           section,

@@ -4,6 +4,7 @@ import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Conflict;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
@@ -107,6 +108,7 @@ public final class Cluster {
   /** The configuration errors and warnings, which are logged and reported by {@code verify}. */
   public final List<Problem> problems = new ArrayList<>();
 
+  private final Map<List<Derivation>, Conflict> conflicts = new LinkedHashMap<>();
   private final Set<Problem> knownProblems = new HashSet<>();
   private final Set<Map.Entry<String, Node>> listedFailures = new HashSet<>();
   private Options options = Options.DEFAULT;
@@ -128,9 +130,29 @@ public final class Cluster {
     this.document = new CibDocument(cib);
     this.now = now;
     this.zone = LocalTime.zone(document).orElseGet(ZoneId::systemDefault);
-    this.policies = policies.withOverrideListener(changedRules::put);
+    this.policies = policies.withOverrideListener(this::recordOverride);
     this.placementRecorder = recorder;
     this.quorate = Booleans.isTrue(cib.get("have-quorum"));
+  }
+
+  private void recordOverride(Object conclusion, Derivation rule) {
+    if (conclusion instanceof Conflict conflict) {
+      report(conflict);
+    } else {
+      changedRules.put(conclusion, rule);
+    }
+  }
+
+  /** Records a conflict between policies. Only the first one of each pair of rules is kept. */
+  public void report(Conflict conflict) {
+    if (conflicts.putIfAbsent(List.of(conflict.safer(), conflict.other()), conflict) == null) {
+      warn(null, conflict.toString(), "make the conditions of the rules mutually exclusive");
+    }
+  }
+
+  /** Returns the conflicts between policies, in the order in which they were found. */
+  public List<Conflict> conflicts() {
+    return List.copyOf(conflicts.values());
   }
 
   public Options options() {

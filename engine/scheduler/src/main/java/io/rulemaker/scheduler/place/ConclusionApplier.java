@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.place;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.demand.FencingDemand;
@@ -9,6 +10,7 @@ import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.ProbeMode;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.RoleFilter;
+import io.rulemaker.rules.safety.SplitBrainRisk;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
@@ -104,15 +106,37 @@ final class ConclusionApplier {
    * followed by the given text.
    */
   String source(Object conclusion, String given) {
-    Derivation derivation = cluster.userConclusions.derivationOf(conclusion);
-    if (derivation == null) {
-      derivation = cluster.changedRules.get(conclusion);
-    }
+    Derivation derivation = userRule(conclusion);
     return derivation == null ? given : derivation + (given.isBlank() ? "" : ": " + given);
+  }
+
+  /** Returns the user-defined rule that drew a conclusion, or null if it is a built-in rule. */
+  private Derivation userRule(Object conclusion) {
+    Derivation rule = cluster.userConclusions.derivationOf(conclusion);
+    return rule != null ? rule : cluster.changedRules.get(conclusion);
+  }
+
+  /** Rejects a rule that disables probes on its own, rather than for a configured constraint. */
+  private void checkProbes(LocationScore location) {
+    Derivation rule = location.probes() == ProbeMode.ALWAYS ? null : userRule(location);
+    if (rule != null
+        && Constraints.elements(cluster).stream()
+            .noneMatch(each -> setsProbeMode(each, location))) {
+      cluster
+          .policies
+          .user()
+          .ifPresent(user -> user.requireEndangersData(rule, SplitBrainRisk.SKIPS_PROBES));
+    }
+  }
+
+  private static boolean setsProbeMode(Element constraint, LocationScore location) {
+    return location.source().equals(constraint.id())
+        && location.probes().name().equalsIgnoreCase(constraint.get("resource-discovery"));
   }
 
   /** Adds a location preference (PL-7, PL-8). */
   void addLocation(LocationScore location) {
+    checkProbes(location);
     String source = source(location, location.source());
     Resource resource = resource(source, location.resource());
     boolean fromUser = cluster.userConclusions.derivationOf(location) != null;

@@ -59,6 +59,7 @@ public final class Constraints {
     }
     Conclusions conclusions = cluster.placeConclusions;
     cluster.userConclusions.removeSame(conclusions);
+    TicketPrecedence.apply(cluster);
     sorted(conclusions, FencingDemand.class).forEach(constraints.applier::fence);
     constraints.applyConclusions(conclusions);
     constraints.readOrderings();

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.policy;
 
+import io.rulemaker.rules.Conflict;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Map;
  */
 public record PolicyReport(
     Map<String, String> bans, List<String> conflicts, List<String> unsafeRules) {
-  /** The maximum number of conflicts in a report. One pair of rules can cause thousands. */
+  /** The maximum number of conflicts in a report. */
   private static final int MAX_CONFLICTS = 10;
 
   public static final PolicyReport NONE = new PolicyReport(Map.of(), List.of(), List.of());
@@ -30,7 +31,10 @@ public record PolicyReport(
     UserPolicies user = cluster.policies.user().orElse(null);
     return user == null
         ? NONE
-        : new PolicyReport(RetainedBans.of(cluster, user), List.of(), user.unsafeRules());
+        : new PolicyReport(
+            RetainedBans.of(cluster, user),
+            cluster.conflicts().stream().map(Conflict::toString).toList(),
+            user.unsafeRules());
   }
 
   PolicyReport withBans(Map<String, String> replaced) {

@@ -1,16 +1,20 @@
 package io.rulemaker.scheduler.policy;
 
 import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Conflict;
 import io.rulemaker.rules.IncrementalEvaluator;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.demand.FencingHold;
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.rules.safety.SplitBrainRisk;
+import io.rulemaker.scheduler.config.OptionsReader;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.place.PlacementDependentConstraints;
 import io.rulemaker.scheduler.place.UserFacts;
 import io.rulemaker.scheduler.request.FenceRequests;
@@ -48,11 +52,11 @@ public final class UserPolicyRun {
             cluster,
             UserRules.of(cluster).afterConfiguration(),
             ahead ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
-    run.each(QuorumDemand.class, run::applyQuorum);
+    run.applyQuorum();
     ResourceDemands demands = new ResourceDemands(cluster, run.conclusions);
-    run.each(FailureLimit.class, demands::apply);
-    run.each(CapacityDemand.class, demands::apply);
-    run.each(OnFailDemand.class, demands::apply);
+    run.safest(FailureLimit.class, cluster::report).forEach(demands::apply);
+    run.safest(CapacityDemand.class, cluster::report).forEach(demands::apply);
+    run.safest(OnFailDemand.class, cluster::report).forEach(demands::apply);
   }
 
   /**
@@ -80,8 +84,35 @@ public final class UserPolicyRun {
     conclusions.of(type).stream().sorted(Comparator.comparing(Object::toString)).forEach(apply);
   }
 
-  private void applyQuorum(QuorumDemand demand) {
-    cluster.noQuorumPolicy(QuorumPolicy.valueOf(demand.policy().toUpperCase(Locale.ROOT)));
+  /**
+   * Returns the safest conclusion of a type for each setting.
+   *
+   * @throws PolicyFailure if one of them can cause split brain, but its rule is not annotated
+   */
+  private <T> List<T> safest(Class<T> type, Consumer<Conflict> conflicts) {
+    List<T> winners = Conflict.resolve(conclusions.of(type), conclusions::derivationOf, conflicts);
+    UserPolicies user = cluster.policies.user().orElseThrow();
+    for (T each : winners) {
+      SplitBrainRisk.of(each)
+          .ifPresent(risk -> user.requireEndangersData(conclusions.derivationOf(each), risk));
+    }
+    return winners;
+  }
+
+  private void applyQuorum() {
+    List<Conflict> conflicts = new ArrayList<>();
+    for (QuorumDemand demand : safest(QuorumDemand.class, conflicts::add)) {
+      // Without fencing, every other value leaves resources running while the majority starts them.
+      boolean onlyStopIsSafe = !conflicts.isEmpty() && !cluster.options().fencingEnabled;
+      String policy = onlyStopIsSafe ? "stop" : demand.policy().toLowerCase(Locale.ROOT);
+      OptionsReader.applyQuorumPolicy(cluster, policy);
+      for (Conflict each : conflicts) {
+        cluster.report(
+            each.saferValue().equals(policy)
+                ? each
+                : each.withOutcome("stop, because neither prevents split brain without fencing"));
+      }
+    }
   }
 
   private void applyFencingHold(FencingHold hold) {
@@ -127,6 +158,7 @@ public final class UserPolicyRun {
       unknown(demand, "node", demand.node());
     } else {
       FenceRequests.request(cluster, node, demand.reason(), false);
+      reportHolds(demand, node);
       if (!cluster.options().fencingEnabled || !cluster.fencingAvailable()) {
         cluster.warn(
             null,
@@ -135,6 +167,21 @@ public final class UserPolicyRun {
                 + node.name
                 + ", but fencing is unavailable; the node stays up, and no resources can start on it",
             "configure a fence device, and set fencing-enabled=true");
+      }
+    }
+  }
+
+  /** Reports that a hold wins: the node's resources stay blocked, whereas fencing is final. */
+  private void reportHolds(FencingDemand demand, Node node) {
+    for (FencingHold hold : conclusions.of(FencingHold.class)) {
+      if (cluster.nodes.named(hold.node()) == node) {
+        cluster.report(
+            new Conflict(
+                "node " + node.name,
+                conclusions.derivationOf(hold),
+                "hold",
+                conclusions.derivationOf(demand),
+                "fence"));
       }
     }
   }
