@@ -1,8 +1,8 @@
 package io.rulemaker.rules.demand;
 
 /**
- * Defers fencing of a node. While the node is unclean, resources that may still be active on it are
- * not started elsewhere, because they could become multiple active.
+ * Defers the fencing of a node. While the node is unclean, resources that may be active on it are
+ * not started or promoted elsewhere. It has no effect if fencing is disabled.
  *
  * @param node the node
  */

@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
@@ -42,13 +43,42 @@ final class FencedResources {
    * node.
    */
   void order(Action fencing) {
-    if (affectedResources.isEmpty()) {
-      cluster.primitives().stream().filter(Resource::isManaged).forEach(this::addAffected);
-    }
-    for (AffectedResource affected : affectedResources) {
+    for (AffectedResource affected : affected()) {
       orderStarts(affected, fencing);
       markStopsImplied(affected.resource, fencing);
     }
+  }
+
+  /**
+   * Blocks the actions that are unsafe while a policy holds back the fencing of an unclean node:
+   * starting a resource whose state there is unknown, and promoting a clone that may have an
+   * instance there. A resource that is known to be active there is blocked by its own stop.
+   */
+  void blockUntilFenced(Node held) {
+    for (AffectedResource affected : affected()) {
+      Primitive resource = affected.resource;
+      boolean unknown =
+          !held.remote && resource.config.needsFencing() && isUnknownOn(resource, held);
+      for (Action action : affected.actions) {
+        boolean starts = action.is(Task.START) && !resource.seen.active();
+        boolean promotes = action.is(Task.PROMOTE) && resource.role() != Role.PROMOTED;
+        if ((starts || promotes) && unknown || promotes && hasPartOn(resource, held)) {
+          action.forbid();
+        }
+      }
+    }
+  }
+
+  private static boolean hasPartOn(Primitive instance, Node node) {
+    return instance.rootIncludingBundle().primitives().stream()
+        .anyMatch(part -> part.seen.activeOn.contains(node));
+  }
+
+  private List<AffectedResource> affected() {
+    if (affectedResources.isEmpty()) {
+      cluster.primitives().stream().filter(Resource::isManaged).forEach(this::addAffected);
+    }
+    return affectedResources;
   }
 
   private void addAffected(Primitive resource) {

@@ -28,6 +28,9 @@ public final class FencingActions {
             .flatMap(top -> top.subtree().stream())
             .anyMatch(Resource::isManaged);
     for (Node node : cluster.nodes) {
+      if (node.unclean() && cluster.fencingHeld.contains(node)) {
+        resources.blockUntilFenced(node);
+      }
       NodeFate fate =
           Subjects.about(cluster, node)
               .askOne(Phase.FENCE, condition(cluster, node, managed), NodeFate.class);
