@@ -40,7 +40,8 @@ class StickinessPolicyTest extends PolicyTest {
 
   @Test
   void leavesStickinessOfGroupsAndClonesToTheirParts() {
-    Running summary = new Running("db", "n1", ResourceRole.STARTED, false, false, List.of(), true);
+    Running summary =
+        new Running("db", "n1", ResourceRole.STARTED, false, false, false, List.of(), true);
     given(db(true, 5), summary).derivesNo(Stickiness.class);
   }
 }

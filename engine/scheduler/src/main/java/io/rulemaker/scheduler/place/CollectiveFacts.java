@@ -58,7 +58,15 @@ final class CollectiveFacts {
     for (String name : part.partOf()) {
       running.merge(
           new Place(name, node),
-          new Running(name, node, part.role(), part.failed(), part.lost(), outer(part, name), true),
+          new Running(
+              name,
+              node,
+              part.role(),
+              part.failed(),
+              part.lost(),
+              part.planned(),
+              outer(part, name),
+              true),
           (a, b) ->
               new Running(
                   name,
@@ -66,6 +74,7 @@ final class CollectiveFacts {
                   Collections.max(List.of(a.role(), b.role())),
                   a.failed() || b.failed(),
                   a.lost() && b.lost(),
+                  a.planned() || b.planned(),
                   a.partOf(),
                   true));
     }

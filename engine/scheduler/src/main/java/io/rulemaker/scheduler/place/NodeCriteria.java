@@ -6,6 +6,7 @@ import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.Stickiness;
+import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Discovery;
 import io.rulemaker.scheduler.model.LocationPreference;
@@ -114,7 +115,9 @@ public final class NodeCriteria {
     String source = applier.source(ban, ban.source());
     for (Resource resource : applier.banned(source, ban.resource())) {
       Node node = ban.node().isEmpty() ? null : applier.node(source, ban.node());
-      if (node != null || ban.node().isEmpty()) {
+      // Rules often ban all nodes that lack an attribute, which includes a bundle's own nodes.
+      boolean inside = node != null && node.isBundleNode() && resource instanceof Bundle;
+      if (node != null && !inside || ban.node().isEmpty()) {
         NodeScores.ban(cluster, resource, node, source);
       }
     }

@@ -50,30 +50,42 @@ final class ResourceFacts {
 
   /** Returns a fact for each node on which the primitive is active. */
   static List<Running> running(Primitive primitive) {
-    ResourceRole role = role(primitive.role());
+    ResourceRole role = role(primitive, primitive.role());
+    List<String> partOf = ResourceNames.enclosing(primitive);
     return primitive.seen.activeOn.stream()
-        .map(node -> running(primitive, node, role, primitive.hasFailed(), false))
+        .map(
+            node ->
+                new Running(
+                    primitive.id,
+                    node.name,
+                    role,
+                    primitive.hasFailed(),
+                    false,
+                    false,
+                    partOf,
+                    false))
         .toList();
   }
 
   /** Returns the fact for a primitive that was lost with its node. */
   static Running lost(Primitive primitive, Node node) {
-    return running(primitive, node, ResourceRole.STARTED, false, true);
+    List<String> partOf = ResourceNames.enclosing(primitive);
+    return new Running(
+        primitive.id, node.name, ResourceRole.STARTED, false, true, false, partOf, false);
   }
 
   /** Returns the fact for a primitive's assigned node; empty if it will be stopped. */
   static List<Running> planned(Primitive primitive) {
     Node node = primitive.placement.assigned();
     Role role = primitive.placement.nextRole();
-    return node == null || role == Role.STOPPED
-        ? List.of()
-        : List.of(running(primitive, node, role(role), false, false));
-  }
-
-  private static Running running(
-      Primitive primitive, Node node, ResourceRole role, boolean failed, boolean lost) {
-    return new Running(
-        primitive.id, node.name, role, failed, lost, ResourceNames.enclosing(primitive), false);
+    if (node == null || role == Role.STOPPED) {
+      return List.of();
+    }
+    boolean starts = primitive.hasFailed() || !primitive.seen.activeOn.contains(node);
+    List<String> partOf = ResourceNames.enclosing(primitive);
+    return List.of(
+        new Running(
+            primitive.id, node.name, role(primitive, role), false, false, starts, partOf, false));
   }
 
   /**
@@ -121,11 +133,12 @@ final class ResourceFacts {
   }
 
   /** Converts the role of an active resource to the role type used in rule facts. */
-  private static ResourceRole role(Role role) {
+  private static ResourceRole role(Primitive primitive, Role role) {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;
       case UNPROMOTED -> ResourceRole.UNPROMOTED;
-      default -> ResourceRole.STARTED;
+      // A start is recorded as Started until a monitor reports the role.
+      default -> primitive.config.promotable() ? ResourceRole.UNPROMOTED : ResourceRole.STARTED;
     };
   }
 
