@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -70,12 +69,16 @@ final class BuiltInPackage {
     return body.equals(bodies.get(rule));
   }
 
-  /** Returns the built-in rule whose name differs only slightly from the given one. */
-  Optional<String> similarName(String rule) {
-    return bodies.keySet().stream()
-        .filter(name -> Math.abs(name.length() - rule.length()) <= MAX_TYPO_DISTANCE)
-        .filter(name -> WordSuggester.distance(name, rule) <= MAX_TYPO_DISTANCE)
-        .findFirst();
+  /** Warns if a new rule's name differs only slightly from that of a built-in rule. */
+  void warnIfMisspelled(RuleAnalysis rule, String name, int line) {
+    String format =
+        "is added as a new rule because no built-in rule has that name; did you mean '%s'";
+    bodies.keySet().stream()
+        .filter(
+            other -> !has(name) && Math.abs(other.length() - name.length()) <= MAX_TYPO_DISTANCE)
+        .filter(other -> WordSuggester.distance(other, name) <= MAX_TYPO_DISTANCE)
+        .findFirst()
+        .ifPresent(other -> rule.warn(line, format, other));
   }
 
   /** Returns whether a built-in rule of the package matches or concludes a type. */

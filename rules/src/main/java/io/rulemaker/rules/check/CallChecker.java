@@ -113,7 +113,8 @@ record CallChecker(
           .rule()
           .warn(
               ParsedPolicy.line(call),
-              "fails if '%s' is not numeric, such as 7.5G or n/a; use number( … ) or number( …, 0 ) instead of '%s'",
+              "fails if '%s' is not numeric, such as 7.5G or n/a; use number( … ) or number( …, 0"
+                  + " ) instead of '%s'",
               source(arguments.get(0)),
               callee);
     }
@@ -123,7 +124,8 @@ record CallChecker(
   static Mistake notDeterministic(Node place, String callee) {
     return mistake(
         place,
-        "'%s' is not deterministic and would move resources needlessly; use a stable value, such as $resource.hashCode()",
+        "'%s' is not deterministic and would move resources needlessly; use a stable value, such"
+            + " as $resource.hashCode()",
         callee);
   }
 

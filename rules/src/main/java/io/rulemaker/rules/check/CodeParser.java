@@ -49,11 +49,11 @@ import org.drools.mvel.parser.ast.expr.WithStatement;
 final class CodeParser {
   private static final ParseStart<DrlxExpression> CONSTRAINT =
       DrlxParser.buildDrlxParserWithArguments(
-          List.of(
-              ("in contains excludes matches memberOf soundslike str after before coincides during"
-                      + " finishes finishedby includes meets metby overlaps overlappedby starts"
-                      + " startedby")
-                  .split(" ")));
+          Stream.concat(
+                  Stream.of(
+                      "in", "contains", "excludes", "matches", "memberOf", "soundslike", "str"),
+                  Comparison.TEMPORAL.stream())
+              .toList());
 
   /** A unification, which Drools rewrites before it parses a constraint. */
   static final Pattern UNIFICATION = Pattern.compile("^(\\s*[\\w$]+\\s*):=");

@@ -24,6 +24,12 @@ import org.drools.mvel.parser.ast.expr.PointFreeExpr;
 record Comparison(Expression left, String operator, boolean negated, List<Expression> right) {
   private static final Set<String> RELATIONAL = Set.of("<", ">", "<=", ">=");
 
+  static final List<String> TEMPORAL =
+      List.of(
+          ("after before coincides during finishes finishedby includes meets metby overlaps"
+                  + " overlappedby starts startedby")
+              .split(" "));
+
   /** Returns the comparison that an expression is, or null if it is something else. */
   static Comparison of(Expression expression) {
     if (expression instanceof BinaryExpr binary) {
@@ -59,6 +65,10 @@ record Comparison(Expression left, String operator, boolean negated, List<Expres
     throw Expressions.mistake(
         half,
         "incomplete comparison; write field == value, or field in ( \"a\", \"b\" ) for a list");
+  }
+
+  boolean isTemporal() {
+    return TEMPORAL.contains(operator);
   }
 
   boolean isRelational() {

@@ -14,11 +14,6 @@ import java.util.regex.PatternSyntaxException;
 
 /** Checks that the operands of a comparison have compatible types. */
 record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
-  private static final Set<String> TEMPORAL_OPERATORS =
-      Set.of(
-          "after before coincides during finishes finishedby includes meets metby overlaps overlappedby starts startedby"
-              .split(" "));
-
   void check() {
     Expression left = comparison.left();
     Type type = expressions.type(left);
@@ -35,7 +30,7 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
               type);
         }
         checkRegularExpression(right);
-      } else if (TEMPORAL_OPERATORS.contains(comparison.operator())) {
+      } else if (comparison.isTemporal()) {
         requireEvent(type, left, "'" + comparison.operator() + "'");
         requireEvent(other, right, "'" + comparison.operator() + "'");
       }

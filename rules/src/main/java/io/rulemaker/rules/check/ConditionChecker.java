@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.AccumulateDescr.AccumulateFunctionCallDescr;
@@ -104,8 +105,7 @@ record ConditionChecker(
     if (condition instanceof PatternDescr pattern) {
       checkPattern(pattern);
     } else if (condition instanceof EvalDescr eval) {
-      new ExpressionChecker(rule, scope)
-          .condition((Expression) rule.names.tree(eval, eval.getContent()));
+      new ExpressionChecker(rule, scope).condition((Expression) rule.names.tree(eval));
     } else if (condition instanceof AndDescr all) {
       all.getDescrs().forEach(this::check);
     } else if (condition instanceof OrDescr any) {
@@ -170,7 +170,8 @@ record ConditionChecker(
     if (ACCUMULATE_FUNCTIONS.contains(name)) {
       throw new Mistake(
           pattern.getLine(),
-          "'%1$s' is only valid inside accumulate; write accumulate( Running( … ); $x : %1$s( … ); $x > 1 )",
+          "'%1$s' is only valid inside accumulate; write accumulate( Running( … ); $x : %1$s( … );"
+              + " $x > 1 )",
           name);
     }
     Type type = rule.names.require(name, "fact", pattern.getLine());
@@ -198,8 +199,7 @@ record ConditionChecker(
   private boolean checkSource(PatternDescr pattern) {
     PatternSourceDescr source = pattern.getSource();
     if (source instanceof FromDescr from) {
-      new ExpressionChecker(rule, scope)
-          .type((Expression) rule.names.tree(from, from.getExpression()));
+      new ExpressionChecker(rule, scope).type((Expression) rule.names.tree(from));
     } else if (source instanceof AccumulateDescr accumulate) {
       checkAccumulate(accumulate);
     } else if (source instanceof CollectDescr collect) {
@@ -207,7 +207,8 @@ record ConditionChecker(
     } else if (source instanceof EntryPointDescr entry) {
       throw new Mistake(
           pattern.getLine(),
-          "entry points are not supported, because all facts and events arrive in the default one; remove 'from entry-point \"%s\"'",
+          "entry points are not supported, because all facts and events arrive in the default one;"
+              + " remove 'from entry-point \"%s\"'",
           entry.getEntryId());
     } else {
       return true;
@@ -219,13 +220,17 @@ record ConditionChecker(
     if (accumulate.getActionCode() != null) {
       throw new Mistake(
           accumulate.getLine(),
-          "accumulate with init, action and result is not supported; use a function such as sum, or collectList and a 'function' that reduces the list");
+          "accumulate with init, action and result is not supported; use a function such as sum,"
+              + " or collectList and a 'function' that reduces the list");
     }
     ExpressionChecker inner =
         new ExpressionChecker(rule, nested(List.of(accumulate.getInput()), true));
+    Map<String, Type> arguments = new HashMap<>();
+    rule.names
+        .code(accumulate)
+        .forEach(code -> arguments.put(code.text(), inner.type((Expression) code.tree())));
     if (accumulate instanceof GroupByDescr group) {
-      bindResult(
-          group.getGroupingKey(), argument(inner, group, group.getGroupingFunction()), group);
+      bindResult(group.getGroupingKey(), arguments.get(group.getGroupingFunction()), group);
     }
     for (AccumulateFunctionCallDescr call : accumulate.getFunctions()) {
       String function = call.getFunction();
@@ -238,10 +243,8 @@ record ConditionChecker(
         throw new Mistake(
             accumulate.getLine(), "unknown accumulate function '%s'; %s", function, remedy);
       }
-      Type argument = Type.UNKNOWN;
-      for (String text : call.getParams()) {
-        argument = argument(inner, accumulate, text);
-      }
+      Type argument =
+          call.getParams().length == 0 ? Type.UNKNOWN : arguments.get(call.getParams()[0]);
       Type result =
           function.startsWith("collect")
               ? Type.of(Collection.class)
@@ -250,13 +253,6 @@ record ConditionChecker(
         bindResult(call.getBind(), result, accumulate);
       }
     }
-  }
-
-  private Type argument(ExpressionChecker inner, BaseDescr owner, String text) {
-    return rule.names.trees(owner, text).stream()
-        .map(tree -> inner.type((Expression) tree))
-        .toList()
-        .get(0);
   }
 
   private void bindResult(String name, Type type, BaseDescr accumulate) {
@@ -269,8 +265,7 @@ record ConditionChecker(
   private void checkQueryCall(PatternDescr call, QueryDescr query) {
     List<? extends BaseDescr> arguments = call.getDescrs();
     for (int i = 0; i < arguments.size(); i++) {
-      DrlxExpression argument =
-          (DrlxExpression) rule.names.tree(arguments.get(i), arguments.get(i).getText());
+      DrlxExpression argument = (DrlxExpression) rule.names.tree(arguments.get(i));
       boolean positional = argument.getBind() == null;
       if (positional && arguments.size() != query.getParameters().length) {
         throw mistake(
@@ -296,7 +291,7 @@ record ConditionChecker(
   }
 
   private void checkConstraint(Match match, ExprConstraintDescr constraint) {
-    DrlxExpression tree = (DrlxExpression) rule.names.tree(constraint, constraint.getText());
+    DrlxExpression tree = (DrlxExpression) rule.names.tree(constraint);
     ExpressionChecker expressions = new ExpressionChecker(rule, scope.within(match.type()));
     if (constraint.getType() == ExprConstraintDescr.Type.POSITIONAL) {
       List<String> fields = match.type().fields();

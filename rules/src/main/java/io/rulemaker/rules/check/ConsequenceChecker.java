@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.drools.drl.ast.descr.FunctionDescr;
+import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.mvel.parser.ast.expr.ModifyStatement;
 
 /** Checks a consequence or a function body, and records the facts that it can insert or change. */
@@ -37,7 +39,31 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
   /** The other methods of {@code drools} that a consequence can call. */
   private static final Set<String> READ_ONLY_METHODS = Set.of("getRule");
 
-  static void check(RuleAnalysis rule, Node block) {
+  /** Checks a rule's consequence and its named consequences. */
+  static void checkRule(RuleAnalysis analysis, RuleDescr rule) {
+    analysis.names.code(rule).forEach(code -> check(analysis, code.tree()));
+  }
+
+  static void checkFunction(RuleAnalysis analysis, FunctionDescr function) {
+    for (int i = 0; i < function.getParameterNames().size(); i++) {
+      String name = function.getParameterNames().get(i);
+      Type type =
+          name.contains("[")
+              ? Type.UNKNOWN
+              : analysis.names.type(function.getParameterTypes().get(i));
+      analysis.scope.put(name.replace("[]", ""), Variable.local(type));
+    }
+    check(analysis, analysis.names.tree(function));
+    if (!analysis.insertions.isEmpty() || !analysis.changedTypes.isEmpty()) {
+      throw analysis.mistake(
+          function.getLine(),
+          "cannot insert or change facts; return the fact, and write insertLogical( %s( … ) ); in"
+              + " a rule",
+          function.getName());
+    }
+  }
+
+  private static void check(RuleAnalysis rule, Node block) {
     ConsequenceChecker checker =
         new ConsequenceChecker(rule, new ExpressionChecker(rule, rule.scope.inner()));
     block.walk(ConsequenceChecker::checkStructure);
@@ -51,7 +77,8 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
         && !isKnownUse(name)) {
       throw mistake(
           node,
-          "'%s' cannot be used to control the rule engine; insert a conclusion with insertLogical, or a fact of a declared type for other rules to match",
+          "'%s' cannot be used to control the rule engine; insert a conclusion with insertLogical,"
+              + " or a fact of a declared type for other rules to match",
           name.asString());
     }
     if (node instanceof TypeDeclaration
@@ -76,7 +103,8 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
             && !hasExit(count.getBody())) {
       throw mistake(
           node,
-          "this '%s' loop never ends once it has started; remove it, and insert conclusions such as insertLogical( new LocationScore( … ) );",
+          "this '%s' loop never ends once it has started; remove it, and insert conclusions such"
+              + " as insertLogical( new LocationScore( … ) );",
           node instanceof ForStmt ? "for" : "while");
     }
   }
@@ -131,7 +159,8 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
     if (!type.is(Kind.FACT)) {
       throw mistake(
           fact,
-          "'%s' is not known to be a conclusion or a declared fact; write insertLogical( new LocationScore( … ) );, or give the variable or function that type",
+          "'%s' is not known to be a conclusion or a declared fact; write insertLogical( new"
+              + " LocationScore( … ) );, or give the variable or function that type",
           fact);
     }
     if (Vocabulary.FACTS.contains(type.raw())) {
@@ -178,7 +207,8 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
     if (type.declared() == null) {
       throw mistake(
           fact,
-          "'%s' applies only to facts of a declared type, and '%s' is %s; declare a type for your own data, or override the built-in rule that draws the conclusion",
+          "'%s' applies only to facts of a declared type, and '%s' is %s; declare a type for your"
+              + " own data, or override the built-in rule that draws the conclusion",
           action,
           fact,
           type);

@@ -16,7 +16,8 @@ import org.drools.drl.ast.descr.TypeFieldDescr;
 /** Checks declarations and rule headers, and rejects the unsupported ones with an alternative. */
 record Declarations(PackageDescr file, Names names, Collection<Diagnostic> problems) {
   private static final String TIME_CONDITION =
-      "express the time as a condition, such as DecisionTime( hour >= 22 ) or NodeLost() over window:time( 5m )";
+      "express the time as a condition, such as DecisionTime( hour >= 22 ) or NodeLost() over"
+          + " window:time( 5m )";
 
   /** The alternative to each unsupported rule attribute. */
   private static final Map<String, String> UNSUPPORTED_ATTRIBUTES =
@@ -36,7 +37,8 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
     for (GlobalDescr global : file.getGlobals()) {
       reject(
           global,
-          "'global' is not supported; match a setting, such as ClusterOption( name == \"%s\", $value : value ), or define a function",
+          "'global' is not supported; match a setting, such as ClusterOption( name == \"%s\","
+              + " $value : value ), or define a function",
           global.getIdentifier());
     }
     file.getAccumulateImports()
@@ -44,17 +46,20 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
             each ->
                 reject(
                     each,
-                    "'import accumulate' is not supported; use collectList and a 'function' that reduces the list"));
+                    "'import accumulate' is not supported; use collectList and a 'function' that"
+                        + " reduces the list"));
     file.getEntryPointDeclarations()
         .forEach(
             each ->
                 reject(
                     each,
-                    "entry points are not supported, because all facts and events arrive in the default one; remove the declaration"));
+                    "entry points are not supported, because all facts and events arrive in the"
+                        + " default one; remove the declaration"));
     if (file.getUnit() != null) {
       reject(
           file.getUnit(),
-          "rule units are not supported; remove 'unit' and match facts with patterns, such as ClusterNode( online )");
+          "rule units are not supported; remove 'unit' and match facts with patterns, such as"
+              + " ClusterNode( online )");
     }
     file.getClassAndEnumDeclarationDescrs().forEach(this::checkType);
     file.getRules().forEach(this::checkHeader);
@@ -70,7 +75,8 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
     if (Vocabulary.ignoringImports(name) != null) {
       String remedy =
           type.isEvent()
-              ? "for windows and temporal operators, match an event from io.rulemaker.rules.event, such as OperationFailed"
+              ? "for windows and temporal operators, match an event from io.rulemaker.rules.event,"
+                  + " such as OperationFailed"
               : "choose another name for your own type";
       reject(declaration, "'%s' is a built-in type and cannot be declared; %s", name, remedy);
       return;
@@ -96,7 +102,8 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
     if (type.annotation("role") != null && type.isEvent() && type.annotation("timestamp") == null) {
       reject(
           declaration,
-          "the event '%s' has no @timestamp, so its time would not be reproducible; add a field for the time and @timestamp( field )",
+          "the event '%s' has no @timestamp, so its time would not be reproducible; add a field"
+              + " for the time and @timestamp( field )",
           name);
     }
   }
@@ -114,11 +121,13 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
           && !attribute.getValue().matches("[(\\s]*(true|false)[)\\s]*")) {
         reject(
             attribute,
-            "'enabled' must be true or false; move the expression into the conditions, as eval( … )");
+            "'enabled' must be true or false; move the expression into the conditions, as eval( …"
+                + " )");
       } else if (attribute.getName().equals("agenda-group") && !getsFocus(attribute.getValue())) {
         reject(
             attribute,
-            "rule '%s' can never fire: the agenda-group '%s' never gets the focus; add auto-focus true",
+            "rule '%s' can never fire: the agenda-group '%s' never gets the focus; add auto-focus"
+                + " true",
             name,
             attribute.getValue());
       }

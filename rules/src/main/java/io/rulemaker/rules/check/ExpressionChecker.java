@@ -275,7 +275,8 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     if (owner != null && owner.raw() == System.class) {
       throw mistake(
           access,
-          "'%s' is not available in policies; to see what a rule concludes, run 'rulemaker policy trace'",
+          "'%s' is not available in policies; to see what a rule concludes, run 'rulemaker policy"
+              + " trace'",
           access);
     }
     return owner != null && owner.is(Kind.ENUM)

@@ -34,7 +34,6 @@ final class FactFlow {
 
   private final Names names;
   private final Set<String> inserted = new HashSet<>();
-  private final Set<String> changed = new HashSet<>();
 
   /** For each declared type, the types that the rules which insert or change it match. */
   private final Map<String, Set<String>> inputs = new HashMap<>();
@@ -43,7 +42,7 @@ final class FactFlow {
     this.names = names;
     for (RuleAnalysis rule : enabledRules) {
       Set<String> written = new HashSet<>(rule.changedTypes);
-      changed.addAll(rule.changedTypes);
+
       rule.insertions.forEach(insertion -> written.add(insertion.type().name()));
       written.retainAll(names.declared().keySet());
       written.forEach(
@@ -88,11 +87,6 @@ final class FactFlow {
     return known;
   }
 
-  /** Returns whether a rule of the file modifies or deletes facts of a type. */
-  boolean isChanged(String type) {
-    return changed.contains(type);
-  }
-
   /**
    * Returns whether a rule places a resource relative to the placement of others, as in "at most
    * two per rack". The resource's own location does not count, because it does not change before
@@ -128,9 +122,11 @@ final class FactFlow {
           .noneMatch(each -> inserted.contains(each) || isSupplied(each, builtIn))) {
         String reason =
             type.declared() != null
-                ? "no rule in this file that can fire inserts '%1$s'; add one with insertLogical( new %1$s( … ) );"
+                ? "no rule in this file that can fire inserts '%1$s'; add one with insertLogical("
+                    + " new %1$s( … ) );"
                 : type.is(Kind.FACT)
-                    ? "rules in the package '%2$s' never receive '%1$s'; see docs/reference/vocabulary.md"
+                    ? "rules in the package '%2$s' never receive '%1$s'; see"
+                        + " docs/reference/vocabulary.md"
                     : "'%1$s' is not a fact; add 'from' and the list whose elements to match";
         throw rule.mistake(
             match.pattern().getLine(), "can never match: " + reason, type.name(), packageName);

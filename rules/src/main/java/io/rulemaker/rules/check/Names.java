@@ -241,16 +241,13 @@ final class Names {
     return rules;
   }
 
-  /** Returns the syntax tree of a text in a descriptor. */
-  Node tree(BaseDescr owner, Object text) {
-    return trees(owner, text).get(0);
+  /** Returns the code that a descriptor contains. */
+  List<Code> code(BaseDescr owner) {
+    return code.getOrDefault(owner, List.of());
   }
 
-  /** Returns the syntax tree of each occurrence of a text in a descriptor. */
-  List<Node> trees(BaseDescr owner, Object text) {
-    return code.get(owner).stream()
-        .filter(each -> each.text().equals(String.valueOf(text)))
-        .map(Code::tree)
-        .toList();
+  /** Returns the syntax tree of a descriptor that contains one piece of code. */
+  Node tree(BaseDescr owner) {
+    return code(owner).get(0).tree();
   }
 }

@@ -66,7 +66,8 @@ final class PatternLint {
   private Mistake contradiction(Node place, Object one, Object other) {
     return rule.mistake(
         ParsedPolicy.line(place),
-        "can never match: '%s' and '%s' are mutually exclusive; combine them with || or correct one",
+        "can never match: '%s' and '%s' are mutually exclusive; combine them with || or correct"
+            + " one",
         one,
         other);
   }
@@ -189,7 +190,8 @@ final class PatternLint {
         && word.matches("[^:]+")) {
       throw rule.mistake(
           line,
-          "can never match: agent names include their class; write \"ocf:heartbeat:%1$s\" or agent.endsWith( \":%1$s\" )",
+          "can never match: agent names include their class; write \"ocf:heartbeat:%1$s\" or"
+              + " agent.endsWith( \":%1$s\" )",
           word);
     }
     List<String> words = AllowedValues.ofField(match.type().raw(), field);

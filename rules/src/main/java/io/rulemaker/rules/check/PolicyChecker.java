@@ -4,7 +4,6 @@ import io.rulemaker.rules.check.PolicySummary.Reference;
 import io.rulemaker.rules.check.PolicySummary.Rule;
 import io.rulemaker.rules.check.RuleAnalysis.Insertion;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
-import io.rulemaker.rules.check.Scope.Variable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,9 +24,6 @@ import org.drools.drl.ast.descr.RuleDescr;
 public final class PolicyChecker {
   /** The package of a file that declares none. */
   private static final String DEFAULT_PACKAGE = "policies";
-
-  private static final List<String> FIRING_ORDER_ATTRIBUTES =
-      List.of("salience", "no-loop", "lock-on-active");
 
   private final SourceText source;
   private final PackageDescr file;
@@ -104,28 +100,7 @@ public final class PolicyChecker {
     if (problems.isEmpty() && (!names.overridesBuiltIn() || !builtIn.isEmpty())) {
       analyses.forEach(rule -> attempt(() -> flow.check(rule, packageName(), builtIn)));
     }
-    Map<List<String>, RuleDescr> byBody = new HashMap<>();
-    rules.forEach(
-        (rule, analysis) -> {
-          if (Declarations.isEnabled(rule) && !isUnmodified(rule)) {
-            attempt(() -> lint(rule, analysis, flow));
-            RuleDescr earlier = byBody.putIfAbsent(source.body(rule), rule);
-            if (earlier != null) {
-              analysis.warn(
-                  rule.getLine(), "duplicates rule '%s'; remove one of them", earlier.getName());
-            }
-          }
-        });
-    if (problems.isEmpty()
-        && !rules.isEmpty()
-        && rules.keySet().stream().allMatch(this::isUnmodified)) {
-      RuleDescr first = rules.keySet().iterator().next();
-      rules
-          .get(first)
-          .warn(
-              first.getLine(),
-              "is identical to the built-in rule, and the file overrides nothing; edit a rule or remove the file");
-    }
+    lint();
     analyses.forEach(analysis -> warnings.addAll(analysis.warnings));
     return summary(flow);
   }
@@ -143,39 +118,19 @@ public final class PolicyChecker {
 
   private void analyze(FunctionDescr function) {
     RuleAnalysis analysis = new RuleAnalysis(names, "function '" + function.getName() + "'");
-    for (int i = 0; i < function.getParameterNames().size(); i++) {
-      Type type = names.type(function.getParameterTypes().get(i));
-      analysis.scope.put(
-          function.getParameterNames().get(i).replace("[]", ""),
-          Variable.local(function.getParameterNames().get(i).contains("[") ? Type.UNKNOWN : type));
-    }
-    attempt(() -> ConsequenceChecker.check(analysis, names.tree(function, function.getBody())));
-    if (!analysis.insertions.isEmpty() || !analysis.changedTypes.isEmpty()) {
-      problems.add(
-          analysis
-              .mistake(
-                  function.getLine(),
-                  "cannot insert or change facts; return the fact, and write insertLogical( %s( … ) ); in a rule",
-                  function.getName())
-              .diagnostic());
-    }
+    attempt(() -> ConsequenceChecker.checkFunction(analysis, function));
     analyses.add(analysis);
   }
 
   private void analyze(RuleDescr rule) {
     RuleAnalysis analysis =
         new RuleAnalysis(names, (rule.isQuery() ? "query '" : "rule '") + name(rule) + "'");
-    boolean valid =
-        !Declarations.isEnabled(rule)
-            || attempt(
-                () -> {
-                  ConditionChecker.check(analysis, rule);
-                  for (String consequence : new LinkedHashSet<>(PolicyParser.consequences(rule))) {
-                    names
-                        .trees(rule, consequence)
-                        .forEach(block -> ConsequenceChecker.check(analysis, block));
-                  }
-                });
+    Runnable check =
+        () -> {
+          ConditionChecker.check(analysis, rule);
+          ConsequenceChecker.checkRule(analysis, rule);
+        };
+    boolean valid = !Declarations.isEnabled(rule) || attempt(check);
     if (valid) {
       analyses.add(analysis);
     }
@@ -204,49 +159,34 @@ public final class PolicyChecker {
         && builtIn.has(name(rule), source.body(rule));
   }
 
-  private void lint(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {
-    if (names.overridesBuiltIn()) {
-      if (!builtIn.has(name(rule))) {
-        builtIn
-            .similarName(name(rule))
-            .ifPresent(
-                name ->
-                    analysis.warn(
-                        rule.getLine(),
-                        "is added as a new rule because no built-in rule has that name; did you mean '%s'",
-                        name));
+  private void lint() {
+    Map<List<String>, RuleDescr> byBody = new HashMap<>();
+    boolean orderMatters = rules.values().stream().anyMatch(RuleAnalysis::dependsOnFiringOrder);
+    for (RuleDescr rule : rules.keySet()) {
+      if (!Declarations.isEnabled(rule) || isUnmodified(rule)) {
+        continue;
       }
-      return;
-    }
-    boolean orderMatters =
-        rules.entrySet().stream()
-            .anyMatch(
-                each ->
-                    each.getValue().dependsOnFiringOrder()
-                        || each.getKey().getAttributes().containsKey("activation-group"));
-    for (String attribute : FIRING_ORDER_ATTRIBUTES) {
-      if (!orderMatters && rule.getAttributes().containsKey(attribute)) {
+      RuleAnalysis analysis = rules.get(rule);
+      if (names.overridesBuiltIn()) {
+        builtIn.warnIfMisspelled(analysis, name(rule), rule.getLine());
+      } else {
+        attempt(() -> new RuleLint(rule, analysis, source.body(rule)).check(orderMatters));
+      }
+      RuleDescr earlier = byBody.putIfAbsent(source.body(rule), rule);
+      if (earlier != null) {
         analysis.warn(
-            rule.getAttributes().get(attribute).getLine(),
-            "uses '%s', which has no effect because results do not depend on firing order; remove it",
-            attribute);
+            rule.getLine(), "duplicates rule '%s'; remove one of them", earlier.getName());
       }
     }
-    if (analysis.insertions.isEmpty()
-        && analysis.changedTypes.isEmpty()
-        && file.getRules().stream()
-            .noneMatch(other -> rule.getName().equals(other.getParentName()))) {
-      analysis.warn(
-          rule.getLine(), "has no conclusion; add one with insertLogical, or remove the rule");
+    if (problems.isEmpty()
+        && !rules.isEmpty()
+        && rules.keySet().stream().allMatch(this::isUnmodified)) {
+      RuleDescr first = rules.keySet().iterator().next();
+      String format =
+          "is identical to the built-in rule, and the file overrides nothing; edit a rule or"
+              + " remove the file";
+      rules.get(first).warn(first.getLine(), format);
     }
-    for (Insertion insertion : analysis.insertions) {
-      if (!insertion.conclusion().logical() && insertion.type().declared() == null) {
-        analysis.warn(
-            insertion.conclusion().line(),
-            "inserts a conclusion that is never retracted; use insertLogical instead of insert");
-      }
-    }
-    new RuleLint(analysis, source.body(rule)).check();
   }
 
   private PolicySummary summary(FactFlow flow) {

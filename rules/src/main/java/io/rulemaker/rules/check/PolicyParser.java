@@ -71,16 +71,10 @@ final class PolicyParser {
   private void addRule(RuleDescr rule) {
     addCondition(rule.getLhs());
     int from = Math.max(rule.getStartCharacter(), source.offset(rule.getConsequenceLine(), 0));
-    consequences(rule).forEach(text -> addBlock(rule, text, from));
-  }
-
-  /** Returns the text of a rule's consequence and of its named consequences. */
-  static List<String> consequences(RuleDescr rule) {
-    return Stream.concat(
+    Stream.concat(
             Stream.ofNullable(rule.getConsequence()),
             new TreeMap<>(rule.getNamedConsequences()).values().stream())
-        .map(Object::toString)
-        .toList();
+        .forEach(text -> addBlock(rule, text.toString(), from));
   }
 
   private void addCondition(BaseDescr condition) {

@@ -18,16 +18,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.drools.drl.ast.descr.AttributeDescr;
+import org.drools.drl.ast.descr.RuleDescr;
 
 /** Detects supplementary rules that are valid but probably do not do what the author intended. */
-record RuleLint(RuleAnalysis rule, List<String> body) {
+record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
   /** Fact types that describe a resource on a node. */
   private static final List<Class<?>> RESOURCE_FACT_TYPES =
       List.of(Running.class, FailCount.class, LastStart.class);
 
-  /** Adds warnings to the analysis; throws a {@link Mistake} if the rule orders in a cycle. */
-  void check() {
+  private static final List<String> FIRING_ORDER_ATTRIBUTES =
+      List.of("salience", "no-loop", "lock-on-active");
+
+  /**
+   * Adds warnings to the analysis; throws a {@link Mistake} if the rule orders in a cycle.
+   *
+   * @param orderMatters whether the result of any rule in the file depends on the firing order
+   */
+  void check(boolean orderMatters) {
+    Map<String, AttributeDescr> attributes = descriptor.getAttributes();
+    for (String name : FIRING_ORDER_ATTRIBUTES) {
+      if (!orderMatters
+          && attributes.containsKey(name)
+          && !attributes.containsKey("activation-group")) {
+        rule.warn(
+            attributes.get(name).getLine(),
+            "uses '%s', which has no effect because results do not depend on firing order; remove"
+                + " it",
+            name);
+      }
+    }
+    boolean isParent =
+        rule.names.rules().values().stream()
+            .anyMatch(other -> descriptor.getName().equals(other.getParentName()));
+    if (rule.insertions.isEmpty() && rule.changedTypes.isEmpty() && !isParent) {
+      rule.warn(
+          descriptor.getLine(),
+          "has no conclusion; add one with insertLogical, or remove the rule");
+    }
     for (Insertion insertion : rule.insertions) {
+      if (!insertion.conclusion().logical() && insertion.type().declared() == null) {
+        rule.warn(
+            insertion.conclusion().line(),
+            "inserts a conclusion that is never retracted; use insertLogical instead of insert");
+      }
       checkScope(insertion);
       checkNodeSource(insertion);
       if (insertion.type().raw() == OrderDemand.class) {
@@ -62,12 +96,14 @@ record RuleLint(RuleAnalysis rule, List<String> body) {
     if (ban && isUnconstrained(insertion, "resource") && isUnconstrained(insertion, "node")) {
       rule.warn(
           line,
-          "bans every resource from every node, so nothing can run; restrict the resources or nodes");
+          "bans every resource from every node, so nothing can run; restrict the resources or"
+              + " nodes");
     }
     if (type == FencingDemand.class && isUnconstrained(insertion, "node")) {
       rule.warn(
           line,
-          "fences every node whenever its other conditions match; add a constraint on '%1$s', such as NodeAttribute( node == %1$s, … )",
+          "fences every node whenever its other conditions match; add a constraint on '%1$s', such"
+              + " as NodeAttribute( node == %1$s, … )",
           variableName(insertion, "node"));
     }
   }
@@ -75,16 +111,15 @@ record RuleLint(RuleAnalysis rule, List<String> body) {
   /** Returns whether an argument ranges over all facts of a type, because nothing restricts it. */
   private boolean isUnconstrained(Insertion insertion, String parameter) {
     Match match = origin(insertion, parameter);
-    List<String> conditions = body.stream().takeWhile(word -> !word.equals("then")).toList();
+
     return match != null
-        && match.type().declared() == null
         && Vocabulary.FACTS.contains(match.type().raw())
         && !ClusterEvent.class.isAssignableFrom(match.type().raw())
         && match.tests().isEmpty()
         && match.pattern().getIdentifier() == null
         && !body.contains("if")
-        && match.bindings().keySet().stream()
-            .allMatch(name -> Collections.frequency(conditions, name) == 1);
+        && !descriptor.hasParent()
+        && match.bindings().keySet().stream().allMatch(name -> usesInConditions(name) == 1);
   }
 
   /**
@@ -102,7 +137,8 @@ record RuleLint(RuleAnalysis rule, List<String> body) {
             .noneMatch(constraint -> constraint.getText().matches("(?s).*\\bresource\\b.*"))) {
       rule.warn(
           where.pattern().getLine(),
-          "matches '%1$s' for any resource, not only %2$s; write %1$s( resource == %2$s, … ), or bind $other : resource if that is intended",
+          "matches '%1$s' for any resource, not only %2$s; write %1$s( resource == %2$s, … ), or"
+              + " bind $other : resource if that is intended",
           where.type().name(),
           resource);
     }
@@ -141,14 +177,15 @@ record RuleLint(RuleAnalysis rule, List<String> body) {
     if (ownTests.equals(tests(earlier))) {
       throw rule.mistake(
           insertion.conclusion().line(),
-          "orders each pair of resources in both directions, so neither can start; break the tie, for example with 'id > %s'",
+          "orders each pair of resources in both directions, so neither can start; break the tie,"
+              + " for example with 'id > %s'",
           variableName(insertion, inOrder ? "first" : "then"));
     }
   }
 
   /** Returns whether other code uses the variables of two patterns, and so can break their tie. */
   private boolean isRestrictedElsewhere(Match first, Match then) {
-    List<String> conditions = body.stream().takeWhile(word -> !word.equals("then")).toList();
+
     List<String> own =
         Stream.of(first, then)
             .flatMap(match -> match.pattern().getDescrs().stream())
@@ -158,9 +195,11 @@ record RuleLint(RuleAnalysis rule, List<String> body) {
         || Stream.of(first, then).anyMatch(match -> match.pattern().getIdentifier() != null)
         || Stream.of(first, then)
             .flatMap(match -> match.bindings().keySet().stream())
-            .anyMatch(
-                name ->
-                    Collections.frequency(conditions, name) != Collections.frequency(own, name));
+            .anyMatch(name -> usesInConditions(name) != Collections.frequency(own, name));
+  }
+
+  private long usesInConditions(String variable) {
+    return body.stream().takeWhile(word -> !word.equals("then")).filter(variable::equals).count();
   }
 
   private static List<String> tests(Match match) {

@@ -18,7 +18,8 @@ final class SourceText {
   /** The maximum file length in characters, which bounds parsing time. */
   private static final int MAX_LENGTH = 1_000_000;
 
-  private static final int MAX_NESTING = 20;
+  /** The time that Drools' parser takes triples with each level of parentheses. */
+  private static final int MAX_NESTING = 10;
 
   /** Control and bidirectional characters that can disguise code. Rejected even in comments. */
   private static final Pattern MISLEADING_CHARACTER =

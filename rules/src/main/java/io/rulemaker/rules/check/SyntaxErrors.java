@@ -60,7 +60,7 @@ final class SyntaxErrors {
   private Section section = Section.FILE;
   private int statement;
 
-  /** The token before each open parenthesis, innermost last. */
+  /** The token before each unclosed parenthesis, innermost last. */
   private final List<Token> open = new ArrayList<>();
 
   private SyntaxErrors(SourceText source, int error) {
@@ -136,8 +136,11 @@ final class SyntaxErrors {
           "missing 'end' of rule '%s'; add it after the rule's last line",
           ruleName());
     }
-    if (section == Section.FILE || !open.isEmpty()) {
-      return null;
+    if (!open.isEmpty()) {
+      return unclosedParenthesis();
+    }
+    if (section == Section.FILE) {
+      return missingRuleKeyword();
     }
     for (String keyword : List.of("when", "then", "end")) {
       if (token.text().equalsIgnoreCase(keyword) && !token.is(keyword) && !at(1).is("(")) {
@@ -159,13 +162,34 @@ final class SyntaxErrors {
     return null;
   }
 
+  private Mistake unclosedParenthesis() {
+    boolean beforeConsequence =
+        section == Section.CONDITIONS
+            && at(0).is("then")
+            && at(1).isWord()
+            && !at(-1).text().matches("[(,:.]");
+    if (!beforeConsequence && !at(0).is("")) {
+      return null;
+    }
+    Token start = open.get(open.size() - 1);
+    return beforeConsequence
+        ? new Mistake(at(-1).line(), "missing ')' after the constraints; add it before 'then'")
+        : new Mistake(start.line(), "the '(' after '%s' is never closed; add ')'", start);
+  }
+
+  /** The parser takes a rule without its keyword for the start of a function. */
+  private Mistake missingRuleKeyword() {
+    boolean startsStatement = at(-1).is("end") || at(-1).is(";") || at(-1).is("}");
+    return startsStatement && at(0).isString()
+        ? mistake("missing 'rule' before %1$s; write rule %1$s", at(0))
+        : null;
+  }
+
   private Mistake inFile() {
     Token token = at(0);
     Token first = source.token(statement);
-    if (token.is("#")) {
-      return unexpected("");
-    }
-    if (first.is("package") && first.line() == token.line() && !token.isWord()) {
+
+    if (first.is("package") && at(-1).line() == token.line() && !at(-1).is(";")) {
       return mistake("unexpected '%s' in the package name; use letters, digits and dots", token);
     }
     if (first.is("function")) {
@@ -283,7 +307,7 @@ final class SyntaxErrors {
     return at(distance).offset() + at(distance).text().length() == at(distance + 1).offset();
   }
 
-  private Mistake inCode(String enclosed, String items) {
+  private Mistake invalidLiteral() {
     Token token = at(0);
     Token previous = at(-1);
     if (token.isString() && token.text().replace("\\\\", "").matches(".*\\\\[^btnfru\"'0-7].*")) {
@@ -297,14 +321,23 @@ final class SyntaxErrors {
         || token.isWord() && adjacent(-1) && previous.text().matches("\\d+")) {
       return unexpected("write a number without a unit; durations belong in window:time( 10m )");
     }
+    if (token.is(":") && previous.text().matches("\\d+")) {
+      return unexpected("compare hour and minute separately, as in hour == 18, minute > 30");
+    }
+    return null;
+  }
+
+  private Mistake inCode(String enclosed, String items) {
+    Token token = at(0);
+    Token previous = at(-1);
+    if (invalidLiteral() != null) {
+      return invalidLiteral();
+    }
     if (at(-2).is("new")) {
       return mistake("missing '(' after '%s'; add it before '%s'", previous, token);
     }
     if (!open.isEmpty() && token.text().matches("then|end|;|")) {
       return mistake("missing ')' after the %s; add it before '%s'", enclosed, token);
-    }
-    if (token.is(":") && previous.text().matches("\\d+")) {
-      return unexpected("compare hour and minute separately, as in hour == 18, minute > 30");
     }
     boolean afterValue = previous.text().matches("(?s)[\\w$\")].*");
     if (token.is(")") && open.isEmpty()) {

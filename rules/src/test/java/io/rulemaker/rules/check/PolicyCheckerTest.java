@@ -101,7 +101,7 @@ class PolicyCheckerTest {
           twice( 5 ),   | "5",         | 28 | must be a number
           twice( 5 ),   | twice( 5 )   | 29 | missing ',' before 'reason'
           reason ) );   | reason );    | 29 | missing ')'
-          $n : node )   | $n : node    | 35 | missing ')'
+          $n : node )   | $n : node    | 34 | missing ')'
           7, "x"        | 7            | 36 | wrong number of arguments
           """)
   void reportsTheLineOfTheMistake(String valid, String invalid, int line, String message) {
