@@ -5,11 +5,10 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 
 /** Describes the criterion that decided a node choice, as a sentence. */
-final class ChoiceExplainer {
-  private ChoiceExplainer() {}
+record ChoiceExplainer(PlacementReasons recording) {
 
   /** Returns why a resource was assigned to its node, or why it was not assigned to any. */
-  static String sentence(Resource resource, Reason.Choice choice) {
+  String sentence(Resource resource, Reason.Choice choice) {
     if (choice == null) {
       return resource.isCollective()
           ? "its members or instances are placed individually"
@@ -25,7 +24,7 @@ final class ChoiceExplainer {
     return "chose " + choice.node().name + ": " + because(resource, choice);
   }
 
-  private static String because(Resource resource, Reason.Choice choice) {
+  private String because(Resource resource, Reason.Choice choice) {
     Node node = choice.node();
     Node runnerUp = choice.runnerUp();
     return switch (choice.by()) {
@@ -49,7 +48,7 @@ final class ChoiceExplainer {
     };
   }
 
-  private static String score(Resource resource, Node node) {
-    return Score.text(resource.placement.allowed().scoreOrBanned(node));
+  private String score(Resource resource, Node node) {
+    return Score.text(recording.score(resource, node));
   }
 }

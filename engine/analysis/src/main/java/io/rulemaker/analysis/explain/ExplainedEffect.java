@@ -28,7 +28,9 @@ public record ExplainedEffect(String subject, String what, String because) {
     List<ExplainedEffect> list = new ArrayList<>();
     for (TransitionSummary.Fencing fencing : decision.summary().fencings()) {
       String what = "Fence (" + fencing.action() + ")";
-      list.add(new ExplainedEffect(fencing.node().name, what, fencing.reason()));
+      List<String> because = new ArrayList<>(List.of(fencing.reason()));
+      addRules(explainer.responsibleRules(fencing.node()), because);
+      list.add(new ExplainedEffect(fencing.node().name, what, String.join("; ", because)));
     }
     for (TransitionSummary.Row row : decision.summary().rows()) {
       List<String> because = new ArrayList<>();
@@ -39,10 +41,20 @@ public record ExplainedEffect(String subject, String what, String because) {
       if (!decided.isEmpty()) {
         because.add(decided);
       }
+      addRules(explainer.responsibleRules(row.resource()), because);
       because.addAll(explainer.describeAvoidableRestarts(row.resource()));
       String what = row.kind() + " ( " + row.details() + " )";
       list.add(new ExplainedEffect(row.resource().id, what, String.join("; ", because)));
     }
     return list;
+  }
+
+  /** Adds the rules that the reasons do not name yet. */
+  private static void addRules(List<String> rules, List<String> reasons) {
+    for (String rule : rules) {
+      if (reasons.stream().noneMatch(reason -> reason.contains(ScoreSources.name(rule)))) {
+        reasons.add("required by " + rule);
+      }
+    }
   }
 }

@@ -73,6 +73,16 @@ public final class Explainer {
     return placements().of(resource, node);
   }
 
+  /** Returns the custom rules that cause a resource to be stopped, demoted, moved or recovered. */
+  List<String> responsibleRules(Resource resource) {
+    return new ResponsibleRules(cluster, recording).of(resource);
+  }
+
+  /** Returns the custom rules that request the fencing of a node. */
+  List<String> responsibleRules(Node node) {
+    return new ResponsibleRules(cluster, recording).of(node);
+  }
+
   /** Explains the restarts that a configuration change could avoid; empty if there are none. */
   public List<String> describeAvoidableRestarts(Resource resource) {
     return new RestartExplainer(outcome()).describeAvoidableRestarts(resource);
@@ -120,7 +130,7 @@ public final class Explainer {
 
   /** Describes what decided the placement, and whether the start on that node is blocked. */
   private String describeChoice(Resource resource, Reason.Choice choice) {
-    return ChoiceExplainer.sentence(resource, choice)
+    return new ChoiceExplainer(recording).sentence(resource, choice)
         + describeMainContribution(resource, choice)
         + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "");
   }
@@ -254,6 +264,13 @@ public final class Explainer {
         .toList();
   }
 
+  private List<Contribution> promotionContributions(Resource resource, Node node) {
+    return recording.of(resource, Reason.PromotionContribution.class).stream()
+        .filter(each -> each.node() == node && each.score() != 0)
+        .map(each -> contribution(resource, node, each.score(), false, each.source()))
+        .toList();
+  }
+
   private Contribution contribution(Resource resource, Reason reason, Node node) {
     if (reason instanceof Reason.Contribution c && c.node() == node && c.score() != 0) {
       return contribution(resource, node, c.score(), false, c.source());
@@ -295,10 +312,11 @@ public final class Explainer {
       list.add(
           new NodeExplanation(
               node.name,
-              resource.placement.allowed().score(node),
+              recording.score(resource, node),
               PlacementText.assigned(resource).contains(node),
               ConditionExplainer.nodeObstacle(node),
-              contributions(resource, node)));
+              contributions(resource, node),
+              promotionContributions(resource, node)));
     }
     list.sort(
         Comparator.comparing(NodeExplanation::chosen, Comparator.reverseOrder())

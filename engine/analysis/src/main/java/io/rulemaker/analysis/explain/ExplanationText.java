@@ -55,7 +55,15 @@ public final class ExplanationText {
     String marker = node.chosen() ? "> " : "  ";
     String obstacle = node.obstacle().isEmpty() ? "" : ", " + node.obstacle();
     lines.add(indent + marker + node.node() + ": score " + Score.text(node.score()) + obstacle);
-    for (Contribution contribution : node.contributions()) {
+    contributions(node.contributions(), indent);
+    if (!node.promotion().isEmpty()) {
+      lines.add(indent + INDENT + INDENT + "for promotion only:");
+      contributions(node.promotion(), indent);
+    }
+  }
+
+  private void contributions(List<Contribution> contributions, String indent) {
+    for (Contribution contribution : contributions) {
       lines.add(indent + INDENT + INDENT + contribution(contribution));
       contribution.facts().forEach(fact -> lines.add(indent + " ".repeat(18) + "for " + fact));
     }

@@ -1,11 +1,17 @@
 package io.rulemaker.analysis.explain;
 
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * Records placement reasons. Reasons recorded during a tentative assignment are discarded if the
@@ -16,6 +22,19 @@ public final class PlacementReasons implements PlacementRecorder {
 
   private final List<Entry> journal = new ArrayList<>();
   private final List<Integer> tentativeStartIndexes = new ArrayList<>();
+
+  /** The scores of promotable clones and their parts before promotion changed them. */
+  private final Map<Resource, Map<Node, Integer>> scoresBeforePromotion = new HashMap<>();
+
+  private final Set<Resource> beingPromoted = new HashSet<>();
+
+  /** Returns the score that a resource had on a node when it was assigned. */
+  int score(Resource resource, Node node) {
+    Map<Node, Integer> scores = scoresBeforePromotion.get(resource);
+    return scores == null
+        ? resource.placement.allowed().scoreOrBanned(node)
+        : scores.getOrDefault(node, -Score.INFINITY);
+  }
 
   /** Returns the reasons for a resource, oldest first. */
   List<Reason> of(Resource resource) {
@@ -29,7 +48,27 @@ public final class PlacementReasons implements PlacementRecorder {
 
   @Override
   public void contributed(Resource resource, Node node, int score, String source) {
-    add(resource, new Reason.Contribution(node, score, source));
+    add(
+        resource,
+        beingPromoted.contains(resource)
+            ? new Reason.PromotionContribution(node, score, source)
+            : new Reason.Contribution(node, score, source));
+  }
+
+  @Override
+  public void promotionBegins(Resource clone) {
+    for (Resource part : clone.subtree()) {
+      NodeTable table = part.placement.allowed();
+      Map<Node, Integer> scores = new HashMap<>();
+      table.forEach(node -> scores.put(node, table.score(node)));
+      scoresBeforePromotion.put(part, scores);
+      beingPromoted.add(part);
+    }
+  }
+
+  @Override
+  public void promotionEnded(Resource clone) {
+    beingPromoted.clear();
   }
 
   @Override

@@ -87,7 +87,7 @@ record PromotionExplainer(Cluster cluster, PlacementReasons recording, Transitio
                   .formatted(promoted, clone.settings.promotedMax())
               + ": move the promoted role manually, or increase promoted-max");
     }
-    for (Reason.Contribution c : recording.of(instance, Reason.Contribution.class)) {
+    for (var c : recording.of(instance, Reason.PromotionContribution.class)) {
       if (c.node() == node && c.source().equals(ScoreSources.NO_PROMOTION_SCORE)) {
         why.add(ScoreSources.meaning(c.source()) + ": " + ScoreSources.remedy(c.source()));
       }

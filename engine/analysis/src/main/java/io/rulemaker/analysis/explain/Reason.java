@@ -15,6 +15,9 @@ public sealed interface Reason {
    */
   record Contribution(Node node, int score, String source) implements Reason {}
 
+  /** The promotion score of an instance on a node changed. Its placement is not affected. */
+  record PromotionContribution(Node node, int score, String source) implements Reason {}
+
   /** A node's score was overwritten. */
   record Replacement(Node node, int score, String source) implements Reason {}
 

@@ -32,9 +32,15 @@ public record ResourceExplanation(
    * @param score the node's score when the resource was assigned
    * @param chosen whether the resource is assigned to the node
    * @param obstacle why the node cannot run resources, such as {@code standby}; empty if it can
+   * @param promotion the scores that affect only whether an instance on the node is promoted
    */
   public record NodeExplanation(
-      String node, int score, boolean chosen, String obstacle, List<Contribution> contributions) {}
+      String node,
+      int score,
+      boolean chosen,
+      String obstacle,
+      List<Contribution> contributions,
+      List<Contribution> promotion) {}
 
   /**
    * One contribution to a score.

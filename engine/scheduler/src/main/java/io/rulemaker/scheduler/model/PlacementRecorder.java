@@ -79,6 +79,15 @@ public interface PlacementRecorder {
   /** Called when the tentative assignment announced by {@link #trial} is kept or undone. */
   default void tentativePlacementEnded(Resource instance, boolean retained) {}
 
+  /**
+   * Called after a clone's instances are assigned. Until {@link #promotionEnded}, scores that are
+   * added to the clone or its instances affect only which instances are promoted.
+   */
+  default void promotionBegins(Resource clone) {}
+
+  /** Called when the roles of a clone's instances are chosen. */
+  default void promotionEnded(Resource clone) {}
+
   /** Called when an instance is chosen or rejected for promotion (CL-35). */
   default void promotion(Resource instance, boolean promoted, int score, String why) {}
 }

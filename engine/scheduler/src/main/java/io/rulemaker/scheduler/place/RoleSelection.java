@@ -35,6 +35,7 @@ final class RoleSelection {
   }
 
   void choose() {
+    run.recorder.promotionBegins(clone);
     clone.instances.forEach(this::setPriority);
     addPriorities();
     mergeDependents();
@@ -48,6 +49,7 @@ final class RoleSelection {
     StableMergeSort.sort(clone.instances, (a, b) -> compare(a, b, order));
     clone.placement.allowed().resetCounts();
     clone.instances.forEach(this::chooseRole);
+    run.recorder.promotionEnded(clone);
   }
 
   /** Computes the promotion priority from the score, locations and colocations (CL-30, CL-31). */

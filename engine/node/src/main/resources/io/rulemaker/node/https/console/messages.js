@@ -35,6 +35,7 @@ const messages = {
   fence: ['Fence', '隔离', 'フェンス'],
   fileName: ['File name', '文件名', 'ファイル名'],
   find: ['Search, or type a command', '查找，或输入命令', '検索、またはコマンド入力'],
+  forPromotion: ['{0} for promotion:', '提升分数 {0}：', '昇格スコア {0}：'],
   grant: ['Grant', '授予', '付与'],
   granted: ['granted', '已授予', '付与済み'],
   idle: ['Excluded because they are not running: {0}', '未运行，故未列入：{0}', '停止中のため対象外：{0}'],

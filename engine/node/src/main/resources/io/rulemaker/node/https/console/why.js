@@ -35,7 +35,9 @@ function bar(node, largest, {resource, obstacles}, user) {
     h('ul', {},
       node.obstacle && h('li', {class: 'bad'}, node.obstacle),
       node.contributions.map(part =>
-        h('li', {}, h('b', {}, score(part)), ' ', part.source, h('small', {}, ' ' + part.text)))),
+        h('li', {}, h('b', {}, score(part)), ' ', part.source, h('small', {}, ' ' + part.text))),
+      node.promotion.map(part =>
+        h('li', {}, t('forPromotion', score(part)), ' ', part.source, h('small', {}, ' ' + part.text)))),
     needed.length > 0 && h('p', {}, h('small', {}, t('needed', node.node)), ' ', needed.join('; ')),
     needed.length > 0 && !node.obstacle && user.role === 'operator' &&
       h('a', {class: 'button', href: path('do', 'resource', 'move', resource, node.node)},
