@@ -3,6 +3,7 @@ package io.rulemaker.cli;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -69,8 +70,16 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--html",
       paramLabel = "OUT",
-      description = "Write a timeline of resources, actions and reasons to this HTML file.")
+      description = "Write the verdict, a timeline and the reasons of each step to this HTML file.")
   private Path html;
+
+  @Option(
+      names = "--junit",
+      paramLabel = "OUT",
+      description = "Write the results to this file as JUnit XML.")
+  private Path junit;
+
+  private final JUnitReport report = new JUnitReport();
 
   @Option(
       names = {"--policies", "--policy"},
@@ -94,19 +103,41 @@ final class ReplayCommand implements Callable<Integer> {
       if (i > 0 && !quiet) {
         output.progress("");
       }
-      Path file = files.get(i);
-      ObjectNode json = replays.addObject();
-      boolean ok =
-          RecordingReader.isRecording(file)
-              ? replayRecording(file, json)
-              : replayScenario(file, json, new Progress(i + 1, files.size()));
-      passed += ok ? 1 : 0;
+      passed +=
+          replay(files.get(i), replays.addObject(), new Progress(i + 1, files.size())) ? 1 : 0;
     }
     if (files.size() > 1) {
       output.progress("\n" + passed + " of " + files.size() + " scenarios passed");
     }
+    writeReport();
     output.show(replays);
     return passed == files.size() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+  }
+
+  private boolean replay(Path file, ObjectNode json, Progress progress) throws ScenarioException {
+    try {
+      if (!RecordingReader.isRecording(file)) {
+        return replayScenario(file, json, progress);
+      }
+      boolean passed = replayRecording(file, json);
+      report.addRecording(file, passed);
+      return passed;
+    } catch (ScenarioException | AdminException e) {
+      // Otherwise, a CI server would show the report of an earlier run.
+      report.addError(file, e.getMessage());
+      writeReport();
+      throw e;
+    }
+  }
+
+  private void writeReport() {
+    try {
+      if (junit != null) {
+        OutputFile.write(junit, report.xml());
+      }
+    } catch (IOException e) {
+      throw AdminException.cannotWrite(junit, e);
+    }
   }
 
   private boolean replayRecording(Path file, ObjectNode json) {
@@ -115,7 +146,7 @@ final class ReplayCommand implements Callable<Integer> {
         return new RecordingPrinter(output, quiet, json).run(file, policies);
       }
       json.put("file", file.toString());
-      writePage(file.getFileName().toString(), ReplayTimeline.ofRecording(file), json);
+      writePage(file.getFileName().toString(), ReplayTimeline.ofRecording(file), null, json);
       return true;
     } catch (RecordingException e) {
       throw INVALID_INPUT.exception(e);
@@ -133,12 +164,9 @@ final class ReplayCommand implements Callable<Integer> {
     Scenario scenario = ScenarioReader.read(file);
     ReplayResult result;
     if (html != null) {
-      ReplayTimeline timeline = new ReplayTimeline();
+      ReplayTimeline timeline = new ReplayTimeline(json);
       result = Replay.run(scenario, timeline);
-      ReplayJson outcome = new ReplayJson(json);
-      outcome.begins(scenario);
-      outcome.over(result);
-      writePage(result.title(), timeline.timeline(), json);
+      writePage(result.title(), timeline.timeline(), json, json);
     } else if (output.isText()) {
       result = Replay.run(scenario, quiet ? progress : new ReplayPrinter(output::progress));
     } else {
@@ -147,12 +175,13 @@ final class ReplayCommand implements Callable<Integer> {
     if (quiet || html != null) {
       ReplayPrinter.verdict(result).forEach(output::progress);
     }
+    report.addScenario(result);
     return result.passed();
   }
 
-  private void writePage(String title, Timeline timeline, ObjectNode json) {
+  private void writePage(String title, Timeline timeline, JsonNode steps, ObjectNode json) {
     try {
-      OutputFile.write(html, TimelinePage.render(title, timeline));
+      OutputFile.write(html, TimelinePage.render(title, timeline, steps));
     } catch (IOException e) {
       throw AdminException.cannotWrite(html, e);
     }

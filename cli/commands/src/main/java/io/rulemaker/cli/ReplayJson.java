@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Collects the replay of a scenario as JSON: its steps, their events, and the outcome. */
-final class ReplayJson implements ReplayListener {
+class ReplayJson implements ReplayListener {
   private final ObjectNode replay;
   private ObjectNode step;
 

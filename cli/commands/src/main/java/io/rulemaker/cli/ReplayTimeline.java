@@ -1,21 +1,25 @@
 package io.rulemaker.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.recording.RecordingException;
 import io.rulemaker.scenarios.recording.RecordingReader;
-import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/** Builds a timeline while a scenario is replayed. */
-final class ReplayTimeline implements ReplayListener {
+/** Builds a timeline, in addition to the JSON report, while a scenario is replayed. */
+final class ReplayTimeline extends ReplayJson {
   private TimelineBuilder builder;
+
+  ReplayTimeline(ObjectNode replay) {
+    super(replay);
+  }
 
   static Timeline ofRecording(Path file) throws IOException, RecordingException {
     TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
@@ -33,6 +37,7 @@ final class ReplayTimeline implements ReplayListener {
 
   @Override
   public void begins(Scenario scenario) {
+    super.begins(scenario);
     builder = new TimelineBuilder(scenario.timing().lossMs());
   }
 
@@ -48,6 +53,7 @@ final class ReplayTimeline implements ReplayListener {
 
   @Override
   public void happened(long timeMs, String what) {
+    super.happened(timeMs, what);
     builder.addClusterEvent(timeMs, what);
   }
 }

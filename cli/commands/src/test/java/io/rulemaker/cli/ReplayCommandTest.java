@@ -12,8 +12,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPath;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
 
 /** Tests the exit codes and output formats of the {@code replay} command. */
 class ReplayCommandTest {
@@ -78,6 +82,25 @@ class ReplayCommandTest {
     assertTrue(replay.get("passed").asBoolean());
     assertEquals(page.toString(), replay.get("html").asText());
     assertTrue(Files.readString(page).contains("one node"));
+  }
+
+  @Test
+  void writesJUnitReportWithPassedFailedAndInvalidScenarios() throws Exception {
+    Path report = directory.resolve("report.xml");
+    Files.writeString(directory.resolve("a.yaml"), SCENARIO.replace("NODE", "n1"));
+    Files.writeString(directory.resolve("b.yaml"), SCENARIO.replace("NODE", "[]"));
+    Files.writeString(directory.resolve("c.yaml"), "cluster: <cib/>\nsteps: maybe\n");
+    String[] args = {"replay", "--junit", report.toString(), directory.toString()};
+    int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
+    assertEquals(ExitCodes.BAD_INPUT, exitCode);
+
+    Document xml = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile());
+    XPath path = XPathFactory.newInstance().newXPath();
+    assertEquals(
+        "3 1 1", path.evaluate("concat(/*/@tests, ' ', /*/@failures, ' ', /*/@errors)", xml));
+    assertEquals("0", path.evaluate("count(//testcase[1]/*)", xml));
+    assertTrue(path.evaluate("//testcase[2]/failure/@message", xml).contains("b.yaml:10: step 1"));
+    assertTrue(path.evaluate("//testcase[3]/error/@message", xml).contains("c.yaml:2"));
   }
 
   @Test

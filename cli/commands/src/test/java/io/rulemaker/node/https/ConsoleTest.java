@@ -100,6 +100,34 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
+  void showsVerdictStepsAndRejoinedNodeInReplay() throws Exception {
+    String scenario =
+        """
+        cluster: |
+          node 1: n1
+          node 2: n2
+          primitive ipmi stonith:fence_dummy params pcmk_host_list="n1 n2"
+          primitive web ocf:heartbeat:Dummy
+          location home web 50: n1
+        steps:
+          - step: n1 loses power
+            node-lost: n1
+          - node-joined: n1
+            expect: {running: {web: n2}}
+        """;
+    Path file = Files.writeString(directory.resolve("rejoin.yaml"), scenario);
+    Path page = directory.resolve("rejoin.html");
+    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
+    String[] command = {"replay", "--html", page.toString(), file.toString()};
+    assertEquals(1, Main.run(command, console));
+    browser.open(page.toUri().toString(), basic("alice", alicesToken));
+    browser.await("document.querySelector('.verdict.bad')?.innerText.includes('web runs on n1')");
+    browser.await("document.querySelector('.steps').innerText.includes('Step 1: n1 loses power')");
+    browser.await("document.querySelector('details[open]').innerText.includes(\"'home'\")");
+    browser.await("document.querySelectorAll('.node:not(.away)').length === 2");
+  }
+
+  @Test
   void rendersEveryPage() throws Exception {
     cluster.playLosses();
     open("vera", verasToken);

@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.controller.report.Timeline;
@@ -11,7 +12,7 @@ import java.util.List;
 /** Renders a timeline as a self-contained HTML page with the console's scripts and styles. */
 public final class TimelinePage {
   private static final List<String> SCRIPTS =
-      List.of("preact.module.js", "timeline.js", "messages.js");
+      List.of("preact.module.js", "timeline.js", "messages.js", "replay.js");
 
   private static final String PAGE =
       """
@@ -29,12 +30,14 @@ public final class TimelinePage {
         <script type="module">
           import {h, render} from 'preact.module';
           import {Timeline} from 'timeline';
+          import {Steps, Verdict} from 'replay';
           import {setLanguage} from 'messages';
           setLanguage(navigator.language.slice(0, 2));
-          const timeline = JSON.parse(document.getElementById('timeline').textContent);
+          const {timeline, replay} = JSON.parse(document.getElementById('timeline').textContent);
           render([
             h('header', {}, h('h1', {class: 'name'}, document.title)),
-            h('main', {}, h(Timeline, {timeline})),
+            h('main', {}, replay && h(Verdict, {replay}), h(Timeline, {timeline}),
+              replay && h(Steps, {replay})),
           ], document.body);
         </script>
       </body>
@@ -43,7 +46,13 @@ public final class TimelinePage {
 
   private TimelinePage() {}
 
-  public static String render(String title, Timeline timeline) throws IOException {
+  /**
+   * Renders the page.
+   *
+   * @param replay the steps and the verdict of a scenario, as {@code replay --json} prints them;
+   *     null for a recording
+   */
+  public static String render(String title, Timeline timeline, JsonNode replay) throws IOException {
     ObjectMapper json = new ObjectMapper();
     ObjectNode scripts = json.createObjectNode();
     for (String name : SCRIPTS) {
@@ -58,7 +67,9 @@ public final class TimelinePage {
         title.replace("&", "&amp;").replace("<", "&lt;"),
         text("console.css"),
         json.createObjectNode().set("imports", scripts),
-        json.writeValueAsString(timeline).replace("<", "\\u003c"));
+        json.writeValueAsString(
+                json.createObjectNode().putPOJO("timeline", timeline).set("replay", replay))
+            .replace("<", "\\u003c"));
   }
 
   private static String text(String name) throws IOException {

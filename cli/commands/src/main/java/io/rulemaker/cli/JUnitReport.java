@@ -1,0 +1,48 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.scenarios.replay.ReplayPrinter;
+import io.rulemaker.scenarios.replay.ReplayResult;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The results of replays as JUnit XML, with one test case for each scenario or recording. */
+final class JUnitReport {
+  private final Element suite = new Element("testsuite").set("name", "rulemaker replay");
+
+  void addScenario(ReplayResult result) {
+    Element test = testCase(result.file(), result.title());
+    if (!result.passed()) {
+      List<String> verdict = ReplayPrinter.verdict(result);
+      addProblem(test, "failure", String.join("\n", verdict.subList(1, verdict.size())));
+    }
+  }
+
+  void addRecording(Path file, boolean passed) {
+    Element test = testCase(file.toString(), file.toString());
+    if (!passed) {
+      addProblem(test, "failure", "the replayed decisions differ from the recorded ones");
+    }
+  }
+
+  /** Adds a file that could not be replayed. */
+  void addError(Path file, String message) {
+    addProblem(testCase(file.toString(), file.toString()), "error", message);
+  }
+
+  String xml() {
+    suite.set("tests", String.valueOf(suite.children().size()));
+    suite.set("failures", String.valueOf(suite.descendants("failure").size()));
+    suite.set("errors", String.valueOf(suite.descendants("error").size()));
+    return CibWriter.write(suite);
+  }
+
+  private Element testCase(String file, String title) {
+    return suite.add(new Element("testcase")).set("classname", file).set("name", title);
+  }
+
+  private static void addProblem(Element test, String kind, String message) {
+    test.add(new Element(kind)).set("message", message);
+  }
+}
