@@ -22,6 +22,7 @@ import io.rulemaker.scenarios.StepAction.Clear;
 import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.DiskContent;
+import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
 import io.rulemaker.scenarios.StepAction.FlapLinks;
@@ -50,7 +51,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -58,19 +58,6 @@ import java.util.function.Function;
  * their order in the file.
  */
 final class ActionReader extends JsonDeserializer<WrittenStep> {
-  private static final Set<String> TASKS =
-      Set.of(
-          "start",
-          "stop",
-          "monitor",
-          "probe",
-          "promote",
-          "demote",
-          "migrate_to",
-          "migrate_from",
-          "notify",
-          "reload-agent");
-
   private static final Map<String, Keyword> KEYWORDS = keywords();
 
   /**
@@ -215,8 +202,29 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("ticket-activate", names(t -> new ChangeTickets(t, null, false)));
     words.put("property", as(Properties.class, v -> new SetProperties(v.values)));
     words.put("configure", text(Configure::new));
+    words.put("during", ActionReader::during);
     words.put("wait", as(Duration.class, duration -> new Wait(duration.toMillis())));
     return words;
+  }
+
+  private static StepAction during(JsonParser parser) throws IOException {
+    ActionPattern action = null;
+    List<StepAction> events = new ArrayList<>();
+    boolean mapping = parser.hasToken(JsonToken.START_OBJECT);
+    while (mapping && parser.nextFieldName() != null) {
+      String key = parser.currentName();
+      parser.nextToken();
+      switch (key) {
+        case "action" -> action = ActionPattern.parse(value(parser, String.class));
+        case "during", "wait" -> throw new IllegalArgumentException("cannot contain '" + key + "'");
+        default -> events.add(keyword(key, parser).read(parser));
+      }
+    }
+    if (action == null || events.isEmpty()) {
+      throw new IllegalArgumentException(
+          "specify an action and an event, such as {action: start db, node-lost: n2}");
+    }
+    return new During(action, events);
   }
 
   private static StepAction cut(Link link) {
@@ -255,8 +263,9 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
   }
 
   private static StepAction fail(Failure failure, boolean hangs) {
-    if (!TASKS.contains(required("operation", failure.operation))) {
-      throw new IllegalArgumentException(YamlFile.unknown("operation", failure.operation, TASKS));
+    if (!ActionPattern.OPERATIONS.contains(required("operation", failure.operation))) {
+      throw new IllegalArgumentException(
+          YamlFile.unknown("operation", failure.operation, ActionPattern.OPERATIONS));
     }
     return new FailOperation(
         required("resource", failure.resource),

@@ -9,17 +9,24 @@ public sealed interface Expectation {
   /** Returns the line of the expectation in the scenario file. */
   int line();
 
+  /** An expectation about the nodes of a resource. It applies to each of its primitives. */
+  sealed interface Placement extends Expectation {
+    String resource();
+
+    Set<String> nodes();
+  }
+
   /** Expects a resource to be actually running on exactly these nodes. */
-  record Running(int line, String resource, Set<String> nodes) implements Expectation {}
+  record Running(int line, String resource, Set<String> nodes) implements Placement {}
 
   /** Expects a resource to be actually promoted on exactly these nodes. */
-  record Promoted(int line, String resource, Set<String> nodes) implements Expectation {}
+  record Promoted(int line, String resource, Set<String> nodes) implements Placement {}
 
   /** Expects a resource to be actually running unpromoted on exactly these nodes. */
-  record Unpromoted(int line, String resource, Set<String> nodes) implements Expectation {}
+  record Unpromoted(int line, String resource, Set<String> nodes) implements Placement {}
 
   /** Expects the cluster status to show a resource as running on exactly these nodes. */
-  record Believed(int line, String resource, Set<String> nodes) implements Expectation {}
+  record Believed(int line, String resource, Set<String> nodes) implements Placement {}
 
   /** Expects the cluster status to show a node in a state such as {@code standby}. */
   record NodeState(int line, String node, String state) implements Expectation {}
@@ -28,16 +35,22 @@ public sealed interface Expectation {
   record Fenced(int line, Set<String> nodes) implements Expectation {}
 
   /** Expects an action matching the pattern to have run in this step. */
-  record Done(int line, String pattern) implements Expectation {}
+  record Done(int line, ActionPattern pattern) implements Expectation {}
 
   /** Expects no action matching the pattern to have run in this step. */
-  record NotDone(int line, String pattern) implements Expectation {}
+  record NotDone(int line, ActionPattern pattern) implements Expectation {}
 
   /** Expects actions matching these patterns to have run in this step, in this order. */
-  record Order(int line, List<String> patterns) implements Expectation {}
+  record Order(int line, List<ActionPattern> patterns) implements Expectation {}
 
-  /** Expects no actions other than probes and monitors to have run in this step. */
-  record NothingMoved(int line) implements Expectation {}
+  /** Expects that only probes and monitors ran in this step, or the opposite. */
+  record NothingMoved(int line, boolean expected) implements Expectation {}
+
+  /** Expects all actions other than probes and monitors to end within this time of the step. */
+  record Within(int line, long ms) implements Expectation {}
+
+  /** Expects no action other than a probe or monitor to begin within this time of the step. */
+  record NotBefore(int line, long ms) implements Expectation {}
 
   /** Expects the reasons given for a resource or node in this step to contain this text. */
   record Because(int line, String subject, String text) implements Expectation {}

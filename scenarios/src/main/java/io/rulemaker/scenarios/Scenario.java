@@ -2,6 +2,7 @@ package io.rulemaker.scenarios;
 
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.virtual.Timing;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -14,6 +15,7 @@ import java.util.List;
  * @param inlinePolicies the user policies that the scenario itself contains
  * @param nodes the nodes that are up at the start; empty for all configured nodes
  * @param quorum the quorum settings; null for the defaults of {@code cluster init}
+ * @param start the time at which the replay begins; null for the default
  * @param timing the durations of operations, fencing and failure detection
  * @param invariants the conditions to check after the cluster has started and after each step
  */
@@ -26,6 +28,7 @@ public record Scenario(
     List<PolicySource> inlinePolicies,
     List<String> nodes,
     Quorum quorum,
+    Instant start,
     Timing timing,
     List<Invariant> invariants,
     List<Step> steps) {
@@ -41,6 +44,7 @@ public record Scenario(
         inlinePolicies,
         nodes,
         quorum,
+        start,
         timing,
         otherInvariants,
         otherSteps);

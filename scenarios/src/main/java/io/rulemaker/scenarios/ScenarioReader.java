@@ -3,6 +3,7 @@ package io.rulemaker.scenarios;
 import static io.rulemaker.scenarios.ActionReader.ms;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.rulemaker.cib.value.Dates;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.PolicySource;
@@ -13,10 +14,13 @@ import io.rulemaker.scenarios.virtual.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 /**
  * Reads scenario files. The format is described in {@code scenarios/README.md}. Paths in a scenario
@@ -30,6 +34,7 @@ public final class ScenarioReader {
       Map<String, String> inlinePolicies,
       List<String> nodes,
       Quorum quorum,
+      String start,
       WrittenTiming timing,
       WrittenInvariants invariants,
       List<WrittenStep> steps) {}
@@ -100,6 +105,7 @@ public final class ScenarioReader {
             .toList(),
         written.nodes(),
         written.quorum(),
+        start(written.start(), yaml),
         timing(written.timing()),
         written.invariants() == null
             ? List.of()
@@ -109,6 +115,20 @@ public final class ScenarioReader {
 
   private static String resolve(Path file, String name) {
     return file.toAbsolutePath().resolveSibling(name).normalize().toString();
+  }
+
+  private static Instant start(String text, YamlFile yaml) throws YamlException {
+    if (text == null) {
+      return null;
+    }
+    // A time without a date would depend on the day of the replay.
+    OptionalLong seconds =
+        text.matches("\\d{4}-.*") ? Dates.parse(text, 0, ZoneOffset.UTC) : OptionalLong.empty();
+    if (seconds.orElse(0) <= 0) {
+      throw yaml.invalid(
+          "/start", "must be a date such as 2026-03-02T07:55Z, but is '" + text + "'");
+    }
+    return Instant.ofEpochSecond(seconds.getAsLong());
   }
 
   private static Timing timing(WrittenTiming written) {

@@ -140,6 +140,9 @@ public sealed interface StepAction {
   /** Breaks or repairs the fence devices of nodes. */
   record BreakFencing(List<String> nodes, boolean broken) implements StepAction {}
 
+  /** Applies events as soon as a matching action of the same step begins. */
+  record During(ActionPattern action, List<StepAction> events) implements StepAction {}
+
   /** Advances virtual time by the given number of milliseconds. */
   record Wait(long ms) implements StepAction {}
 }

@@ -9,6 +9,7 @@ import io.rulemaker.scenarios.Expectation.FailCount;
 import io.rulemaker.scenarios.Expectation.Fenced;
 import io.rulemaker.scenarios.Expectation.Flagged;
 import io.rulemaker.scenarios.Expectation.NodeState;
+import io.rulemaker.scenarios.Expectation.NotBefore;
 import io.rulemaker.scenarios.Expectation.NotDone;
 import io.rulemaker.scenarios.Expectation.NothingMoved;
 import io.rulemaker.scenarios.Expectation.Order;
@@ -16,6 +17,8 @@ import io.rulemaker.scenarios.Expectation.Promoted;
 import io.rulemaker.scenarios.Expectation.Quorum;
 import io.rulemaker.scenarios.Expectation.Running;
 import io.rulemaker.scenarios.Expectation.Unpromoted;
+import io.rulemaker.scenarios.Expectation.Within;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,8 @@ record WrittenExpectations(
     List<String> notDone,
     List<String> order,
     boolean nothingMoved,
+    Duration within,
+    Duration notBefore,
     List<String> fenced,
     Map<String, String> nodes,
     Map<String, String> because,
@@ -49,6 +54,7 @@ record WrittenExpectations(
    * section in the file.
    */
   List<Expectation> toExpectations(YamlFile yaml, String at) throws YamlException {
+    rejectEmptyLists(yaml, at);
     List<Expectation> all = new ArrayList<>();
     running.forEach(
         (id, on) -> all.add(new Running(yaml.line(at + "/running/" + id), id, new TreeSet<>(on))));
@@ -63,14 +69,7 @@ record WrittenExpectations(
             all.add(new Believed(yaml.line(at + "/believed/" + id), id, new TreeSet<>(on))));
     stopped.forEach(id -> all.add(new Running(yaml.line(at + "/stopped"), id, Set.of())));
 
-    done.forEach(pattern -> all.add(new Done(yaml.line(at + "/done"), pattern)));
-    notDone.forEach(pattern -> all.add(new NotDone(yaml.line(at + "/not-done"), pattern)));
-    if (yaml.has(at + "/order")) {
-      all.add(new Order(yaml.line(at + "/order"), order));
-    }
-    if (nothingMoved) {
-      all.add(new NothingMoved(yaml.line(at + "/nothing-moved")));
-    }
+    addActions(yaml, at, all);
     if (yaml.has(at + "/fenced")) {
       all.add(new Fenced(yaml.line(at + "/fenced"), new TreeSet<>(fenced)));
     }
@@ -82,7 +81,13 @@ record WrittenExpectations(
       }
       all.add(new NodeState(yaml.line(pointer), node.getKey(), node.getValue()));
     }
-    because.forEach((id, text) -> all.add(new Because(yaml.line(at + "/because/" + id), id, text)));
+    for (Map.Entry<String, String> reason : because.entrySet()) {
+      String pointer = at + "/because/" + reason.getKey();
+      if (reason.getValue().isBlank()) {
+        throw yaml.invalid(pointer, "has no text; specify a part of the expected explanation");
+      }
+      all.add(new Because(yaml.line(pointer), reason.getKey(), reason.getValue()));
+    }
     for (String id : failCount.keySet()) {
       int line = yaml.line(at + "/fail-count/" + id);
       failCount.get(id).forEach((node, count) -> all.add(new FailCount(line, id, node, count)));
@@ -93,6 +98,63 @@ record WrittenExpectations(
     if (yaml.has(at + "/quorum")) {
       all.add(new Quorum(yaml.line(at + "/quorum"), quorum));
     }
+    if (all.isEmpty()) {
+      throw yaml.invalid(at, "checks nothing; add an expectation or remove it");
+    }
     return all;
+  }
+
+  private void rejectEmptyLists(YamlFile yaml, String at) throws YamlException {
+    Map<String, List<String>> lists =
+        Map.of(
+            "stopped",
+            stopped,
+            "done",
+            done,
+            "not-done",
+            notDone,
+            "order",
+            order,
+            "blocked",
+            blocked,
+            "unmanaged",
+            unmanaged,
+            "failed",
+            failed);
+    for (String key : new TreeSet<>(lists.keySet())) {
+      if (lists.get(key).isEmpty() && yaml.has(at + "/" + key)) {
+        throw yaml.invalid(at + "/" + key, "is empty, so it cannot fail; add a value or remove it");
+      }
+    }
+  }
+
+  private void addActions(YamlFile yaml, String at, List<Expectation> all) throws YamlException {
+    for (ActionPattern pattern : patterns(done, yaml, at + "/done")) {
+      all.add(new Done(yaml.line(at + "/done"), pattern));
+    }
+    for (ActionPattern pattern : patterns(notDone, yaml, at + "/not-done")) {
+      all.add(new NotDone(yaml.line(at + "/not-done"), pattern));
+    }
+    if (!order.isEmpty()) {
+      all.add(new Order(yaml.line(at + "/order"), patterns(order, yaml, at + "/order")));
+    }
+    if (yaml.has(at + "/nothing-moved")) {
+      all.add(new NothingMoved(yaml.line(at + "/nothing-moved"), nothingMoved));
+    }
+    if (within != null) {
+      all.add(new Within(yaml.line(at + "/within"), within.toMillis()));
+    }
+    if (notBefore != null) {
+      all.add(new NotBefore(yaml.line(at + "/not-before"), notBefore.toMillis()));
+    }
+  }
+
+  private static List<ActionPattern> patterns(List<String> texts, YamlFile yaml, String pointer)
+      throws YamlException {
+    try {
+      return texts.stream().map(ActionPattern::parse).toList();
+    } catch (IllegalArgumentException e) {
+      throw yaml.error(pointer, e.getMessage());
+    }
   }
 }

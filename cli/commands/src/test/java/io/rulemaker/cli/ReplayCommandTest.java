@@ -56,17 +56,18 @@ class ReplayCommandTest {
 
   @Test
   void exitsWithOneWhenExpectationFails() throws IOException {
-    assertEquals(ExitCodes.PROBLEM_FOUND, run("n2", "--quiet"));
+    assertEquals(ExitCodes.PROBLEM_FOUND, run("[]", "--quiet"));
     String[] lines = out.toString().split("\n");
     assertEquals(2, lines.length, out.toString());
     assertTrue(lines[0].startsWith("FAILED  one node"));
     assertTrue(
-        lines[1].endsWith("s.yaml:10: step 1: expected 'db runs on n2', actual 'db runs on n1'"));
+        lines[1].endsWith(
+            "s.yaml:10: step 1: expected 'db runs on no node', actual 'db runs on n1'"));
   }
 
   @Test
   void printsJson() throws IOException {
-    assertEquals(ExitCodes.PROBLEM_FOUND, run("n2", "--json"));
+    assertEquals(ExitCodes.PROBLEM_FOUND, run("[]", "--json"));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
     assertEquals("one node", replay.get("title").asText());
     assertEquals(false, replay.get("passed").asBoolean());

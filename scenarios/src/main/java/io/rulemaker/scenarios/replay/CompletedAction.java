@@ -1,7 +1,5 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.scenarios.virtual.ActualState;
-
 /**
  * A completed action, whether it succeeded or failed.
  *
@@ -16,6 +14,10 @@ public record CompletedAction(
 
   /** Returns whether the action changes a resource; probes and monitors do not. */
   public boolean changes() {
+    return changes(task);
+  }
+
+  static boolean changes(String task) {
     return switch (task) {
       case "probe", "monitor", "notify", "cancel", "delete", "meta-data" -> false;
       default -> true;
@@ -26,28 +28,5 @@ public record CompletedAction(
   @Override
   public String toString() {
     return resource.isEmpty() ? task + " " + node : task + " " + resource + " on " + node;
-  }
-
-  /**
-   * Returns whether the action matches a pattern: {@code TASK RESOURCE [on NODE]} or {@code fence
-   * NODE}, with {@code *} as a wildcard.
-   */
-  boolean matches(String pattern) {
-    String[] words = pattern.trim().split("\\s+");
-    if (!fits(words[0], task)) {
-      return false;
-    }
-    if (resource.isEmpty()) {
-      return words.length < 2 || fits(words[1], node);
-    }
-    boolean thisResource =
-        words.length < 2
-            || fits(words[1], resource)
-            || ActualState.isInstanceOfResource(words[1], resource);
-    return thisResource && (words.length < 4 || fits(words[3], node));
-  }
-
-  private static boolean fits(String word, String value) {
-    return word.equals("*") || word.equals(value);
   }
 }

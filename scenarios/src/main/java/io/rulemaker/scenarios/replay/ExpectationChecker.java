@@ -10,6 +10,7 @@ import io.rulemaker.scenarios.Expectation.FailCount;
 import io.rulemaker.scenarios.Expectation.Fenced;
 import io.rulemaker.scenarios.Expectation.Flagged;
 import io.rulemaker.scenarios.Expectation.NodeState;
+import io.rulemaker.scenarios.Expectation.NotBefore;
 import io.rulemaker.scenarios.Expectation.NotDone;
 import io.rulemaker.scenarios.Expectation.NothingMoved;
 import io.rulemaker.scenarios.Expectation.Order;
@@ -17,6 +18,7 @@ import io.rulemaker.scenarios.Expectation.Promoted;
 import io.rulemaker.scenarios.Expectation.Quorum;
 import io.rulemaker.scenarios.Expectation.Running;
 import io.rulemaker.scenarios.Expectation.Unpromoted;
+import io.rulemaker.scenarios.Expectation.Within;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Compares the expectations of a step with the state of the cluster. */
 record ExpectationChecker(
@@ -63,7 +66,8 @@ record ExpectationChecker(
     }
     if (expectation instanceof FailCount e) {
       String what = "fail count of " + e.resource() + " on " + e.node() + ": ";
-      return outcome(e.line(), what + e.count(), what + view.failCount(e.resource(), e.node()));
+      String actual = view.failCount(primitives(e.resource()), e.node());
+      return outcome(e.line(), what + e.count(), what + actual);
     }
     if (expectation instanceof Flagged e) {
       boolean flagged =
@@ -80,20 +84,39 @@ record ExpectationChecker(
 
   private Outcome actions(Expectation expectation) {
     if (expectation instanceof Done e) {
-      boolean met = log.actions().stream().anyMatch(action -> action.matches(e.pattern()));
+      boolean met =
+          log.actions().stream().anyMatch(action -> matcher().matches(e.pattern(), action));
       return new Outcome(e.line(), "done: " + e.pattern(), met ? "done" : describeActions(), met);
     }
     if (expectation instanceof NotDone e) {
       List<CompletedAction> found =
-          log.actions().stream().filter(action -> action.matches(e.pattern())).toList();
+          log.actions().stream().filter(action -> matcher().matches(e.pattern(), action)).toList();
       return new Outcome(e.line(), "not done: " + e.pattern(), "done: " + found, found.isEmpty());
     }
     if (expectation instanceof Order e) {
-      String expected = "in this order: " + String.join(", ", e.patterns());
-      return new Outcome(e.line(), expected, describeActions(), inOrder(e.patterns()));
+      String expected =
+          "in this order: "
+              + e.patterns().stream().map(String::valueOf).collect(Collectors.joining(", "));
+      return new Outcome(
+          e.line(),
+          expected,
+          describeActions(),
+          matcher().occurInOrder(e.patterns(), log.actions()));
     }
     if (expectation instanceof NothingMoved e) {
-      return new Outcome(e.line(), "nothing moved", "done: " + changes(), changes().isEmpty());
+      String expected = e.expected() ? "nothing moved" : "something moved";
+      return new Outcome(
+          e.line(), expected, describeActions(), changes().isEmpty() == e.expected());
+    }
+    if (expectation instanceof Within e) {
+      long ms = log.lastChangeEndedMs();
+      String actual = "the last action ended after " + seconds(ms);
+      return new Outcome(e.line(), "done within " + seconds(e.ms()), actual, ms <= e.ms());
+    }
+    if (expectation instanceof NotBefore e) {
+      long ms = log.firstChangeBeganMs();
+      String actual = "the first action began after " + seconds(ms);
+      return new Outcome(e.line(), "no action before " + seconds(e.ms()), actual, ms >= e.ms());
     }
     throw new IllegalArgumentException("Unsupported expectation: " + expectation);
   }
@@ -106,14 +129,12 @@ record ExpectationChecker(
     return log.actions().stream().filter(CompletedAction::changes).toList();
   }
 
-  private boolean inOrder(List<String> patterns) {
-    int next = 0;
-    for (CompletedAction action : log.actions()) {
-      if (next < patterns.size() && action.matches(patterns.get(next))) {
-        next++;
-      }
-    }
-    return next == patterns.size();
+  private ActionMatcher matcher() {
+    return new ActionMatcher(cib);
+  }
+
+  private static String seconds(long ms) {
+    return ms / 1000.0 + " s";
   }
 
   private Outcome places(
@@ -127,7 +148,7 @@ record ExpectationChecker(
         line,
         resource + " " + verb + " " + nodes(expected),
         resource + " " + verb + " " + nodes(actual) + parts(resource, where, actual),
-        actual.equals(expected));
+        primitives(resource).stream().map(where).allMatch(expected::equals));
   }
 
   private static String nodes(Set<String> nodes) {

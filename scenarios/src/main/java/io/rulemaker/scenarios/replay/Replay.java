@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
@@ -16,6 +17,7 @@ import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.StepAction;
+import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scenarios.invariant.InvariantMonitor;
 import io.rulemaker.scenarios.invariant.InvariantNames;
@@ -49,12 +51,15 @@ public final class Replay implements Watcher {
   private final Scenario scenario;
   private final ReplayListener listener;
 
-  private final StepLog log = new StepLog();
+  private final StepLog log = new StepLog(this::timeMs);
+  private final KnownNames names = new KnownNames();
   private final List<Failure> failures = new ArrayList<>();
   private final long startMs;
   private final Element cib;
   private final ReplayedCluster cluster;
   private final InvariantMonitor invariants;
+  private final StepRunner runner;
+  private final Interruptions interruptions;
   private List<ExplainedEffect> reasons = List.of();
   private final Set<String> connected = new TreeSet<>();
   private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
@@ -68,8 +73,7 @@ public final class Replay implements Watcher {
     this.scenario = scenario;
     this.listener = listener;
     this.cib = ScenarioInput.cib(scenario.clusterName(), scenario.cluster());
-    String recorded = cib.get("execution-date", "");
-    this.startMs = recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) * 1000 : START_MS;
+    this.startMs = scenario.start() == null ? defaultStartMs(cib) : scenario.start().toEpochMilli();
     this.cluster =
         new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
     cluster.virtual().watch(this);
@@ -77,6 +81,15 @@ public final class Replay implements Watcher {
         scenario, cib, policies.user().map(UserPolicies::sources).orElse(List.of()));
     this.invariants =
         new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
+    this.runner =
+        new StepRunner(
+            cluster, scenario, names, what -> listener.happened(timeMs(), what), this::note);
+    this.interruptions = new Interruptions(cluster, runner);
+  }
+
+  private static long defaultStartMs(Element cib) {
+    String recorded = cib.get("execution-date", "");
+    return recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) * 1000 : START_MS;
   }
 
   /**
@@ -148,8 +161,8 @@ public final class Replay implements Watcher {
   }
 
   /**
-   * Reports a member as lost when it is first missing from a view. Members that are isolated but
-   * still running are not reported.
+   * Reports members when they first appear in a view or are missing from one. Members that are
+   * isolated but still running are not reported.
    */
   private void viewed(String node, List<String> members) {
     List<String> lost =
@@ -161,7 +174,12 @@ public final class Replay implements Watcher {
       listener.onMessage(
           timeMs(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
     }
-    connected.addAll(members);
+    List<String> joined =
+        members.stream().filter(cluster.up()::contains).filter(connected::add).toList();
+    if (!joined.isEmpty()) {
+      listener.onMessage(
+          timeMs(), new Event.MembershipChanged(node, joined, List.of(), List.of(), true));
+    }
   }
 
   @Override
@@ -174,6 +192,17 @@ public final class Replay implements Watcher {
   @Override
   public void fencing(SimulatedService service, Effect.FenceNode request) {
     listener.onMessage(timeMs(), request);
+    began(StepLog.task(request.request()), "", request.request().target());
+  }
+
+  @Override
+  public void called(String node, OperationRequest request) {
+    began(StepLog.task(request), request.resource(), node);
+  }
+
+  private void began(String task, String resource, String node) {
+    log.began(task);
+    interruptions.began(task, resource, node);
   }
 
   @Override
@@ -224,8 +253,6 @@ public final class Replay implements Watcher {
   }
 
   private void runSteps(StepSource steps) throws ScenarioException {
-    StepRunner runner =
-        new StepRunner(cluster, scenario, what -> listener.happened(timeMs(), what), this::note);
     int number = 0;
     int line = 1;
     try {
@@ -242,7 +269,7 @@ public final class Replay implements Watcher {
           cluster.virtual().fencer().drainFencedNodes();
         }
         listener.step(timeMs(), number, title(step));
-        run(step, runner);
+        run(step, number);
         view = view();
         checkStep(step, number, view);
         next = steps.next(checkInvariants(view, number));
@@ -262,6 +289,7 @@ public final class Replay implements Watcher {
 
   private void start() {
     View recorded = new View(cluster.virtual().scheduler(cib), cib, startMs / 1000);
+    names.addAll(recorded.cluster());
     List<String> nodes = recorded.onlineNodes();
     listener.step(0, 0, "the cluster starts");
     if (!nodes.isEmpty()) {
@@ -278,21 +306,37 @@ public final class Replay implements Watcher {
     cluster.settle();
   }
 
-  private void run(Step step, StepRunner runner) throws ScenarioException {
+  private void run(Step step, int number) throws ScenarioException {
     long waitMs = 0;
     invariants.begin(step);
-    for (StepAction action : step.actions()) {
-      try {
-        waitMs = Math.max(waitMs, runner.run(action));
-        invariants.actionApplied();
-      } catch (InapplicableStepException e) {
-        throw new ScenarioException(scenario.file() + ":" + step.line() + ": " + e.getMessage(), e);
+    try {
+      for (StepAction action : step.actions()) {
+        if (action instanceof During during) {
+          interruptions.arm(during);
+        }
       }
+      for (StepAction action : step.actions()) {
+        if (!(action instanceof During)) {
+          waitMs = Math.max(waitMs, runner.run(action));
+          invariants.actionApplied();
+        }
+      }
+      cluster.pass(waitMs);
+      interruptions
+          .finish()
+          .map(missed -> new Outcome(step.line(), missed.action() + " begins", "it did not", false))
+          .ifPresent(outcome -> report(number, outcome));
+    } catch (InapplicableStepException e) {
+      throw invalid(step.line(), e);
     }
-    cluster.pass(waitMs);
   }
 
-  private void checkStep(Step step, int number, View view) {
+  private ScenarioException invalid(int line, InapplicableStepException e) {
+    return new ScenarioException(scenario.file() + ":" + line + ": " + e.getMessage(), e);
+  }
+
+  private void checkStep(Step step, int number, View view) throws ScenarioException {
+    names.addAll(view.cluster());
     listener.converged(timeMs(), placements(view));
     for (String violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
@@ -305,6 +349,11 @@ public final class Replay implements Watcher {
     ExpectationChecker checker =
         new ExpectationChecker(actualState(), view, cluster.cib(), log, fenced, cluster.quorate());
     for (Expectation expectation : step.expected()) {
+      try {
+        names.check(expectation);
+      } catch (InapplicableStepException e) {
+        throw invalid(expectation.line(), e);
+      }
       checks++;
       report(number, checker.check(expectation));
     }

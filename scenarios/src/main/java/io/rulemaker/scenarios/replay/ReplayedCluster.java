@@ -64,6 +64,7 @@ final class ReplayedCluster {
   private final Element initial;
   private MemberDocument backup;
   private int decisions;
+  private Runnable afterEachEvent = () -> {};
 
   /** Thrown when the cluster does not converge. The message is a single line for the operator. */
   static final class NotConvergedException extends RuntimeException {
@@ -103,6 +104,17 @@ final class ReplayedCluster {
 
   VirtualCluster virtual() {
     return cluster;
+  }
+
+  /** Sets a task that runs between the events of the simulation. */
+  void afterEachEvent(Runnable task) {
+    afterEachEvent = task;
+  }
+
+  private boolean next(long endMs) {
+    boolean ran = cluster.next(endMs);
+    afterEachEvent.run();
+    return ran;
   }
 
   private Controller.Decider decider(PolicySet policies) {
@@ -208,7 +220,7 @@ final class ReplayedCluster {
     machine.service().ask(new Command.SubmitEvent(new Event.ShutdownRequested(node)), reply -> {});
     settle();
     long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
-    while (machine.serves() && cluster.next(endMs)) {
+    while (machine.serves() && next(endMs)) {
       // Run until the service has left the cluster.
     }
     machine.powerOff("shutdown");
@@ -223,7 +235,7 @@ final class ReplayedCluster {
   void ask(Command command) {
     long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     Reply.State state = state();
-    while (state == null && !up().isEmpty() && cluster.next(endMs)) {
+    while (state == null && !up().isEmpty() && next(endMs)) {
       state = state();
     }
     if (state == null) {
@@ -238,7 +250,7 @@ final class ReplayedCluster {
     Reply[] answer = new Reply[1];
     long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     member.service().ask(command, reply -> answer[0] = reply);
-    while (answer[0] == null && cluster.next(endMs)) {
+    while (answer[0] == null && next(endMs)) {
       // Run until the command has been persisted and answered.
     }
     if (answer[0] instanceof Reply.Refused refused) {
@@ -316,7 +328,7 @@ final class ReplayedCluster {
 
   private void run(long ms, int before, String when) {
     long endMs = cluster.time().nowMs() + ms;
-    while (cluster.next(endMs)) {
+    while (next(endMs)) {
       if (decisions - before > MAX_DECISIONS) {
         throw new NotConvergedException(MAX_DECISIONS + " decisions " + when);
       }

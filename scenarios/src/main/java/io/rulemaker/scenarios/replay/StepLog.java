@@ -6,12 +6,14 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** Collects the completed actions and the decisions' causes and reasons in a scenario step. */
 final class StepLog {
@@ -19,10 +21,39 @@ final class StepLog {
   private final List<ExplainedEffect> reasons = new ArrayList<>();
   private final List<String> causes = new ArrayList<>();
 
+  private final LongSupplier clockMs;
+  private long beganMs;
+  private long firstChangeBeganMs = Long.MAX_VALUE;
+  private long lastChangeEndedMs;
+
+  StepLog(LongSupplier clockMs) {
+    this.clockMs = clockMs;
+  }
+
+  /** Begins a new step. */
   void clear() {
+    beganMs = clockMs.getAsLong();
+    firstChangeBeganMs = Long.MAX_VALUE;
+    lastChangeEndedMs = 0;
     actions.clear();
     reasons.clear();
     causes.clear();
+  }
+
+  /** Returns the ms from the step's start to its first change; the maximum value if it has none. */
+  long firstChangeBeganMs() {
+    return firstChangeBeganMs;
+  }
+
+  /** Returns the ms from the step's start to the end of its last change; 0 if it has none. */
+  long lastChangeEndedMs() {
+    return lastChangeEndedMs;
+  }
+
+  void began(String task) {
+    if (CompletedAction.changes(task)) {
+      firstChangeBeganMs = Math.min(firstChangeBeganMs, clockMs.getAsLong() - beganMs);
+    }
   }
 
   List<CompletedAction> actions() {
@@ -45,12 +76,21 @@ final class StepLog {
 
   CompletedAction add(Event.OperationFinished event) {
     OperationRequest request = event.request();
-    String task = request.probes() ? "probe" : request.task();
+    String task = task(request);
     boolean ok = request.probes() ? isValidProbeResult(event.result()) : isExpected(event);
     String result = describe(event.result());
     return add(
         new CompletedAction(
             task, request.resource(), request.node(), request.intervalMs(), ok, result));
+  }
+
+  /** Returns the name of an operation in scenarios. */
+  static String task(OperationRequest request) {
+    return request.probes() ? "probe" : request.task();
+  }
+
+  static String task(FencingRequest request) {
+    return request.unfences() ? "unfence" : "fence";
   }
 
   private static boolean isValidProbeResult(OperationResult result) {
@@ -76,7 +116,7 @@ final class StepLog {
   }
 
   CompletedAction add(Event.FencingFinished event) {
-    String task = event.request().unfences() ? "unfence" : "fence";
+    String task = task(event.request());
     boolean ok = event.result().succeeded();
     String result = ok ? "OK" : event.result().reason();
     return add(new CompletedAction(task, "", event.request().target(), 0, ok, result));
@@ -84,6 +124,9 @@ final class StepLog {
 
   private CompletedAction add(CompletedAction action) {
     actions.add(action);
+    if (action.changes()) {
+      lastChangeEndedMs = clockMs.getAsLong() - beganMs;
+    }
     return action;
   }
 }

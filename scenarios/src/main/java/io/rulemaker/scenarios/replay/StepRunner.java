@@ -1,6 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
@@ -42,7 +43,11 @@ import java.util.function.Consumer;
 
 /** Applies the actions of a scenario step to the simulated cluster. */
 record StepRunner(
-    ReplayedCluster cluster, Scenario scenario, Consumer<String> happened, Consumer<String> notes) {
+    ReplayedCluster cluster,
+    Scenario scenario,
+    KnownNames names,
+    Consumer<String> happened,
+    Consumer<String> notes) {
   private static final long MARGIN_MS = 1_000;
 
   /**
@@ -123,7 +128,7 @@ record StepRunner(
           throw new InapplicableStepException("node '" + node + "' is already up");
         }
       }
-      happened.accept(String.join(", ", a.nodes()) + " up");
+      happened.accept(named(a.nodes()) + " up");
       cluster.join(a.nodes());
     } else if (action instanceof LeaveNodes a) {
       for (String node : a.nodes()) {
@@ -210,7 +215,7 @@ record StepRunner(
     List<String> all = cluster.allExcept(List.of());
     for (String node : nodes) {
       if (!all.contains(node)) {
-        throw new InapplicableStepException("unknown node '" + node + "'; expected one of " + all);
+        throw new InapplicableStepException(YamlFile.unknown("node", node, all));
       }
     }
     return String.join(", ", nodes);
@@ -227,6 +232,7 @@ record StepRunner(
   }
 
   private void requireUp(String node) throws InapplicableStepException {
+    names.requireNode(node);
     if (!cluster.up().contains(node)) {
       throw new InapplicableStepException(
           "node '" + node + "' is down; the nodes that are up are " + cluster.up());
@@ -235,9 +241,12 @@ record StepRunner(
 
   private boolean applyToActualState(StepAction action) throws InapplicableStepException {
     if (action instanceof Repair a) {
+      names.requireResource(a.resource());
+      names.requireNode(a.node());
       happened.accept((a.resource() == null ? "everything" : a.resource()) + " is repaired");
       actualState().repair(a.resource(), a.node());
     } else if (action instanceof BreakFencing a) {
+      names.requireNodes(a.nodes());
       happened.accept(
           "fencing of "
               + String.join(", ", a.nodes())
@@ -256,6 +265,7 @@ record StepRunner(
       if (a.resource() != null) {
         requireConfigured(a.resource());
       }
+      names.requireNode(a.node());
       cluster.injectEvent(new Event.HistoryCleared(a.resource(), a.node(), a.failuresOnly()));
     } else {
       return false;
@@ -294,6 +304,7 @@ record StepRunner(
 
   private long failOperation(FailOperation a) throws InapplicableStepException {
     requireConfigured(a.resource());
+    names.requireNode(a.node());
     boolean monitor = a.task().equals("monitor");
     // By default a monitor fails once; otherwise it would keep failing until the replay ends.
     int times = monitor && a.times() < 0 ? 1 : a.times();

@@ -109,8 +109,8 @@ final class View {
     return node.standby() || node.standbyOnFail() ? "standby" : "online";
   }
 
-  /** Returns a resource's fail count on a node over all operations: a number or INFINITY. */
-  String failCount(String resource, String nodeName) {
+  /** Returns the total fail count of primitives on a node: a number or INFINITY. */
+  String failCount(List<String> primitives, String nodeName) {
     int sum = 0;
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       if (!nodeName.equals(state.get("uname")) || state.child("transient_attributes") == null) {
@@ -118,7 +118,8 @@ final class View {
       }
       Element attributes = state.child("transient_attributes");
       for (var each : NameValueBlocks.all(attributes, "instance_attributes").entrySet()) {
-        if (each.getKey().startsWith("fail-count-" + resource + "#")) {
+        if (primitives.stream()
+            .anyMatch(id -> each.getKey().startsWith("fail-count-" + id + "#"))) {
           sum = Score.add(sum, Score.parse(each.getValue()).orElse(0));
         }
       }

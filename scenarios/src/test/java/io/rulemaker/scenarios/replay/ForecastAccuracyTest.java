@@ -293,6 +293,7 @@ class ForecastAccuracyTest {
             List.of(),
             List.of(),
             new Scenario.Quorum(votes.twoNode(), votes.waitForAll(), false, null),
+            null,
             Timing.USUAL,
             List.of(),
             List.of(new Step(1, null, actions, List.of()))),

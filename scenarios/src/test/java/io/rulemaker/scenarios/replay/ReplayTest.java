@@ -127,7 +127,8 @@ class ReplayTest {
   @Test
   void rejectsImpossibleStepWithLineNumber() {
     assertRefused("  - node-joined: n1\n", "node 'n1' is already up");
-    assertRefused("  - node-lost: n7\n", "node 'n7' is down; the nodes that are up are [n1, n2]");
+    assertRefused(
+        "  - node-lost: n7\n", "unknown node 'n7' (did you mean 'n1'?); expected one of: n1, n2");
     assertRefused(
         "  - stop: web\n", "resource 'web' is not configured; configured resources: [db]");
     assertRefused(

@@ -1,0 +1,77 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Verifies that the JSON Schema of scenarios agrees with the scenario reader. */
+class ScenarioSchemaTest {
+  private static final Path SCENARIOS = Path.of("../../scenarios");
+
+  private final JsonNode json;
+  private final Schema schema;
+
+  ScenarioSchemaTest() throws IOException {
+    json = new ObjectMapper().readTree(SCENARIOS.resolve("scenario.schema.json").toFile());
+    schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(json);
+  }
+
+  @Test
+  void acceptsAllScenarios() throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(SCENARIOS)) {
+      files = all.filter(file -> file.toString().matches("(?!.*/target/).*\\.yaml")).toList();
+    }
+    assertTrue(files.size() > 20, files.toString());
+    for (Path file : files) {
+      assertEquals(
+          List.of(), schema.validate(Files.readString(file), InputFormat.YAML), file.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          typo: 1                      | /properties
+          steps: [{typo: 1}]           | /$defs/step/properties /$defs/events/properties
+          steps: [{expect: {typo: 1}}] | /$defs/expect/properties
+          invariants: {typo: 1}        | /$defs/invariants/properties
+          """)
+  void hasTheKeysThatTheReaderAccepts(String invalid, String pointers, @TempDir Path directory)
+      throws IOException {
+    String text = "cluster: <cib/>\n" + invalid;
+    assertFalse(schema.validate(text, InputFormat.YAML).isEmpty());
+
+    Path file = Files.writeString(directory.resolve("s.yaml"), text);
+    String error =
+        assertThrows(ScenarioException.class, () -> ScenarioReader.read(file)).getMessage();
+    Set<String> keys = new TreeSet<>();
+    for (String pointer : pointers.split(" ")) {
+      json.at(pointer).fieldNames().forEachRemaining(keys::add);
+    }
+    assertEquals(String.join(", ", keys), error.replaceFirst(".*expected one of: ", ""));
+  }
+}

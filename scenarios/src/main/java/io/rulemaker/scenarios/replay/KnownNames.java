@@ -1,0 +1,89 @@
+package io.rulemaker.scenarios.replay;
+
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.scenarios.ActionPattern;
+import io.rulemaker.scenarios.Expectation;
+import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
+import io.rulemaker.scheduler.model.Cluster;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * The resources and nodes that have existed at any time in a replay. An expectation about any other
+ * name is an error, because it could pass without checking anything.
+ */
+final class KnownNames {
+  private final Set<String> resources = new HashSet<>();
+  private final Set<String> nodes = new HashSet<>();
+
+  void addAll(Cluster cluster) {
+    cluster.nodes.forEach(node -> nodes.add(node.name));
+    cluster.resources.stream()
+        .flatMap(top -> top.subtree().stream())
+        .forEach(
+            resource -> {
+              resources.add(resource.id);
+              resources.add(InstanceIds.stripInstanceNumber(resource.id));
+            });
+  }
+
+  void check(Expectation expectation) throws InapplicableStepException {
+    if (expectation instanceof Expectation.Placement e) {
+      requireResource(e.resource());
+      requireNodes(e.nodes());
+    } else if (expectation instanceof Expectation.NodeState e) {
+      requireNode(e.node());
+    } else if (expectation instanceof Expectation.Fenced e) {
+      requireNodes(e.nodes());
+    } else if (expectation instanceof Expectation.Done e) {
+      check(e.pattern());
+    } else if (expectation instanceof Expectation.NotDone e) {
+      check(e.pattern());
+    } else if (expectation instanceof Expectation.Order e) {
+      for (ActionPattern pattern : e.patterns()) {
+        check(pattern);
+      }
+    } else if (expectation instanceof Expectation.Because e && !nodes.contains(e.subject())) {
+      requireResource(e.subject());
+    } else if (expectation instanceof Expectation.FailCount e) {
+      requireResource(e.resource());
+      requireNode(e.node());
+    } else if (expectation instanceof Expectation.Flagged e) {
+      requireResource(e.resource());
+    }
+  }
+
+  void check(ActionPattern pattern) throws InapplicableStepException {
+    if (!pattern.resource().equals(ActionPattern.ANY)) {
+      requireResource(pattern.resource());
+    }
+    if (!pattern.node().equals(ActionPattern.ANY)) {
+      requireNode(pattern.node());
+    }
+  }
+
+  /** Throws unless the resource is known or null. */
+  void requireResource(String id) throws InapplicableStepException {
+    require("resource", id, resources);
+  }
+
+  /** Throws unless the node is known or null. */
+  void requireNode(String name) throws InapplicableStepException {
+    require("node", name, nodes);
+  }
+
+  void requireNodes(Collection<String> names) throws InapplicableStepException {
+    for (String name : names) {
+      requireNode(name);
+    }
+  }
+
+  private static void require(String kind, String name, Set<String> known)
+      throws InapplicableStepException {
+    if (name != null && !known.contains(name)) {
+      throw new InapplicableStepException(YamlFile.unknown(kind, name, known));
+    }
+  }
+}

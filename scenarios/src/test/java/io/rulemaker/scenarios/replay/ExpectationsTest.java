@@ -1,0 +1,120 @@
+package io.rulemaker.scenarios.replay;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.ScenarioReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Verifies that every expectation can fail, and that no misspelled name goes unnoticed. */
+class ExpectationsTest {
+  private static final String CLUSTER =
+      """
+      cluster: |
+        node 1: n1
+        node 2: n2
+        node 3: n3
+        primitive ipmi stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
+        primitive vip ocf:heartbeat:Dummy op monitor interval=10s
+        primitive web ocf:heartbeat:Dummy op monitor interval=10s
+        group shop vip web
+        location first shop 20: n1
+        location second shop 10: n2
+        location later shop rule 50: #uname eq n3 and date gt 2030-05-01
+      """;
+
+  @TempDir Path directory;
+
+  private ReplayResult run(String rest) throws IOException, ScenarioException {
+    Path file = Files.writeString(directory.resolve("s.yaml"), CLUSTER + rest);
+    return Replay.run(ScenarioReader.read(file), new ReplayListener() {});
+  }
+
+  private ReplayResult runStep(String step) throws IOException, ScenarioException {
+    return run("steps: [{" + step + "}]\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          expect: {stopped: shpo}                     | unknown resource 'shpo' (did you mean 'shop'?)
+          expect: {promoted: {dbs: []}}               | unknown resource 'dbs'
+          expect: {running: {shop: n9}}               | unknown node 'n9'
+          expect: {not-done: stop shpo}               | unknown resource 'shpo'
+          expect: {not-done: stop shop on n9}         | unknown node 'n9'
+          expect: {not-done: fence n9}                | unknown node 'n9'
+          expect: {not-done: stpo shop}               | unknown action 'stpo' (did you mean 'stop'?)
+          expect: {not-done: stop shop at n1}         | invalid action 'stop shop at n1'
+          expect: {fail-count: {wbe: {n1: 0}}}        | unknown resource 'wbe'
+          expect: {fail-count: {web: {n9: 0}}}        | unknown node 'n9'
+          expect: {because: {web: ''}}                | 'web' has no text
+          expect: {order: []}                         | 'order' is empty
+          wait: 1s, expect: {running: {}}             | 'expect' checks nothing
+          repair: wbe                                 | unknown resource 'wbe'
+          fencing-fails: n9                           | unknown node 'n9'
+          node-joined: n9                             | unknown node 'n9'
+          operation-fails: {resource: web, operation: stop, node: n9} | unknown node 'n9'
+          during: {action: start wbe, node-lost: n1}  | unknown resource 'wbe'
+          during: {node-lost: n1}                     | specify an action and an event
+          standby: n1, during: {action: stop web, node-lost: n9}      | unknown node 'n9'
+          """)
+  void rejectsStepThatChecksOrChangesNothing(String step, String message) {
+    String error = assertThrows(ScenarioException.class, () -> runStep(step)).getMessage();
+    assertTrue(error.contains("s.yaml:12: ") && error.contains(message), error);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "standby: n1, expect: {not-done: stop shop}",
+        "stop: web, expect: {stopped: shop}",
+        "service-fails: web, expect: {fail-count: {shop: {n1: 0}}}",
+        "standby: n1, expect: {order: [start vip, start shop]}",
+        "wait: 1s, expect: {nothing-moved: false}",
+        "node-lost: n1, expect: {within: 5s}",
+        "node-lost: n1, expect: {not-before: 5s}",
+        "wait: 1s, during: {action: start web, node-lost: n2}",
+      })
+  void failsUnmetExpectation(String step) throws Exception {
+    assertEquals(1, runStep(step).failures().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "standby: n1, expect: {order: [stop shop on n1, start shop on n2], nothing-moved: false}",
+        "service-fails: web, expect: {fail-count: {shop: {n1: 1}}, not-before: 5s, within: 15s}",
+        "standby: n1, during: {action: start web on n2, node-lost: n2},"
+            + " expect: {fenced: n2, running: {shop: n3}, not-done: start web on n2}",
+        "node-lost: n1, during: {action: fence n1, standby: n2}, expect: {running: {shop: n3}}",
+      })
+  void passesMetExpectation(String step) throws Exception {
+    assertEquals(List.of(), runStep(step).failures());
+  }
+
+  @Test
+  void beginsAtStartDate() throws Exception {
+    String steps =
+        """
+        start: 2030-04-30T23:58Z
+        steps:
+          - expect: {running: {shop: n1}}
+          - wait: 5min
+            expect: {running: {shop: n3}, not-before: 110s, within: 130s}
+        """;
+    assertEquals(List.of(), run(steps).failures());
+  }
+}
