@@ -358,6 +358,8 @@
           <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
+            <!-- The test JVMs of all modules share the policies that they compile. -->
+            <rulemaker.policy.cache>${maven.multiModuleProjectDirectory}/target/policy-cache</rulemaker.policy.cache>
           </systemPropertyVariables>
           <!-- This order happens to start the slowest classes first. -->
           <runOrder>reversealphabetical</runOrder>

@@ -2,11 +2,14 @@ package io.rulemaker.rules;
 
 import static java.util.Collections.disjoint;
 
-import io.rulemaker.rules.language.CompiledPolicy;
+import io.rulemaker.rules.check.PolicyChecker;
+import io.rulemaker.rules.check.PolicySummary;
+import io.rulemaker.rules.compiler.BuiltInSources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A change that a user policy file makes to the built-in rules: it replaces, disables or adds one
@@ -15,7 +18,37 @@ import java.util.Set;
  * @param file the user policy file
  * @param change the affected rule and the kind of change
  */
-public record BuiltInChange(String file, CompiledPolicy.Change change) {
+public record BuiltInChange(String file, Change change) {
+
+  /**
+   * The affected rule and the kind of change.
+   *
+   * @param rule the rule name
+   * @param line the line at which the rule begins
+   * @param on false if the rule is disabled
+   * @param replaces whether a built-in rule of that name exists
+   * @param endangers whether the rule is annotated with {@code EndangersData}
+   * @param concludes the types that the rule concludes
+   */
+  public record Change(
+      String rule,
+      int line,
+      boolean on,
+      boolean replaces,
+      boolean endangers,
+      Set<String> concludes) {}
+
+  static BuiltInChange of(String file, PolicySummary.Rule rule) {
+    return new BuiltInChange(
+        file,
+        new Change(
+            rule.name(),
+            rule.line(),
+            rule.enabled(),
+            rule.replacesBuiltIn(),
+            rule.endangersData(),
+            Set.copyOf(rule.concludes())));
+  }
 
   /** Returns a one-line description for the operator. */
   @Override
@@ -30,7 +63,7 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
    * disabled, and a change that affects data protection must be annotated with {@code
    * EndangersData}.
    */
-  static List<String> problems(CompiledPolicy policy) {
+  static List<String> problems(String file, PolicySummary policy) {
     if (!policy.overridesBuiltIn()) {
       return List.of();
     }
@@ -38,15 +71,19 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
     if (phase.isEmpty()) {
       return List.of(
           "%s:1: package '%s' has no built-in rules; list them with 'rulemaker policy rules'"
-              .formatted(policy.file(), policy.packageName()));
+              .formatted(file, policy.packageName()));
     }
-    String text = BuiltInTexts.ofPackage(policy.packageName());
+    String text = BuiltInSources.ofPackage(policy.packageName());
     List<BuiltInTexts.Rule> rules = BuiltInTexts.rules(text);
     Set<String> protectedTypes =
-        CompiledPolicy.concluded(text, name -> rules.contains(new BuiltInTexts.Rule(name, true)));
+        PolicyChecker.summarizeBuiltIn(text).rules().stream()
+            .filter(rule -> rule.annotations().contains("ProtectsData"))
+            .flatMap(rule -> rule.concludes().stream())
+            .collect(Collectors.toSet());
     List<String> problems = new ArrayList<>();
-    for (CompiledPolicy.Change change : policy.changes()) {
-      String prefix = policy.file() + ":" + change.line() + ": rule '" + change.rule() + "' ";
+    for (PolicySummary.Rule rule : policy.rules()) {
+      Change change = of(file, rule).change();
+      String prefix = file + ":" + change.line() + ": rule '" + change.rule() + "' ";
       problem(change, phase.get(), rules, protectedTypes)
           .ifPresent(problem -> problems.add(prefix + problem));
     }
@@ -54,10 +91,7 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
   }
 
   private static Optional<String> problem(
-      CompiledPolicy.Change change,
-      Phase phase,
-      List<BuiltInTexts.Rule> rules,
-      Set<String> protectedTypes) {
+      Change change, Phase phase, List<BuiltInTexts.Rule> rules, Set<String> protectedTypes) {
     if (phase == Phase.CONTROL) {
       return Optional.of("counts votes or failures and cannot be overridden; remove it");
     }

@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.compiler.BuiltInSources;
 import io.rulemaker.rules.fact.Subject;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.drools.model.Model;
-import org.drools.model.impl.ModelImpl;
 import org.drools.modelcompiler.KieBaseBuilder;
 import org.kie.api.KieBase;
 
@@ -144,8 +144,7 @@ final class BuiltInRules {
       return reduced.get(phase);
     }
     return isOverridden(phase)
-        ? overridden.computeIfAbsent(
-            phase, each -> KieBaseBuilder.createKieBaseFromModel(model(each, overrides)))
+        ? overridden.computeIfAbsent(phase, each -> overrides.withOverrides(each).build())
         : UNMODIFIED.computeIfAbsent(phase, BuiltInRules::load);
   }
 
@@ -154,22 +153,9 @@ final class BuiltInRules {
     return KieBaseBuilder.createKieBaseFromModel(models(phase));
   }
 
-  /** Returns the built-in rules of a phase, with user rules replacing those of the same name. */
-  static ModelImpl model(Phase phase, UserPolicies overrides) {
-    ModelImpl merged = new ModelImpl(phase.packageName());
-    for (Model model : models(phase)) {
-      model.getTypeMetaDatas().forEach(merged::addTypeMetaData);
-      model.getRules().stream()
-          .filter(rule -> !overrides.changes(phase).containsKey(rule.getName()))
-          .forEach(merged::addRule);
-    }
-    overrides.overridingRules(phase).forEach(merged::addRule);
-    return merged;
-  }
-
   /** Returns the models that the build compiled from the policies of a phase. */
-  private static List<Model> models(Phase phase) {
-    return BuiltInTexts.read(MODEL_INDEX)
+  static List<Model> models(Phase phase) {
+    return BuiltInSources.read(MODEL_INDEX)
         .lines()
         .filter(name -> name.startsWith(phase.packageName() + "."))
         .map(BuiltInRules::instantiate)

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /**
  * Reuses the rule engine session of the user policies across decisions, so that only added, removed
@@ -17,10 +16,6 @@ import java.util.regex.Pattern;
  * change cannot be applied incrementally, the session is replaced. Not thread-safe.
  */
 public final class IncrementalEvaluator {
-  /** Statements whose effect is not undone when the facts that caused them are removed. */
-  private static final Pattern IRREVERSIBLE =
-      Pattern.compile("\\b(?:insert|insertAsync|modify|update|delete|retract)\\s*\\(");
-
   private final UserPolicies policies;
   private final Supplier<PolicySession> sessions;
   private final UnaryOperator<List<Object>> factOrder;
@@ -57,8 +52,7 @@ public final class IncrementalEvaluator {
     this.factOrder = factOrder;
     this.policies = policies;
     this.sessions = sessions;
-    this.reversible =
-        policies.sources().stream().noneMatch(source -> IRREVERSIBLE.matcher(source.text()).find());
+    this.reversible = policies.isIncremental();
   }
 
   /**

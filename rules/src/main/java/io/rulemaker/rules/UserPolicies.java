@@ -1,112 +1,121 @@
 package io.rulemaker.rules;
 
-import io.rulemaker.rules.language.CompiledPolicy;
-import io.rulemaker.rules.language.EvaluationBudget;
-import io.rulemaker.rules.language.RecursionDetector;
-import io.rulemaker.rules.language.RuleFailure;
+import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.PolicySetChecker;
+import io.rulemaker.rules.check.PolicySummary;
+import io.rulemaker.rules.compiler.KnowledgeBaseBuilder;
+import io.rulemaker.rules.compiler.LoadedPolicy;
+import io.rulemaker.rules.compiler.PolicyArtifact;
+import io.rulemaker.rules.compiler.PolicyCompiler;
+import io.rulemaker.rules.compiler.PolicyCompilers;
+import io.rulemaker.rules.runtime.RuleProfiler;
 import io.rulemaker.rules.safety.SplitBrainRisk;
+import io.rulemaker.rules.sandbox.EvaluationBudget;
+import io.rulemaker.rules.sandbox.RuleFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.drools.model.impl.ModelImpl;
-import org.drools.modelcompiler.KieBaseBuilder;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.kie.api.KieBase;
 import org.kie.api.definition.rule.Rule;
 
 /**
- * Policies written by an operator in the language of {@link io.rulemaker.rules.language}. They are
- * validated when loaded and run in sessions separate from the built-in policies. Immutable and
- * thread-safe; the knowledge base is built on first use.
+ * Policies written by an operator, which run in sessions separate from the built-in policies or
+ * override rules of those. Immutable and thread-safe. The code of a policy is loaded only when a
+ * session is opened.
  */
 public final class UserPolicies {
-  /** The rules that supplement, rather than override, the built-in ones. */
-  private final Map<org.drools.model.Rule, Derivation> supplementary = new LinkedHashMap<>();
-
-  private final Map<Phase, List<org.drools.model.Rule>> overriding = new EnumMap<>(Phase.class);
-  private final Map<Phase, Map<String, BuiltInChange>> changes = new EnumMap<>(Phase.class);
-  private final Map<String, Derivation> derivations = new HashMap<>();
-  private final Map<Derivation, Integer> lines = new HashMap<>();
-
-  private final List<CompiledPolicy> policies;
   private final List<PolicySource> sources;
+  private final List<LoadedPolicy> policies;
 
-  private final boolean needsStatusPass;
-  private final Set<Derivation> endangering = new HashSet<>();
+  /** All rules, including disabled ones, in file order. */
+  private final Map<Derivation, PolicySummary.Rule> rules = new LinkedHashMap<>();
+
+  /** The enabled rules that supplement, rather than override, the built-in ones. */
+  private final Set<Derivation> supplementary = new HashSet<>();
+
+  private final Map<Phase, Map<String, BuiltInChange>> changes = new EnumMap<>(Phase.class);
   private final Set<Derivation> placementDependent = new HashSet<>();
+  private final boolean needsStatusPass;
   private final Map<Class<? extends Record>, Boolean> matched = new ConcurrentHashMap<>();
   private KieBase base;
 
-  private UserPolicies(Collection<PolicySource> sources, List<CompiledPolicy> policies) {
+  private UserPolicies(Collection<PolicySource> sources, List<LoadedPolicy> policies) {
     this.policies = policies;
     this.sources = List.copyOf(sources);
-    policies.forEach(this::add);
-    this.needsStatusPass = CompiledPolicy.needsStatusPass(policies);
+    policies.forEach(policy -> policy.summary().rules().forEach(rule -> add(policy, rule)));
+    this.needsStatusPass = policies.stream().anyMatch(policy -> policy.summary().needsStatusPass());
   }
 
-  private void add(CompiledPolicy policy) {
-    for (Map.Entry<org.drools.model.Rule, String> entry : policy.rules().entrySet()) {
-      org.drools.model.Rule rule = entry.getKey();
-      Derivation derivation = new Derivation(policy.file(), entry.getValue());
-      if (policy.overridesBuiltIn()) {
-        overriding.computeIfAbsent(phase(policy), phase -> new ArrayList<>()).add(rule);
-      } else {
-        supplementary.put(rule, derivation);
-      }
-      derivations.put(rule.getPackage() + "/" + rule.getName(), derivation);
-    }
-    for (CompiledPolicy.Change change : policy.changes()) {
+  private void add(LoadedPolicy policy, PolicySummary.Rule rule) {
+    Derivation derivation = new Derivation(policy.file(), rule.name());
+    rules.put(derivation, rule);
+    if (policy.summary().overridesBuiltIn()) {
+      Phase phase = Phase.ofPackage(policy.summary().packageName()).orElseThrow();
       changes
-          .computeIfAbsent(phase(policy), phase -> new TreeMap<>())
-          .put(change.rule(), new BuiltInChange(policy.file(), change));
+          .computeIfAbsent(phase, unused -> new TreeMap<>())
+          .put(rule.name(), BuiltInChange.of(policy.file(), rule));
+    } else if (rule.enabled()) {
+      supplementary.add(derivation);
+      if (rule.placementDependent()) {
+        placementDependent.add(derivation);
+      }
     }
-    policy.endangeringRules().forEach(name -> endangering.add(new Derivation(policy.file(), name)));
-    policy.lines().forEach((name, line) -> lines.put(new Derivation(policy.file(), name), line));
-    policy
-        .placementDependentRules()
-        .forEach(name -> placementDependent.add(new Derivation(policy.file(), name)));
-  }
-
-  private static Phase phase(CompiledPolicy policy) {
-    return Phase.ofPackage(policy.packageName()).orElseThrow();
   }
 
   /**
-   * Validates and compiles policies without running them.
+   * Validates and compiles policies without running them, using the {@link PolicyCompilers#current
+   * compiler of this process}.
    *
    * @throws PolicyException listing every problem as {@code file:line: problem; remedy}
    */
   public static UserPolicies compile(Collection<PolicySource> sources) throws PolicyException {
+    List<PolicySource> files = List.copyOf(sources);
+    List<PolicyArtifact> artifacts = artifacts(files);
     List<String> problems = new ArrayList<>();
-    List<CompiledPolicy> policies = new ArrayList<>();
-    Map<String, String> known = new HashMap<>();
-    for (PolicySource source : sources) {
-      CompiledPolicy policy =
-          CompiledPolicy.of(source.file(), source.text(), BuiltInTexts::ofPackage);
-      problems.addAll(policy.problems());
-      problems.addAll(policy.findDuplicateNames(known));
-      policies.add(policy);
+    List<LoadedPolicy> policies = new ArrayList<>();
+    Map<String, PolicySummary> summaries = new LinkedHashMap<>();
+    for (int i = 0; i < files.size(); i++) {
+      String file = files.get(i).file();
+      PolicyArtifact artifact = artifacts.get(i);
+      artifact.problems().forEach(problem -> problems.add(problem.in(file)));
+      if (summaries.containsKey(file)) {
+        problems.add(file + ":1: a policy of this name is already defined; specify each file once");
+      } else if (artifact.problems().isEmpty()) {
+        policies.add(new LoadedPolicy(file, artifact));
+        summaries.put(file, artifact.summary());
+      }
     }
+    problems.addAll(PolicySetChecker.problems(summaries));
     if (problems.isEmpty()) {
-      problems.addAll(RecursionDetector.problems(policies));
-    }
-    if (problems.isEmpty()) {
-      policies.forEach(policy -> problems.addAll(BuiltInChange.problems(policy)));
+      summaries.forEach((file, summary) -> problems.addAll(BuiltInChange.problems(file, summary)));
     }
     if (!problems.isEmpty()) {
       throw new PolicyException(problems);
     }
-    return new UserPolicies(sources, policies);
+    return new UserPolicies(files, policies);
+  }
+
+  private static List<PolicyArtifact> artifacts(List<PolicySource> files) throws PolicyException {
+    try {
+      return PolicyCompilers.current().compile(files.stream().map(PolicySource::text).toList());
+    } catch (PolicyCompiler.Unavailable e) {
+      // The message names no file, because no policy is at fault.
+      throw new PolicyException(List.of(e.getMessage()));
+    }
   }
 
   /**
@@ -136,29 +145,48 @@ public final class UserPolicies {
         budget.run(rules);
       } catch (RuleFailure e) {
         throw new PolicyFailure(e.file(), e.line(), e.rule(), e.getMessage(), e.getCause());
+      } finally {
+        RuleProfiler.at(null);
       }
     };
   }
 
   private synchronized KieBase base() {
     if (base == null) {
-      ModelImpl model =
-          matchConclusions() ? BuiltInRules.model(Phase.PLACE, this) : new ModelImpl("user");
-      supplementary.keySet().forEach(model::addRule);
-      base = KieBaseBuilder.createKieBaseFromModel(model);
+      KnowledgeBaseBuilder builder =
+          matchConclusions() ? withOverrides(Phase.PLACE) : new KnowledgeBaseBuilder();
+      policies.stream()
+          .filter(policy -> !policy.summary().overridesBuiltIn())
+          .forEach(policy -> builder.add(policy, rule -> true));
+      base = builder.build();
     }
     return base;
   }
 
-  /** Returns the file (or built-in package) and declared name of a rule. */
-  private Derivation derivation(Rule rule) {
-    String key = rule.getPackageName() + "/" + rule.getName();
-    return derivations.getOrDefault(key, Derivation.ofBuiltIn(rule));
+  /** Returns the built-in rules of a phase, with user rules replacing those of the same name. */
+  KnowledgeBaseBuilder withOverrides(Phase phase) {
+    Set<String> changed = changes(phase).keySet();
+    KnowledgeBaseBuilder builder = new KnowledgeBaseBuilder();
+    BuiltInRules.models(phase)
+        .forEach(model -> builder.add(model, name -> !changed.contains(name)));
+    overriding(phase).forEach(policy -> builder.add(policy, rule -> changed.contains(rule.name())));
+    return builder;
   }
 
-  /** Returns the rules that replace or extend the built-in ones of a phase. */
-  List<org.drools.model.Rule> overridingRules(Phase phase) {
-    return overriding.getOrDefault(phase, List.of());
+  private Stream<LoadedPolicy> overriding(Phase phase) {
+    return policies.stream()
+        .filter(each -> each.summary().packageName().equals(phase.packageName()));
+  }
+
+  /** Returns the file (or built-in package) and name of a rule. */
+  private Derivation derivation(Rule rule) {
+    for (LoadedPolicy policy : policies) {
+      Optional<PolicySummary.Rule> own = policy.rule(rule.getPackageName(), rule.getName());
+      if (own.isPresent()) {
+        return new Derivation(policy.file(), own.get().name());
+      }
+    }
+    return Derivation.ofBuiltIn(rule);
   }
 
   /** Returns the overrides of the built-in rules of a phase, keyed by rule name. */
@@ -176,13 +204,7 @@ public final class UserPolicies {
     UserPolicies fewer = new UserPolicies(sources, policies);
     fewer.changes.values().forEach(each -> each.values().retainAll(kept));
     fewer.changes.values().removeIf(Map::isEmpty);
-    fewer.overriding.forEach(
-        (phase, rules) -> rules.removeIf(rule -> !fewer.changes(phase).containsKey(nameOf(rule))));
     return fewer;
-  }
-
-  private String nameOf(org.drools.model.Rule rule) {
-    return derivations.get(rule.getPackage() + "/" + rule.getName()).rule();
   }
 
   /** Returns whether these policies override built-in rules. */
@@ -192,12 +214,12 @@ public final class UserPolicies {
 
   /** Returns whether a rule belongs to these policies. */
   boolean has(Derivation rule) {
-    return derivations.containsValue(rule);
+    return rules.containsKey(rule) && rules.get(rule).enabled();
   }
 
   /** Returns whether a rule belongs to these policies and does not override a built-in rule. */
   boolean isSupplementary(Derivation rule) {
-    return supplementary.containsValue(rule);
+    return supplementary.contains(rule);
   }
 
   public List<PolicySource> sources() {
@@ -206,7 +228,7 @@ public final class UserPolicies {
 
   /** Returns warnings about valid but suspicious rules, as {@code file:line: problem; remedy}. */
   public List<String> warnings() {
-    return policies.stream().flatMap(policy -> policy.warnings().stream()).toList();
+    return messages(policy -> policy.artifact().warnings());
   }
 
   /**
@@ -217,8 +239,21 @@ public final class UserPolicies {
    * @param resources the ids of the cluster's resources
    */
   public List<String> unknownNames(Collection<String> nodes, Collection<String> resources) {
-    Map<String, Collection<String>> known = Map.of("node", nodes, "resource", resources);
-    return policies.stream().flatMap(policy -> policy.unknownNames(known).stream()).toList();
+    return messages(policy -> policy.summary().unknownNames(nodes, resources));
+  }
+
+  private List<String> messages(Function<LoadedPolicy, List<Diagnostic>> diagnostics) {
+    return policies.stream()
+        .flatMap(policy -> diagnostics.apply(policy).stream().map(each -> each.in(policy.file())))
+        .toList();
+  }
+
+  /**
+   * Returns whether a session can be reused for later facts. If not, a rule's conclusions can
+   * depend on the earlier facts of the session, for example because it modifies a fact.
+   */
+  boolean isIncremental() {
+    return policies.stream().allMatch(policy -> policy.artifact().program().incremental());
   }
 
   /**
@@ -243,7 +278,7 @@ public final class UserPolicies {
    * run together with the built-in placement rules.
    */
   public boolean matchConclusions() {
-    return policies.stream().anyMatch(CompiledPolicy::matchesOnPlacement);
+    return policies.stream().anyMatch(policy -> policy.summary().matchesOnPlacement());
   }
 
   /**
@@ -257,15 +292,13 @@ public final class UserPolicies {
 
   /** Returns whether an override of the built-in rules of a phase matches facts of a type. */
   boolean match(Phase phase, Class<? extends Record> fact) {
-    return match(fact)
-        && policies.stream()
-            .anyMatch(
-                policy -> policy.packageName().equals(phase.packageName()) && policy.matches(fact));
+    return match(fact) && overriding(phase).anyMatch(policy -> policy.matches(fact));
   }
 
   /** Describes each rule that is annotated with {@code EndangersData}, in one line. */
   public List<String> unsafeRules() {
-    return endangering.stream()
+    return rules.keySet().stream()
+        .filter(rule -> rules.get(rule).endangersData())
         .map(rule -> "rule \"%s\" (%s:%s)".formatted(rule.rule(), rule.policy(), line(rule)))
         .sorted()
         .toList();
@@ -277,18 +310,18 @@ public final class UserPolicies {
    * @throws PolicyFailure if the rule is not annotated with {@code EndangersData}
    */
   public void requireEndangersData(Derivation rule, SplitBrainRisk risk) {
-    if (has(rule) && !endangering.contains(rule)) {
+    if (has(rule) && !rules.get(rule).endangersData()) {
       throw new PolicyFailure(rule.policy(), line(rule), rule.rule(), " " + risk.problem(), null);
     }
   }
 
   public Set<Derivation> rules() {
-    return new HashSet<>(derivations.values());
+    return rules.keySet().stream().filter(this::has).collect(Collectors.toSet());
   }
 
   /** Returns the line where a rule begins; 1 if it is not in these policies. */
   public int line(Derivation rule) {
-    return lines.getOrDefault(rule, 1);
+    return rules.containsKey(rule) ? rules.get(rule).line() : 1;
   }
 
   public int size() {

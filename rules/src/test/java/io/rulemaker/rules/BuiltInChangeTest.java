@@ -55,7 +55,7 @@ class BuiltInChangeTest {
    * override.
    */
   static String reworded(String text) {
-    return text.replaceAll("(?m)^when$", "when ;");
+    return text.replaceAll("(?m)^then$", "then ;");
   }
 
   /**
@@ -244,7 +244,7 @@ class BuiltInChangeTest {
   static Stream<String> invalidOverrides() {
     return Stream.of(
         "package io.rulemaker.policies.place; rule \"no such rule\" enabled false when then end",
-        "package io.rulemaker.policies.place; rule \"x\" @Other when then end",
+        "package io.rulemaker.policies.place; rule \"x\" @EndangerData when then end",
         "package io.rulemaker.policies.nowhere; import io.rulemaker.rules.place.*;"
             + " rule \"x\" when then insertLogical( LossPolicy.STOP ); end");
   }

@@ -4,15 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.rules.observe.QuorumPosture;
-import io.rulemaker.rules.observe.QuorumSetting;
+import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.rules.fact.Quorum;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class UserPoliciesTest {
-  private static final String HEAD = "package my.site;\nimport io.rulemaker.rules.observe.*;\n";
+  private static final String HEAD =
+      "package my.site;\nimport io.rulemaker.rules.fact.*; import io.rulemaker.rules.demand.*;\n";
 
   private static PolicyException rejection(String drl) {
     return assertThrows(
@@ -28,28 +29,24 @@ class UserPoliciesTest {
                 new PolicySource(
                     "site.drl",
                     HEAD
-                        + "rule \"freeze at night\" when QuorumSetting() then\n"
-                        + "insertLogical( new QuorumPosture( \"freeze\" ) );\nend\n")));
-    Conclusions conclusions =
-        PolicySet.builtIn()
-            .with(user)
-            .deriveUser(List.of(new QuorumSetting("stop", true, true, true)));
-    QuorumPosture posture = conclusions.only(QuorumPosture.class).orElseThrow();
-    assertEquals("freeze", posture.policy());
-    assertEquals(new Derivation("site.drl", "freeze at night"), conclusions.derivationOf(posture));
+                        + "rule \"freeze at night\" when Quorum() then\n"
+                        + "insertLogical( new QuorumDemand( \"freeze\" ) );\nend\n")));
+    Conclusions conclusions = PolicySet.builtIn().with(user).deriveUser(List.of(new Quorum(false)));
+    QuorumDemand demand = conclusions.only(QuorumDemand.class).orElseThrow();
+    assertEquals("freeze", demand.policy());
+    assertEquals(new Derivation("site.drl", "freeze at night"), conclusions.derivationOf(demand));
   }
 
   @Test
   void rejectsUnknownFieldWithFileAndLine() {
-    PolicyException e =
-        rejection(HEAD + "rule \"r\"\nwhen\n  QuorumSetting( colour == 1 )\nthen\nend\n");
+    PolicyException e = rejection(HEAD + "rule \"r\"\nwhen\n  Quorum( colour == 1 )\nthen\nend\n");
     assertTrue(e.getMessage().startsWith("site.drl:"), e.getMessage());
     assertTrue(e.getMessage().contains("colour"), e.getMessage());
   }
 
   @Test
   void rejectsSyntaxErrorWithFileAndLine() {
-    PolicyException e = rejection(HEAD + "rule \"r\"\nwhen\n  QuorumSetting(\nthen\nend\n");
+    PolicyException e = rejection(HEAD + "rule \"r\"\nwhen\n  Quorum(\nthen\nend\n");
     assertTrue(e.problems().get(0).matches("site\\.drl:\\d+: .*"), e.getMessage());
   }
 
@@ -68,9 +65,8 @@ class UserPoliciesTest {
 
   @Test
   void rejectsCallToSystemClass() {
-    PolicyException e =
-        rejection(HEAD + "rule \"r\" when QuorumSetting() then\nSystem.exit( 1 );\nend\n");
-    assertTrue(e.getMessage().startsWith("site.drl:4: 'System'"), e.getMessage());
+    PolicyException e = rejection(HEAD + "rule \"r\" when Quorum() then\nSystem.exit( 1 );\nend\n");
+    assertTrue(e.getMessage().startsWith("site.drl:4: 'java.lang.System'"), e.getMessage());
   }
 
   @Test
@@ -83,7 +79,7 @@ class UserPoliciesTest {
                         "site.drl",
                         HEAD
                             + "// System.exit is not called\n"
-                            + "rule \"the System of java.io.File\" when QuorumSetting() then end")))
+                            + "rule \"the System of java.io.File\" when Quorum() then end")))
             .size());
   }
 
@@ -142,7 +138,7 @@ ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == 
 
   @Test
   void rejectsDuplicateRule() {
-    String drl = HEAD + "rule \"r\" when QuorumSetting() then end";
+    String drl = HEAD + "rule \"r\" when Quorum() then end";
     PolicyException e =
         assertThrows(
             PolicyException.class,

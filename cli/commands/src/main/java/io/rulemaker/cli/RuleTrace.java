@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.language.RuleProfiler;
+import io.rulemaker.rules.runtime.RuleProfiler;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;

@@ -67,9 +67,13 @@ public final class EvaluationBudget {
     try {
       rules.run();
     } catch (RuntimeException | StackOverflowError e) {
-      // The engine wraps the exceptions of rules, and calls declared types outside of any rule.
-      if (failure == null && !failIfCausedByLimit(e)) {
-        throw e;
+      // The engine wraps the exceptions of rules, and calls declared types and accumulate functions
+      // outside of any rule. The rule that ran last is the one that is being evaluated.
+      if (failure == null) {
+        if (site == null) {
+          throw e;
+        }
+        fail(site, problem(e));
       }
     } finally {
       Meter.chargeTo(outer);
@@ -80,14 +84,15 @@ public final class EvaluationBudget {
     }
   }
 
-  private boolean failIfCausedByLimit(Throwable thrown) {
-    for (Throwable cause = thrown; cause != null && site != null; cause = cause.getCause()) {
+  private static String problem(Throwable thrown) {
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof EvaluationException) {
-        fail(site, cause.getMessage());
-        return true;
+        return cause.getMessage();
       }
     }
-    return false;
+    return "evaluation failed with "
+        + Messages.abbreviate(thrown.toString())
+        + "; correct the rule";
   }
 
   /** Charges the following work of this thread to a rule. */

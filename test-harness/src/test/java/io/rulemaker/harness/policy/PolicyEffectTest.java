@@ -111,7 +111,7 @@ class PolicyEffectTest {
     int rules = 0;
     for (Map.Entry<String, String> file : BuiltInTexts.all().entrySet()) {
       if (!file.getKey().startsWith("control/")) {
-        String changed = file.getValue().replaceAll("(?m)^when$", "when ;");
+        String changed = file.getValue().replaceAll("(?m)^then$", "then ;");
         rules += BuiltInTexts.rules(changed).size();
         copies.add(
             new PolicySource(file.getKey(), changed.replace("@ProtectsData", "@EndangersData")));

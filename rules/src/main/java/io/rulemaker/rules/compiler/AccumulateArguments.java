@@ -1,0 +1,90 @@
+package io.rulemaker.rules.compiler;
+
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.expr.MethodCallExpr;
+import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.ParsedPolicy;
+import io.rulemaker.rules.check.ParsedPolicy.Code;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.drools.drl.ast.descr.AccumulateDescr;
+import org.drools.drl.ast.descr.BaseDescr;
+import org.drools.drl.ast.descr.ExprConstraintDescr;
+import org.drools.drl.ast.descr.GroupByDescr;
+import org.drools.drl.ast.descr.PatternDescr;
+import org.drools.mvel.parser.ast.expr.DrlxExpression;
+
+/** Brings the arguments of accumulate functions into a form that Drools evaluates correctly. */
+final class AccumulateArguments {
+  private static final Pattern FIELD_BINDING =
+      Pattern.compile("([\\w$]+)\\s*:\\s*(\\w+)\\s*(?:[<>=!].*)?", Pattern.DOTALL);
+  private static final Pattern STRING_OR_NAME =
+      Pattern.compile("\"(?:[^\"\\\\]|\\\\.)*+\"|\\.?[\\w$]+");
+
+  private AccumulateArguments() {}
+
+  /** Replaces an argument with the given text, or with an equivalent one. */
+  static void adapt(AccumulateDescr accumulate, Code argument, String text) throws Rejection {
+    Expression value = ((DrlxExpression) argument.tree()).getExpr();
+    boolean parses =
+        value instanceof MethodCallExpr call && call.getNameAsString().equals("number");
+    boolean computed = parses || value.isBinaryExpr() || value.isUnaryExpr();
+    boolean several = accumulate.getFunctions().size() > 1 || accumulate instanceof GroupByDescr;
+    for (var function : accumulate.getFunctions()) {
+      List<String> arguments = Arrays.asList(function.getParams());
+      if (arguments.contains(argument.text())) {
+        // Drools accepts a function call only within an arithmetic expression.
+        String expression = parses ? text + " + 0" : text;
+        // With several results, it evaluates an expression on the fact instead of its variables.
+        Collections.replaceAll(
+            arguments,
+            argument.text(),
+            computed && several ? bind(accumulate, text, ParsedPolicy.line(value)) : expression);
+      }
+    }
+  }
+
+  /** Moves an expression to the last pattern that it uses, and returns its new variable. */
+  private static String bind(AccumulateDescr accumulate, String expression, int line)
+      throws Rejection {
+    List<PatternDescr> patterns = new ArrayList<>(Conditions.find(accumulate, PatternDescr.class));
+    String variable = "$$argument" + Conditions.find(accumulate, BaseDescr.class).size();
+    Collections.reverse(patterns);
+    for (PatternDescr pattern : patterns) {
+      Map<String, String> fields = fieldsByVariable(pattern);
+      String inlined =
+          STRING_OR_NAME
+              .matcher(expression)
+              .replaceAll(
+                  name ->
+                      Matcher.quoteReplacement(fields.getOrDefault(name.group(), name.group())));
+      if (!inlined.equals(expression)) {
+        pattern.addConstraint(new ExprConstraintDescr(variable + " : (" + inlined + ")"));
+        return variable;
+      }
+    }
+    throw new Rejection(
+        new Diagnostic(
+            line,
+            "an accumulate with several functions cannot compute this argument; bind the value in"
+                + " the pattern, as in $x : ( count * 2 )"));
+  }
+
+  private static Map<String, String> fieldsByVariable(PatternDescr pattern) {
+    Map<String, String> fields = new HashMap<>();
+    fields.put(pattern.getIdentifier(), "this");
+    for (BaseDescr constraint : pattern.getDescrs()) {
+      Matcher binding = FIELD_BINDING.matcher(constraint.getText());
+      if (binding.matches()) {
+        fields.put(binding.group(1), binding.group(2));
+      }
+    }
+    return fields;
+  }
+}

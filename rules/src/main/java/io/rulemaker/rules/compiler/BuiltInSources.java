@@ -1,0 +1,43 @@
+package io.rulemaker.rules.compiler;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reads the resources that the build generates from the built-in policies. */
+public final class BuiltInSources {
+  private static final String DIRECTORY = "/META-INF/policies/";
+
+  private BuiltInSources() {}
+
+  /** Returns the text of each file, keyed by a name such as {@code place/stickiness.drl}. */
+  public static SortedMap<String, String> all() {
+    SortedMap<String, String> texts = new TreeMap<>();
+    read(DIRECTORY + "files").lines().forEach(file -> texts.put(file, read(DIRECTORY + file)));
+    return texts;
+  }
+
+  /** Returns the concatenated text of all files in a package; empty if there are none. */
+  public static String ofPackage(String name) {
+    return all().values().stream()
+        .filter(text -> text.startsWith("package " + name + ";"))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Reads a resource, which must exist. */
+  public static String read(String resource) {
+    try (InputStream in = BuiltInSources.class.getResourceAsStream(resource)) {
+      if (in == null) {
+        throw new IllegalStateException(
+            "Missing resource '" + resource + "'; build the rules module with Maven");
+      }
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,241 @@
+package io.rulemaker.rules.compiler;
+
+import static org.drools.mvel.parser.printer.PrintUtil.printNode;
+
+import com.github.javaparser.ast.expr.Expression;
+import com.github.javaparser.ast.stmt.BlockStmt;
+import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.ImpliedFacts;
+import io.rulemaker.rules.check.ParsedPolicy;
+import io.rulemaker.rules.check.ParsedPolicy.Code;
+import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.runtime.Comparisons;
+import io.rulemaker.rules.runtime.Numbers;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.drools.drl.ast.descr.AccumulateDescr;
+import org.drools.drl.ast.descr.BaseDescr;
+import org.drools.drl.ast.descr.EvalDescr;
+import org.drools.drl.ast.descr.ExprConstraintDescr;
+import org.drools.drl.ast.descr.ForallDescr;
+import org.drools.drl.ast.descr.FromDescr;
+import org.drools.drl.ast.descr.FunctionImportDescr;
+import org.drools.drl.ast.descr.ImportDescr;
+import org.drools.drl.ast.descr.PackageDescr;
+import org.drools.drl.ast.descr.PatternDescr;
+import org.drools.drl.ast.descr.RuleDescr;
+import org.drools.drl.ast.descr.WindowDeclarationDescr;
+import org.drools.mvel.parser.ast.expr.DrlNameExpr;
+import org.drools.mvel.parser.ast.expr.DrlxExpression;
+
+/**
+ * Edits the syntax tree of a policy before Drools compiles it. It adds the implicit imports, makes
+ * comparisons of numeric strings numeric, and hides implied facts from patterns that count.
+ */
+final class DrlAdapter {
+  private static final String VOCABULARY = "io.rulemaker.rules.";
+
+  private static final List<Class<?>> IMPLICIT_TYPES =
+      List.of(List.class, Set.class, Map.class, Arrays.class);
+
+  private static final List<String> IMPLICIT_FUNCTIONS =
+      List.of(
+          Numbers.class.getName() + ".number",
+          Comparisons.class.getName() + ".compareNumerically",
+          Comparisons.class.getName() + ".isMissingNumber",
+          Comparisons.class.getName() + ".matchesPattern",
+          Comparisons.class.getName() + ".differsFromPattern",
+          Comparisons.class.getName() + ".partsAsList");
+
+  private final PackageDescr policy;
+  private final Set<String> parsedVariables = new HashSet<>();
+
+  private DrlAdapter(PackageDescr policy) {
+    this.policy = policy;
+  }
+
+  /** Edits the descriptor of a policy in place, and moves it to the given Java package. */
+  static void adapt(ParsedPolicy parsed, String packageName) throws Rejection {
+    DrlAdapter adapter = new DrlAdapter(parsed.descriptor());
+    adapter.checkWindows();
+    adapter.relocate(packageName);
+    adapter.addImports();
+    adapter.hideImpliedFacts();
+    for (Code code : parsed.code()) {
+      adapter.rewriteComparisons(code);
+      addSemicolons(code);
+    }
+    Conditions.find(parsed.descriptor(), ForallDescr.class).forEach(DrlAdapter::holdIfEmpty);
+  }
+
+  /** Escapes a rule name, which Drools copies into a Java string literal as it is. */
+  static String escape(String name) {
+    return name.replace("\\", "\\\\").replace("\"", "\\\"");
+  }
+
+  private void relocate(String packageName) {
+    policy.setName(packageName);
+    Stream.of(policy.getRules(), policy.getFunctions())
+        .flatMap(List::stream)
+        .forEach(element -> element.setNamespace(packageName));
+    for (RuleDescr rule : policy.getRules()) {
+      rule.setName(escape(rule.getName()));
+      rule.setParentName(rule.hasParent() ? escape(rule.getParentName()) : null);
+    }
+    // A rule must not cancel the matches of another file.
+    policy.getRules().stream()
+        .map(rule -> rule.getAttributes().get("activation-group"))
+        .filter(Objects::nonNull)
+        .forEach(group -> group.setValue(packageName + "." + group.getValue()));
+  }
+
+  private void checkWindows() throws Rejection {
+    for (WindowDeclarationDescr window : policy.getWindowDeclarations()) {
+      if (!policy.getTypeDeclarations().isEmpty() && !isDeclared(window.getPattern())) {
+        throw new Rejection(
+            new Diagnostic(
+                window.getLine(),
+                "Drools cannot compile 'declare window' in a file that declares types; write 'over"
+                    + " window:time( … )' after the pattern instead"));
+      }
+    }
+  }
+
+  private void addImports() {
+    if (policy.getImports().stream().anyMatch(each -> each.getTarget().equals(VOCABULARY + "*"))) {
+      policy.getImports().removeIf(each -> each.getTarget().equals(VOCABULARY + "*"));
+      Stream.of("fact", "place", "demand", "event")
+          .forEach(part -> policy.addImport(new ImportDescr(VOCABULARY + part + ".*")));
+    }
+    for (Class<?> type : IMPLICIT_TYPES) {
+      if (policy.getClassAndEnumDeclarationDescrs().stream()
+          .noneMatch(declared -> declared.getTypeName().equals(type.getSimpleName()))) {
+        policy.addImport(new ImportDescr(type.getName()));
+      }
+    }
+    for (String function : IMPLICIT_FUNCTIONS) {
+      if (policy.getFunctions().stream().noneMatch(own -> function.endsWith("." + own.getName()))) {
+        FunctionImportDescr implicit = new FunctionImportDescr();
+        implicit.setTarget(function);
+        policy.addFunctionImport(implicit);
+      }
+    }
+  }
+
+  private void hideImpliedFacts() {
+    List<PatternDescr> patterns = new ArrayList<>(Conditions.find(policy, PatternDescr.class));
+    // In a forall with one pattern, a constraint would be a requirement instead of a filter.
+    Conditions.find(policy, ForallDescr.class).stream()
+        .filter(ForallDescr::isSinglePattern)
+        .forEach(forall -> patterns.removeIf(pattern -> pattern == forall.getDescrs().get(0)));
+    patterns.removeIf(pattern -> pattern.getSource() instanceof FromDescr || isDeclared(pattern));
+    for (PatternDescr pattern : patterns) {
+      List<String> constraints = pattern.getDescrs().stream().map(BaseDescr::getText).toList();
+      ImpliedFacts.restrictions(Vocabulary.simpleName(pattern.getObjectType()), constraints)
+          .forEach(text -> pattern.addConstraint(constraint(text, pattern)));
+    }
+  }
+
+  /**
+   * Makes a {@code forall} true if no fact matches its first pattern. Drools optimizes the idiom
+   * {@code this == $first} into a form that is false then, but not the reversed comparison.
+   */
+  private static void holdIfEmpty(ForallDescr forall) {
+    if (!forall.isSinglePattern()
+        && forall.getSelfJoinConstraint() instanceof ExprConstraintDescr join) {
+      join.setExpression(forall.getBasePattern().getIdentifier() + " == this");
+    }
+  }
+
+  private boolean isDeclared(PatternDescr pattern) {
+    return policy.getTypeDeclarations().stream()
+        .anyMatch(type -> type.getTypeName().equals(pattern.getObjectType()));
+  }
+
+  private void rewriteComparisons(Code code) throws Rejection {
+    if (!(code.tree() instanceof DrlxExpression tree)) {
+      return;
+    }
+    if (tree.getBind() != null
+        && ComparisonRewriter.parsesNumber(ComparisonRewriter.boundOperand(tree.getExpr()))) {
+      parsedVariables.add(tree.getBind().asString());
+    }
+    Optional<String> rewritten = ComparisonRewriter.rewrite(tree.getExpr(), parsedVariables);
+    if (code.owner() instanceof ExprConstraintDescr constraint) {
+      if (rewritten.isPresent() || isArithmetic(tree.getExpr())) {
+        replace(constraint, tree, rewritten.orElseGet(() -> printNode(tree.getExpr())));
+      }
+    } else if (code.owner() instanceof EvalDescr eval) {
+      rewritten.ifPresent(eval::setContent);
+    } else if (code.owner() instanceof AccumulateDescr accumulate) {
+      AccumulateArguments.adapt(accumulate, code, rewritten.orElse(code.text()));
+    }
+  }
+
+  private static boolean isArithmetic(Expression expression) {
+    return expression.isBinaryExpr() && ComparisonRewriter.boundOperand(expression) == expression;
+  }
+
+  @SuppressWarnings("unchecked")
+  private void replace(ExprConstraintDescr constraint, DrlxExpression tree, String text)
+      throws Rejection {
+    if (tree.getBind() == null) {
+      constraint.setExpression(text);
+      return;
+    }
+    Expression bound = ComparisonRewriter.boundOperand(tree.getExpr());
+    if (isArithmetic(bound)
+        && bound.findAll(DrlNameExpr.class).stream()
+            .anyMatch(name -> name.getNameAsString().startsWith("$"))) {
+      throw new Rejection(
+          new Diagnostic(
+              constraint.getLine(),
+              "Drools cannot compute a binding from other variables; bind the field, and compute"
+                  + " the value where you use it"));
+    }
+    String value =
+        ComparisonRewriter.rewrite(bound, parsedVariables).orElseGet(() -> printNode(bound));
+    // Without parentheses, Drools binds only the first operand of an arithmetic expression.
+    constraint.setExpression(
+        tree.getBind() + " : " + (isArithmetic(bound) ? "(" + value + ")" : value));
+    if (bound != tree.getExpr()) {
+      for (PatternDescr pattern : Conditions.find(policy, PatternDescr.class)) {
+        List<BaseDescr> siblings = (List<BaseDescr>) pattern.getDescrs();
+        if (siblings.contains(constraint)) {
+          siblings.add(siblings.indexOf(constraint) + 1, constraint(text, constraint));
+        }
+      }
+    }
+  }
+
+  /** Lets the statements of a consequence end without a semicolon. */
+  private static void addSemicolons(Code code) {
+    if (code.owner() instanceof RuleDescr rule
+        && code.text().equals(rule.getConsequence())
+        && code.tree() instanceof BlockStmt block) {
+      StringBuilder text = new StringBuilder(code.text());
+      for (int i = block.getStatements().size() - 1; i >= 0; i--) {
+        int end = ParsedPolicy.span(block.getStatement(i)).end();
+        if (block.getStatement(i).isExpressionStmt()
+            && !text.substring(0, end).stripTrailing().endsWith(";")
+            && !text.substring(end).stripLeading().startsWith(";")) {
+          text.insert(end, ';');
+        }
+      }
+      rule.setConsequence(text.toString());
+    }
+  }
+
+  private static ExprConstraintDescr constraint(String text, BaseDescr location) {
+    ExprConstraintDescr constraint = new ExprConstraintDescr(text);
+    constraint.copyLocation(location);
+    return constraint;
+  }
+}

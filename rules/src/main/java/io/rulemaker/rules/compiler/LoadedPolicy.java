@@ -1,0 +1,65 @@
+package io.rulemaker.rules.compiler;
+
+import io.rulemaker.rules.check.PolicySummary;
+import io.rulemaker.rules.fact.DecisionTime;
+import io.rulemaker.rules.sandbox.SandboxClassLoader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.drools.model.Model;
+
+/**
+ * A valid artifact under the name of its file. Its classes are loaded on first use, by a class
+ * loader of their own. Thread-safe.
+ */
+public final class LoadedPolicy {
+  private final String file;
+  private final PolicyArtifact artifact;
+  private final Map<String, PolicySummary.Rule> byDeclaredName = new HashMap<>();
+  private Model model;
+
+  /** Wraps an artifact that has no problems. */
+  public LoadedPolicy(String file, PolicyArtifact artifact) {
+    this.file = file;
+    this.artifact = artifact;
+    summary().enabledRules().forEach(rule -> byDeclaredName.put(rule.declaredName(), rule));
+  }
+
+  public String file() {
+    return file;
+  }
+
+  public PolicyArtifact artifact() {
+    return artifact;
+  }
+
+  public PolicySummary summary() {
+    return artifact.summary();
+  }
+
+  /** Returns whether any enabled rule matches facts of the given type. */
+  public boolean matches(Class<?> fact) {
+    return summary().matches(fact) || (fact == DecisionTime.class && artifact.program().hasDates());
+  }
+
+  /** Returns the enabled rule that Drools knows by this package and name, if it is in this file. */
+  public Optional<PolicySummary.Rule> rule(String packageName, String name) {
+    return packageName.equals(artifact.program().packageName())
+        ? Optional.ofNullable(byDeclaredName.get(name))
+        : Optional.empty();
+  }
+
+  synchronized Model model() {
+    if (model == null) {
+      String name = artifact.program().packageName() + "." + ModelGenerator.MODEL_CLASS;
+      try {
+        ClassLoader loader = new SandboxClassLoader(file, artifact.program().classes());
+        model = (Model) loader.loadClass(name).getConstructor().newInstance();
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(
+            "Cannot load the compiled policy " + file, e.getCause() == null ? e : e.getCause());
+      }
+    }
+    return model;
+  }
+}

@@ -1,0 +1,87 @@
+package io.rulemaker.rules.compiler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DiskCacheTest {
+  @TempDir Path parent;
+
+  /** The texts of each call of the compiler. */
+  private final List<List<String>> calls = new ArrayList<>();
+
+  /** Compiles with a new cache object, as another process would, and checks the result. */
+  private void compile(String... texts) {
+    PolicyCompiler compiler =
+        missing -> {
+          calls.add(missing);
+          return artifacts(missing);
+        };
+    assertEquals(
+        artifacts(List.of(texts)),
+        new DiskCache(parent.resolve("cache"), compiler).compile(List.of(texts)));
+  }
+
+  private static List<PolicyArtifact> artifacts(List<String> texts) {
+    return texts.stream().map(text -> PolicyArtifact.rejected(1, text)).toList();
+  }
+
+  @Test
+  void compilesOnlyNewTextsInOneCall() {
+    compile("a");
+    compile("b", "a", "c", "b");
+    compile("c", "a");
+    assertEquals(List.of(List.of("a"), List.of("b", "c")), calls);
+  }
+
+  @Test
+  void compilesAgainIfEntryIsDamaged() throws IOException {
+    compile("a");
+    try (Stream<Path> entries = Files.list(parent.resolve("cache"))) {
+      Path entry = entries.findFirst().orElseThrow();
+      byte[] bytes = Files.readAllBytes(entry);
+      bytes[new String(bytes, "ISO-8859-1").lastIndexOf('a')] = 'b';
+      Files.write(entry, bytes);
+    }
+    compile("a");
+    compile("a");
+    assertEquals(2, calls.size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cache", "."})
+  void ignoresDirectoryThatOthersCanModify(String writable) throws IOException {
+    compile("a");
+    Files.setPosixFilePermissions(
+        parent.resolve(writable), PosixFilePermissions.fromString("rwxrwxrwx"));
+    compile("a");
+    assertEquals(2, calls.size());
+  }
+
+  @Test
+  void worksWithoutUsableDirectory() throws IOException {
+    Files.writeString(parent.resolve("cache"), "");
+    compile("a");
+  }
+
+  @Test
+  void rejectsEveryTruncatedArtifact() {
+    byte[] bytes = PolicyArtifact.rejected(1, "problem").toBytes();
+    for (int length = 0; length < bytes.length; length++) {
+      byte[] truncated = Arrays.copyOf(bytes, length);
+      assertThrows(IOException.class, () -> PolicyArtifact.fromBytes(truncated));
+    }
+  }
+}

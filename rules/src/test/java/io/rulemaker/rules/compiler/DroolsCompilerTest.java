@@ -1,0 +1,184 @@
+package io.rulemaker.rules.compiler;
+
+import static io.rulemaker.rules.compiler.Examples.cluster;
+import static io.rulemaker.rules.compiler.Examples.compile;
+import static io.rulemaker.rules.compiler.Examples.policy;
+import static io.rulemaker.rules.compiler.Examples.result;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.rules.IncrementalEvaluator;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.compiler.Examples.Example;
+import io.rulemaker.rules.fact.Running;
+import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.rules.place.Stickiness;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests what the compiler adds to Drools. */
+class DroolsCompilerTest {
+
+  static List<Example> additions() throws IOException {
+    return Examples.read("additions.txt");
+  }
+
+  @ParameterizedTest
+  @MethodSource("additions")
+  void givesExpectedResult(Example example) throws PolicyException {
+    assertEquals(example.expected(), result(example.drl()), example.name());
+  }
+
+  static List<Example> moreAdditions() throws IOException {
+    return Examples.read("more-additions.txt");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("moreAdditions")
+  void givesExpectedResultInRarerCases(Example example) throws PolicyException {
+    givesExpectedResult(example);
+  }
+
+  @Test
+  void convertsComputedScoresAndSkipsMissingOnes() throws PolicyException {
+    String rules =
+        """
+        rule "r" when NodeAttribute( $n : node, $free : value ) FailCount( $c : count == 3 ) then
+            insertLogical( new Stickiness( "a", $n, number( $free ) / 4, "fraction" ) );
+            insertLogical( new Stickiness( "a", "n1", -1000 * $c * 1000000, "overflow" ) );
+        end
+        """;
+    assertEquals(
+        List.of(-1_000_000, 2, 7),
+        compile(policy(rules)).deriveUser(cluster()).of(Stickiness.class).stream()
+            .map(Stickiness::score)
+            .distinct()
+            .sorted()
+            .toList());
+  }
+
+  @Test
+  void keepsDeclarationsPrivateToTheirFile() throws PolicyException {
+    String template =
+        """
+        declare Mark node : String @key end
+        function String label() { return "%1$s"; }
+        query chosen( String $x ) ClusterNode( name == $x, name == "%1$s" ) end
+        rule "mark %1$s" when ClusterNode( $n : name ) chosen( $n ; ) then
+            insertLogical( new Mark( $n ) );
+        end
+        rule "ban %1$s" activation-group "g" when Mark( $n : node ) then ban( $n, label() ); end
+        """;
+    assertEquals(
+        "n1=n1 n2=n2", result(policy(template.formatted("n1")), policy(template.formatted("n2"))));
+  }
+
+  @Test
+  void rulesSeeConclusionsOfOtherFiles() throws PolicyException {
+    String other =
+        "rule \"b\" when Running( $n : node ) then"
+            + " insertLogical( new LeaveAlone( \"b\", $n ) ); end";
+    assertEquals("n1", result(policy("LeaveAlone( $n : source )"), policy(other)));
+  }
+
+  @Test
+  void forgetsFactsThatWereInsertedForAnEarlierDecision() throws PolicyException {
+    String rules =
+        """
+        declare Seen node : String end
+        rule "see" when Running( $n : node ) then insert( new Seen( $n ) ); end
+        rule "r" when Seen( $n : node ) then ban( $n, "" ); end
+        """;
+    IncrementalEvaluator evaluator = compile(policy(rules)).newUserEvaluator();
+    List<Object> facts = cluster();
+    assertEquals("n1", Examples.format(evaluator.derive(facts).of(NodeBan.class)));
+    facts.removeIf(Running.class::isInstance);
+    assertEquals("", Examples.format(evaluator.derive(facts).of(NodeBan.class)));
+  }
+
+  @Test
+  void reportsFailedConstraintWithItsLineAndFact() throws PolicyException {
+    assertEquals(
+        "1.drl:4: rule 'r', fact 'NodeAttribute n2 free=7.5G': division by zero; check the divisor"
+            + " in an earlier condition",
+        failure("ClusterNode()\nNodeAttribute( $n : node,\n1 / ( value.length() - 4 ) > 0 )"));
+  }
+
+  @Test
+  void reportsFailedStatementWithItsLineAndFact() throws PolicyException {
+    String rules =
+        """
+        function int parse( String text ) { return Integer.parseInt( text ); }
+        rule "r" when NodeAttribute( $n : node, $free : value ) then
+            ban( $n, "" );
+            ban( $n, "" + parse( $free ) );
+        end
+        """;
+    assertEquals(
+        "1.drl:5: rule 'r', fact 'NodeAttribute n2 free=7.5G': '7.5G' is not a valid number of"
+            + " this type; use number( … ), which never fails",
+        failure(rules));
+  }
+
+  @Test
+  void attributesFailureWithinDroolsToItsRule() throws PolicyException {
+    String message =
+        failure(
+            "ClusterNode( $n : name ) accumulate( NodeAttribute( $v : value ); variance( $v ) )");
+    assertTrue(message.startsWith("1.drl:2: rule 'r': "), message);
+  }
+
+  private static String failure(String example) throws PolicyException {
+    PolicySet policies = compile(policy(example));
+    return assertThrows(PolicyFailure.class, () -> policies.deriveUser(cluster())).getMessage();
+  }
+
+  @Test
+  void reportsErrorOfJavaCompilerAtPolicyLine() {
+    String rules =
+        """
+        rule "r" when Running( $n : node ) then
+            ban( $n, "" );
+            int weight;
+            ban( $n, "" + weight );
+        end
+        """;
+    String problem = problem(rules);
+    assertTrue(problem.startsWith("1.drl:5: cannot compile: The local variable weight"), problem);
+  }
+
+  @Test
+  void reportsErrorOfDroolsAtItsRule() {
+    String rules =
+        """
+        rule "valid" when Running( $n : node ) then ban( $n, "" ); end
+
+        rule "r" when Running( $n := node ) then ban( $n, "" ); end
+        """;
+    String problem = problem(rules);
+    assertTrue(problem.startsWith("1.drl:4: "), problem);
+  }
+
+  private static String problem(String example) {
+    return assertThrows(PolicyException.class, () -> compile(policy(example))).getMessage();
+  }
+
+  @Test
+  void compilesExamplePoliciesWithoutWarnings() throws PolicyException {
+    for (PolicySource source :
+        PolicySource.read(List.of(Path.of("../docs/examples"), Path.of("../scenarios/policies")))) {
+      assertEquals(List.of(), UserPolicies.compile(List.of(source)).warnings());
+    }
+  }
+}
