@@ -86,6 +86,7 @@ public final class SimulationRun {
             START_MS,
             clusterRandom,
             trace);
+    cluster.setDeciderFactory(MirroredDecider::new);
     if (options.percent(20)) {
       cluster.network().useBrokers();
     }

@@ -1,0 +1,40 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.ElementDecoder;
+import io.rulemaker.cib.ElementEncoder;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+
+/**
+ * Decides on a copy of the CIB that receives only changes, as a worker process does, and checks
+ * that the copy is exact. It would become stale if a leader put an element into two documents.
+ */
+final class MirroredDecider implements Controller.Decider {
+  private final ElementEncoder encoder = new ElementEncoder();
+  private final ElementDecoder decoder = new ElementDecoder();
+  private final SchedulerSession session;
+
+  MirroredDecider(PolicySet policies) {
+    this.session = new SchedulerSession(new Scheduler(policies));
+  }
+
+  @Override
+  public Decision decide(ClusterSnapshot snapshot) {
+    try {
+      Element copy = decoder.decode(encoder.encode(snapshot.cib()));
+      if (!copy.contentEquals(snapshot.cib())) {
+        throw new InvariantViolation("the worker's copy of the CIB differs from the leader's CIB");
+      }
+      return session.decide(new ClusterSnapshot(copy, snapshot.now()));
+    } catch (CibException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
