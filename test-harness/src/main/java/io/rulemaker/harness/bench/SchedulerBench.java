@@ -18,7 +18,6 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,6 +50,8 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
   /** The distance between the indexes of the resources that fail in consecutive runs. */
   private static final int FAILURE_STRIDE = 37;
 
+  private static final LongSupplier THREAD_CPU =
+      ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
   private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
 
   /** The size and initial state of a generated cluster. */
@@ -143,7 +145,8 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
 
   /**
    * Measures decisions in this JVM after warm-up: from scratch and, for running clusters,
-   * incrementally after one failed monitor.
+   * incrementally after one failed monitor. The latter is also measured through a worker process,
+   * where the CPU time covers all threads of both processes.
    */
   public void warm(List<Size> sizes, PolicySet policies) throws CibException {
     out.printf(
@@ -159,29 +162,45 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
       SchemaUpgrade.upgrade(cib, notice -> {});
       ClusterSnapshot snapshot = new ClusterSnapshot(cib, NOW);
       if (size.elements() + (long) size.nodes() * size.resources() < STREAMING_THRESHOLD) {
-        printWarmRow(size, "from scratch", run -> {}, () -> scheduler.schedule(snapshot));
+        printWarmRow(
+            size, "from scratch", THREAD_CPU, run -> {}, () -> scheduler.schedule(snapshot));
       } else {
         // Stream the graph: one probe per resource and node is too much to keep in memory.
         printWarmRow(
             size,
             "graph not kept",
+            THREAD_CPU,
             run -> {},
             () -> scheduler.decide(scheduler.observe(snapshot), ScoreListener.NONE, synapse -> {}));
       }
       if (size.running()) {
         SchedulerSession session = new SchedulerSession(scheduler);
-        session.decide(snapshot);
-        printWarmRow(
-            size,
-            "one failed monitor",
-            run -> {
-              ScaleClusters.passMonitor(cib, failed(run - 1, size));
-              session.decide(snapshot);
-              ScaleClusters.failMonitor(cib, failed(run, size));
-            },
-            () -> session.decide(snapshot));
+        printEventRow(size, "one failed monitor", cib, THREAD_CPU, () -> session.decide(snapshot));
+        try (WorkerDecisions worker = new WorkerDecisions(policies.sources())) {
+          printEventRow(
+              size,
+              "the same in a worker",
+              cib,
+              WorkerDecisions::cpuNanos,
+              () -> worker.decide(snapshot));
+        }
       }
     }
+  }
+
+  /** Measures the decision after one monitor has failed, and leaves the CIB healthy. */
+  private void printEventRow(
+      Size size, String name, Element cib, LongSupplier cpuNanos, Runnable decision) {
+    int[] last = {0};
+    IntConsumer failNext =
+        run -> {
+          ScaleClusters.passMonitor(cib, last[0]);
+          decision.run();
+          last[0] = failed(run, size);
+          ScaleClusters.failMonitor(cib, last[0]);
+        };
+    printWarmRow(size, name, cpuNanos, failNext, decision);
+    ScaleClusters.passMonitor(cib, last[0]);
   }
 
   private static int failed(int run, Size size) {
@@ -193,23 +212,23 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
    *
    * @param before the untimed setup before each run, given the run number
    */
-  private void printWarmRow(Size size, String name, IntConsumer before, Runnable decision) {
-    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long warmUpEnd = threads.getCurrentThreadCpuTime() + (long) (1e9 * WARM_UP_SECONDS);
+  private void printWarmRow(
+      Size size, String name, LongSupplier cpuNanos, IntConsumer before, Runnable decision) {
+    long warmUpEnd = cpuNanos.getAsLong() + (long) (1e9 * WARM_UP_SECONDS);
     int run = 0;
     do {
       before.accept(run++);
       decision.run();
-    } while (threads.getCurrentThreadCpuTime() < warmUpEnd);
+    } while (cpuNanos.getAsLong() < warmUpEnd);
     double[] wall = new double[runs];
     double[] cpu = new double[runs];
     for (int i = 0; i < runs; i++) {
       before.accept(run++);
-      long cpuStart = threads.getCurrentThreadCpuTime();
+      long cpuStart = cpuNanos.getAsLong();
       long start = System.nanoTime();
       decision.run();
       wall[i] = (System.nanoTime() - start) / 1e6;
-      cpu[i] = (threads.getCurrentThreadCpuTime() - cpuStart) / 1e6;
+      cpu[i] = (cpuNanos.getAsLong() - cpuStart) / 1e6;
     }
     out.printf(Locale.ROOT, "%-18s %-20s %9.1f %9.1f%n", size, name, median(wall), median(cpu));
     out.flush();
