@@ -39,6 +39,8 @@ public enum WorkerKind {
         new ConfinedJvm(WorkerMain.class, heapMb)
             .wrapper("setsid", "sh", "-c", WRAPPER.formatted(niceness, policy))
             .niceness(niceness - DECISIONS.niceness);
+    // Relocating the class data archive would give each process a private copy of 30 MB.
+    jvm.options("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
     // Keep the resident worker's heap small; save the compilation time of the short-lived ones.
     return this == DECISIONS
         ? jvm.options("-Xms16m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30")
