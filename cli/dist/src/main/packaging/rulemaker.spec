@@ -4,7 +4,7 @@ Release: 1
 Summary: Cluster resource manager with rule-based policies
 License: not stated
 AutoReqProv: no
-Requires: bash coreutils grep
+Requires: bash coreutils grep util-linux
 Recommends: resource-agents fence-agents
 %global debug_package %{nil}
 %global _binary_payload w6.gzdio
