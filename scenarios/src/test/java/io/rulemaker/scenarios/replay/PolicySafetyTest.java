@@ -72,6 +72,34 @@ class PolicySafetyTest {
   }
 
   @Test
+  void disabledFileKeepsItsPromotionBans() throws Exception {
+    String rules =
+        """
+        rule "veto" when ConfiguredResource( id == "one-clone" )
+        then insertLogical( new PromotionVeto( "one-clone", "" ) ); end
+        rule "ban" when ClusterNode( $n : name, name != "n3" )
+        then insertLogical( new LocationScore( "two-clone", $n, -1000000, RoleFilter.PROMOTED, "" ) ); end
+        rule "weight" when NodeAttribute( $n : node, name == "weight", $v : value )
+        then insertLogical( new LocationScore( "db", $n, 100 / Integer.parseInt( $v ), "" ) ); end
+        """;
+    List<String> cluster =
+        List.of(
+            NO_FENCING,
+            "primitive one ocf:pacemaker:Stateful",
+            "clone one-clone one meta promotable=true",
+            "primitive two ocf:pacemaker:Stateful",
+            "clone two-clone two meta promotable=true");
+    String steps =
+        """
+        - expect: {promoted: {two: n3}}
+        - attribute: {node: n2, name: weight, value: 0}
+          standby: n3
+          expect: {not-done: [promote one, promote two], running: {one: [n1, n2], two: [n1, n2]}}
+        """;
+    assertContains(replay("site", rules, cluster, steps), "1 policy DISABLED");
+  }
+
+  @Test
   void conflictAboutQuorumWithoutFencingStopsResources() throws Exception {
     String rules =
         """

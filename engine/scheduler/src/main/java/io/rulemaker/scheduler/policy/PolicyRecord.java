@@ -1,11 +1,7 @@
 package io.rulemaker.scheduler.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySource;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -63,10 +59,10 @@ public record PolicyRecord(
     List<DisabledPolicy> disabled = new ArrayList<>();
     for (String[] parts : readFields(cib, DISABLED, 4)) {
       boolean local = Boolean.parseBoolean(parts[2]);
-      disabled.add(new DisabledPolicy(decode(parts[0]), parts[1], local, parts[3]));
+      disabled.add(new DisabledPolicy(EscapedNames.decode(parts[0]), parts[1], local, parts[3]));
     }
     Map<String, String> bans = new HashMap<>();
-    readFields(cib, BANS, 2).forEach(parts -> bans.put(decode(parts[0]), parts[1]));
+    readFields(cib, BANS, 2).forEach(parts -> bans.put(EscapedNames.decode(parts[0]), parts[1]));
     SortedMap<String, String> unusableBy = new TreeMap<>();
     cib.forEachAttribute(
         (name, value) -> {
@@ -93,15 +89,6 @@ public record PolicyRecord(
     return values;
   }
 
-  /** Decodes a URL-encoded name. A malformed name is returned unchanged. */
-  static String decode(String name) {
-    try {
-      return URLDecoder.decode(name, UTF_8);
-    } catch (IllegalArgumentException e) {
-      return name;
-    }
-  }
-
   /** Replaces the record in a CIB root. */
   public void writeTo(Element cib) {
     write(
@@ -121,7 +108,7 @@ public record PolicyRecord(
   }
 
   private static String fields(String file, String... others) {
-    return URLEncoder.encode(file, UTF_8) + " " + String.join(" ", others);
+    return EscapedNames.encode(file) + " " + String.join(" ", others);
   }
 
   private static void write(Element cib, String prefix, List<String> values) {

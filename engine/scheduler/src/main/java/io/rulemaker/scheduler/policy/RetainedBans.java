@@ -1,7 +1,5 @@
 package io.rulemaker.scheduler.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySource;
@@ -11,7 +9,7 @@ import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.RoleFilter;
 import io.rulemaker.scheduler.model.Cluster;
-import java.net.URLEncoder;
+import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -28,7 +26,7 @@ import java.util.stream.Collectors;
  * ban is a {@link NodeBan}, a {@link PromotionVeto} or a {@link LocationScore} of -INFINITY.
  *
  * <p>The bans of a file are stored as groups that are separated by spaces. A group has the form
- * {@code KIND:RESOURCE,...:NODE,...}. Names are URL-encoded, and an empty name means all nodes.
+ * {@code KIND:RESOURCE,...:NODE,...}. Names are escaped, and an empty name means all nodes.
  */
 public final class RetainedBans {
   private static final String RUN = "run";
@@ -93,9 +91,7 @@ public final class RetainedBans {
   }
 
   private static String join(Collection<String> names) {
-    return names.stream()
-        .map(name -> URLEncoder.encode(name, UTF_8))
-        .collect(Collectors.joining(","));
+    return names.stream().map(EscapedNames::encode).collect(Collectors.joining(","));
   }
 
   /**
@@ -132,7 +128,7 @@ public final class RetainedBans {
     }
     List<String> banned = split(group[2]);
     for (String resource : split(group[1])) {
-      if (cluster.resource(resource) == null && cluster.resource(resource + ":0") == null) {
+      if (ResourceNames.resolve(cluster, resource).isEmpty()) {
         continue;
       }
       for (String node : banned) {
@@ -144,7 +140,7 @@ public final class RetainedBans {
   }
 
   private static List<String> split(String names) {
-    return Arrays.stream(names.split(",", -1)).map(PolicyRecord::decode).toList();
+    return Arrays.stream(names.split(",", -1)).map(EscapedNames::decode).toList();
   }
 
   private static Object ban(String kind, String resource, String node) {
