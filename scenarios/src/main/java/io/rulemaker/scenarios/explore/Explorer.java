@@ -12,6 +12,7 @@ import io.rulemaker.scenarios.invariant.Violation;
 import io.rulemaker.scenarios.replay.ScenarioInput;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -131,7 +132,9 @@ public final class Explorer {
       throw new ScenarioException(
           "The cluster has no nodes; add a line such as 'node 1: n1' for each member.", null);
     }
-    SearchSpace choices = SearchSpace.of(options, cib, sources, scenario.invariants());
+    List<PolicySource> all = new ArrayList<>(ConfiguredPolicies.of(cib));
+    all.addAll(sources);
+    SearchSpace choices = SearchSpace.of(options, cib, all, scenario.invariants());
     if (choices.faults().isEmpty()) {
       throw new ScenarioException(
           "None of the selected faults applies to this cluster; select more faults.", null);

@@ -24,8 +24,8 @@ import java.util.Set;
  * related faults far more likely than a uniform choice would.
  */
 final class RandomSteps {
-  private static final List<String> WAITS =
-      List.of("10s", "10s", "30s", "1m", "1m", "2m", "5m", "16m");
+  private static final List<String> WAITS = List.of("10s", "30s", "1m", "2m");
+  private static final List<String> SKIPS = List.of("5m", "16m", "1h", "24h");
   private static final int MAX_ATTEMPTS = 20;
 
   private final RandomChoices random;
@@ -55,8 +55,9 @@ final class RandomSteps {
       // Show whether the last outage ends in time, and whether the cluster then stays idle.
       return Optional.of(step().put("wait", random.percent(2) ? "50m" : space.finalWait()));
     }
-    if (count == 1 && space.readsTime() && up().equals(state.members()) && random.percent(75)) {
-      return Optional.of(age());
+    ObjectNode aging = count == 1 && random.percent(75) ? skipTime() : null;
+    if (aging != null) {
+      return Optional.of(aging);
     }
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ObjectNode step = random.percent(35) ? repair() : fault(random.pick(faults));
@@ -68,14 +69,21 @@ final class RandomSteps {
   }
 
   /**
-   * Lets the new cluster age. Setting all clocks forward costs far less than simulating the
-   * heartbeats of a long wait, and reaches any time of the week.
+   * Lets a long time pass. Setting all clocks forward costs far less than simulating the heartbeats
+   * of a wait, and reaches any time of the week. Returns null if a node is down and would miss it.
    */
-  private ObjectNode age() {
+  private ObjectNode skipTime() {
+    if (!space.readsTime() || !up().equals(state.members())) {
+      return null;
+    }
+    String duration = space.readsCalendar() ? random.between(1, 7 * 24) + "h" : random.pick(SKIPS);
     ObjectNode step = step();
-    ObjectNode clock = step.putObject("clock-step").set("node", names(up()));
-    clock.put("forward", (space.readsCalendar() ? random.between(1, 7 * 24) : 1) + "h");
+    step.putObject("clock-step").<ObjectNode>set("node", names(up())).put("forward", duration);
     return step;
+  }
+
+  private ObjectNode waiting() {
+    return step().put("wait", random.percent(5) ? "16m" : random.pick(WAITS));
   }
 
   /** Returns a step with the given fault, or null if the fault is not possible now. */
@@ -89,7 +97,7 @@ final class RandomSteps {
       case SERVICE_FAILURE -> serviceFailure();
       case OPERATION_FAILURE -> operationFailure();
       case ATTRIBUTE -> attribute();
-      case WAIT -> step().put("wait", random.pick(WAITS));
+      case WAIT -> random.percent(40) ? skipTime() : waiting();
     };
   }
 
@@ -116,10 +124,17 @@ final class RandomSteps {
 
   private ObjectNode serviceFailure() {
     ObjectNode instance = runningOn(up());
-    if (instance != null && random.percent(30)) {
+    if (instance == null) {
+      return null;
+    }
+    if (state.observed().resource(instance.get("resource").asText()) != null) {
+      // It is not cloned. Without a node, the step stays possible when earlier steps are removed.
+      instance.remove("node");
+    }
+    if (random.percent(30)) {
       instance.put("rc", ExitCode.ERROR);
     }
-    return instance == null ? null : step().set("service-fails", instance);
+    return step().set("service-fails", instance.size() == 1 ? instance.get("resource") : instance);
   }
 
   /** Makes an operation fail once, and makes the service fail so that the operation is needed. */

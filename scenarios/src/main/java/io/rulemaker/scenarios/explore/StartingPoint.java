@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Scenario;
@@ -16,6 +16,7 @@ import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.replay.ScenarioInput;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,14 +55,16 @@ public final class StartingPoint {
   }
 
   /**
-   * Starts from a cluster.
+   * Starts from a cluster. Its policies must be passed to the {@link Explorer}.
    *
    * @param invariants the invariants, or null for the defaults
    */
   public static StartingPoint ofCluster(Element cib, Invariants invariants)
       throws YamlException, ScenarioException {
     Path name = Path.of("cluster");
-    ObjectNode document = JsonNodeFactory.instance.objectNode().put("cluster", text(cib));
+    Element copy = cib.copy();
+    copy.getOrCreateChild("configuration").removeChildren(section -> section.is("policies"));
+    ObjectNode document = JsonNodeFactory.instance.objectNode().put("cluster", text(copy));
     YamlFile yaml = new YamlFile(name.toString(), new YamlTree(document).text());
     return new StartingPoint(name, document, ScenarioReader.bind(name, yaml), invariants);
   }
@@ -112,15 +115,17 @@ public final class StartingPoint {
   }
 
   /**
-   * Formats a cluster in crmsh syntax, or as XML if it has a status or a time to resume from. The
-   * policies are written separately, and integrations are not simulated.
+   * Formats a cluster in crmsh syntax, or as XML if it contains something that crmsh cannot
+   * express. Removes its integrations, which are not simulated and may contain credentials.
    */
-  private static String text(Element original) {
-    Element cib = original.copy();
+  private static String text(Element cib) {
     Element configuration = cib.getOrCreateChild("configuration");
-    configuration.removeChildren(section -> section.is("policies") || section.is("integrations"));
-    boolean resumes = !StatusDocument.statesOf(cib).isEmpty() || cib.has("execution-date");
-    return resumes ? CibWriter.write(cib) : new CrmshPrinter(configuration).all();
+    configuration.removeChildren(section -> section.is(Integration.SECTION));
+    boolean needsXml =
+        !cib.childrenOf("status").isEmpty()
+            || cib.has("execution-date")
+            || !ConfiguredPolicies.of(cib).isEmpty();
+    return needsXml ? CibWriter.write(cib) : new CrmshPrinter(configuration).all();
   }
 
   /** Returns the scenario that precedes the random steps. */

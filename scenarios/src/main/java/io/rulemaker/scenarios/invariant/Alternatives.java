@@ -106,8 +106,8 @@ record Alternatives(Cluster observed, long now) {
         .filter(node -> node.obstacle().isEmpty())
         .flatMap(node -> node.contributions().stream())
         .filter(each -> each.score() < 0)
-        .filter(each -> custom.stream().anyMatch(rule -> rule.rule().equals(each.text())))
-        .forEach(each -> rules.add("rule '" + each.text() + "'"));
+        .filter(each -> custom.stream().anyMatch(rule -> each.source().contains(rule.rule())))
+        .forEach(each -> rules.add(each.source()));
     explanation.parts().forEach(part -> addCustomRules(part, rules));
   }
 }

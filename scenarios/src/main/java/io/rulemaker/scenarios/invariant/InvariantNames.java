@@ -9,6 +9,7 @@ import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.StepAction;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +67,7 @@ public final class InvariantNames {
       Scenario scenario, Element cib, List<PolicySource> policies) {
     Set<String> names = new TreeSet<>(NodeAttributes.of(cib).keySet());
     names.addAll(NodeAttributes.readBy(policies, cib).keySet());
+    names.addAll(NodeAttributes.readBy(ConfiguredPolicies.of(cib), cib).keySet());
     for (Scenario.Step step : scenario.steps()) {
       for (StepAction action : step.actions()) {
         if (action instanceof StepAction.SetNodeAttribute set) {
