@@ -3,6 +3,7 @@ package io.rulemaker.cli;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.live.Arguments;
 import io.rulemaker.common.command.ExitCodes;
@@ -138,7 +139,11 @@ final class ExploreCommand implements Callable<Integer> {
 
   private StartingPoint startingPoint() throws CibException, ScenarioException, YamlException {
     if (scenario == null) {
-      return StartingPoint.ofCluster(input.read(Status.NONE), invariants());
+      Element cib = input.read(Status.NONE);
+      if (input.isLive()) {
+        cib.set("execution-date", Long.toString(input.now(cib)));
+      }
+      return StartingPoint.ofCluster(cib, invariants());
     }
     if (input.isSpecified()) {
       throw INVALID_ARGUMENT.exception("Specify only one of a scenario, --xml-file and --live.");

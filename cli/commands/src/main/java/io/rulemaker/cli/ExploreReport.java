@@ -34,6 +34,9 @@ record ExploreReport(
   /** Creates the output directory, so that a long search cannot end without a place to save. */
   static void requireWritable(Path directory) {
     try {
+      if (Files.isRegularFile(directory)) {
+        throw new IOException("not a directory");
+      }
       if (!Files.isWritable(Files.createDirectories(directory.toAbsolutePath()))) {
         throw new AccessDeniedException(directory.toString());
       }

@@ -19,6 +19,7 @@ import io.rulemaker.scenarios.replay.ScenarioInput;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -28,6 +29,9 @@ import java.util.List;
 public final class StartingPoint {
   private static final String INVARIANTS = "invariants";
   private static final String DEFAULTS = "{no-oscillation: true, no-needless-outage: true}";
+
+  private static final List<String> TIMESTAMPS =
+      List.of("execution-date", "in_ccm", "last-rc-change");
 
   private final Path file;
   private final ObjectNode settings;
@@ -63,6 +67,7 @@ public final class StartingPoint {
       throws YamlException, ScenarioException {
     Path name = Path.of("cluster");
     Element copy = cib.copy();
+    startAfterHistory(copy);
     copy.getOrCreateChild("configuration").removeChildren(section -> section.is("policies"));
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("cluster", text(copy));
     YamlFile yaml = new YamlFile(name.toString(), new YamlTree(document).text());
@@ -89,6 +94,18 @@ public final class StartingPoint {
       document.set("steps", document.arrayNode().add(document.get("steps")));
     }
     return new StartingPoint(file, document, scenario, invariants);
+  }
+
+  /**
+   * Makes the simulation start after everything that the status records. An operation that appears
+   * to precede an old failure would not supersede it.
+   */
+  private static void startAfterHistory(Element cib) {
+    cib.findAll(element -> true).stream()
+        .flatMap(element -> TIMESTAMPS.stream().map(name -> element.get(name, "")))
+        .filter(value -> value.matches("\\d{9,12}"))
+        .max(Comparator.comparingLong(Long::parseLong))
+        .ifPresent(latest -> cib.set("execution-date", latest));
   }
 
   private void addStep(ObjectNode step) throws ScenarioException {

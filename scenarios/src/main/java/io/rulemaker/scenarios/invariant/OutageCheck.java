@@ -1,12 +1,16 @@
 package io.rulemaker.scenarios.invariant;
 
 import io.rulemaker.analysis.survive.ServiceLocations;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scenarios.Invariant.NoNeedlessOutage;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.Watcher;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OperationDefinition;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Role;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,7 +85,7 @@ final class OutageCheck implements Watcher {
     }
     Cluster observed = state.observed();
     Map<String, Set<String>> believed = ServiceLocations.of(observed);
-    Optional<Violation> undetected = undetected(observed, down, believed);
+    Optional<Violation> undetected = undetected(observed, down);
     down.removeAll(believed.keySet());
     if (undetected.isPresent() || down.isEmpty()) {
       return undetected;
@@ -94,21 +98,28 @@ final class OutageCheck implements Watcher {
         : unfenced(alternatives, down, unclean);
   }
 
-  /** Finds a service that has died without any failure being recorded. */
-  private Optional<Violation> undetected(
-      Cluster observed, Set<String> down, Map<String, Set<String>> believed) {
-    for (String service : reportable(observed, down)) {
-      String failCount = "fail-count-" + primitive(service);
-      for (String node : believed.getOrDefault(service, Set.of())) {
-        if (observed.nodes.named(node).attributes.keySet().stream()
-            .noneMatch(name -> name.startsWith(failCount))) {
-          return violation(
-              "a missing monitor",
-              "%s has failed on %s, but no monitor detects it".formatted(service, node));
-        }
+  /** Finds a service that the cluster believes to be running, and has no means to check. */
+  private Optional<Violation> undetected(Cluster observed, Set<String> down) {
+    Set<String> services = reportable(observed, down);
+    for (Primitive instance : observed.primitives()) {
+      String name = InstanceIds.stripInstanceNumber(instance.id);
+      String service = instance.role() == Role.PROMOTED ? ServiceLocations.promoted(name) : name;
+      Node node = instance.currentNode();
+      if (services.contains(service) && node != null && node.online() && !isMonitored(instance)) {
+        return violation(
+            "a missing monitor",
+            "%s has failed on %s, but no monitor detects it".formatted(service, node));
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isMonitored(Primitive instance) {
+    return instance.operations.stream()
+        .filter(OperationDefinition::isRecurringMonitor)
+        .map(monitor -> Optional.ofNullable(monitor.role()).flatMap(Role::parse))
+        .anyMatch(
+            role -> role.equals(Optional.of(Role.PROMOTED)) == (instance.role() == Role.PROMOTED));
   }
 
   /** Finds a service whose failover waits for fencing that does not happen. */
