@@ -1,0 +1,200 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.common.command.ExitCodes;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what {@code explore} finds, and that {@code replay} reproduces it. */
+class ExploreCommandTest {
+  private static final String UNFENCED =
+      """
+      node 1: n1
+      node 2: n2
+      primitive web ocf:heartbeat:Dummy op monitor interval=1s
+      property stonith-enabled=false
+      """;
+  private static final String FENCED =
+      """
+      node 1: n1 attributes lag=0
+      node 2: n2 attributes lag=0
+      node 3: n3 attributes lag=0
+      primitive web ocf:heartbeat:Dummy op monitor interval=1s
+      primitive fence stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
+      """;
+  private static final String IMPORTS =
+      """
+      package test;
+      import io.rulemaker.rules.fact.NodeAttribute;
+      import io.rulemaker.rules.fact.NodeUptime;
+      import io.rulemaker.rules.place.NodeBan;
+      """;
+
+  @TempDir Path directory;
+  private String output;
+  private String errors;
+
+  private int run(String... args) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
+    output = out.toString();
+    errors = err.toString();
+    return exitCode;
+  }
+
+  /** Runs {@code explore} with options that are separated by spaces, followed by more arguments. */
+  private int explore(String options, String... more) {
+    List<String> args = new ArrayList<>(List.of("explore", "--out", directory + "/found"));
+    args.addAll(List.of(options.split(" ")));
+    args.addAll(List.of(more));
+    return run(args.toArray(String[]::new));
+  }
+
+  private String file(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name), text).toString();
+  }
+
+  /** Returns the only failure, after checking that its scenario reproduces it without any input. */
+  private JsonNode reproducedFailure() throws IOException {
+    JsonNode failures = new ObjectMapper().readTree(output).get("failures");
+    assertEquals(1, failures.size(), output);
+    for (String input : List.of("c.crm", "p.drl", "s.yaml")) {
+      Files.deleteIfExists(directory.resolve(input));
+    }
+    JsonNode failure = failures.get(0);
+    assertEquals(ExitCodes.PROBLEM_FOUND, run("replay", "--json", failure.get("file").asText()));
+    JsonNode replayed = new ObjectMapper().readTree(output).at("/0/failures/0");
+    assertEquals(failure.get("expected"), replayed.get("expected"));
+    assertEquals(Math.max(1, failure.get("steps").size()), replayed.get("step").asInt());
+    return failure;
+  }
+
+  @Test
+  void shrinksSplitBrainToOnePartition() throws IOException {
+    assertEquals(1, explore("--json --runs 4 --without wait -x", file("c.crm", UNFENCED)), errors);
+    assertTrue(errors.startsWith("Run 1 of 4 "), errors);
+    JsonNode failure = reproducedFailure();
+    assertEquals("no split brain", failure.get("expected").asText());
+    assertTrue(failure.get("steps").toString().matches("..cut: n[12].."), failure.toString());
+  }
+
+  @Test
+  void repeatsRunsOfSameSeed() throws IOException {
+    String cluster = file("c.crm", UNFENCED);
+    explore("--runs 3 --without wait --seed 1 -x", cluster);
+    String first = output;
+    explore("--runs 3 --without wait --seed 1 -x", cluster);
+    assertEquals(first, output);
+    explore("--runs 3 --without wait --seed 2 -x", cluster);
+    assertNotEquals(first, output.replace("seed 2", "seed 1"));
+  }
+
+  @Test
+  void passesClusterThatToleratesSingleFaults() throws IOException {
+    String cluster = file("c.crm", FENCED);
+    assertEquals(
+        ExitCodes.OK,
+        explore("--runs 4 --without wait -x", cluster, "--invariants", "max-downtime: {web: 1m}"),
+        output);
+    assertEquals("PASSED  4 runs, 40 steps, 0 invariants violated (seed 1, max-down 1)\n", output);
+  }
+
+  @Test
+  void findsAttributeValueThatPolicyMishandles() throws IOException {
+    file("c.crm", FENCED);
+    file(
+        "p.drl",
+        IMPORTS
+            + """
+            rule "lagging" when NodeAttribute( $node : node, name == "lag", value > 10 )
+            then insertLogical( new NodeBan( "web", $node, "lagging" ) ); end
+            """);
+    String scenario =
+        file(
+            "s.yaml",
+            """
+            cluster: c.crm
+            policies: p.drl
+            invariants: {only-on: {resource: web, attribute: lag, max: 10}}
+            """);
+    String others = "power-loss,reboot,partition,standby,service-failure,operation-failure,wait";
+    assertEquals(1, explore("--json --runs 3 --without " + others, scenario), output + errors);
+    String steps = reproducedFailure().get("steps").toString();
+    assertTrue(
+        steps.matches("..node-attribute: .node: n1, name: lag(, value: unknown)?..."), steps);
+  }
+
+  @Test
+  void beginsWithStepsOfScenarioAndShrinksThemToo() throws IOException {
+    String scenario =
+        file(
+            "s.yaml",
+            """
+            invariants: {only-on: {resource: web, nodes: [n1, n2]}}
+            steps:
+              - {wait: 1s, expect: {stopped: web}}
+              - move: {resource: web, to: n3}
+            cluster: |
+            """
+                + FENCED.indent(2));
+    assertEquals(1, explore("--json", scenario), errors);
+    assertEquals(
+        "[\"move: {resource: web, to: n3}\"]", reproducedFailure().get("steps").toString());
+  }
+
+  @Test
+  void rejectsInvalidArguments() throws IOException {
+    String cluster = file("c.crm", FENCED);
+    assertRejected(64, "did you mean 'partition'", explore("--without partiton -x", cluster));
+    assertRejected(64, "Invalid --runs '0'", explore("--runs 0 -x", cluster));
+    assertRejected(64, "use -x for a CIB", explore(cluster));
+    assertRejected(64, "only one of a scenario", explore("s.yaml -x", cluster));
+    assertRejected(
+        65,
+        "--invariants:1: unknown resource 'wep' (did you mean 'web'?)",
+        explore("-x", cluster, "--invariants", "must-run: wep"));
+    assertRejected(
+        65,
+        "s.yaml:2: node 'n1' is already up",
+        explore(file("s.yaml", "cluster: c.crm\nsteps: [node-joined: n1]")));
+    assertRejected(74, cluster, run("explore", "-x", cluster, "--out", cluster));
+  }
+
+  private void assertRejected(int expected, String problem, int actual) {
+    assertEquals(expected, actual, errors);
+    assertTrue(errors.contains(problem), errors);
+  }
+
+  @Test
+  @Tag("long")
+  void findsOutageAfterRollingRebootWithoutAnyInvariant() throws IOException {
+    String policy =
+        file(
+            "p.drl",
+            IMPORTS
+                + """
+                rule "young" when NodeUptime( $node : node, seconds < 600 )
+                    exists NodeUptime( seconds >= 600 )
+                then insertLogical( new NodeBan( "web", $node, "young" ) ); end
+                """);
+    assertEquals(1, explore("--json -x", file("c.crm", FENCED), "--policy", policy), output);
+    JsonNode failure = reproducedFailure();
+    assertEquals("no needless outage caused by a policy", failure.get("expected").asText());
+    assertTrue(failure.get("steps").size() <= 5, failure.toString());
+  }
+}

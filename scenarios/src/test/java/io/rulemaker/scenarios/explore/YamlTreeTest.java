@@ -1,0 +1,44 @@
+package io.rulemaker.scenarios.explore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a saved scenario has the values that the search used. */
+class YamlTreeTest {
+
+  @Test
+  void readsBackEveryValueUnchanged() throws YamlException {
+    for (String value :
+        List.of(
+            "1.10",
+            "on",
+            "null",
+            "",
+            "-1",
+            "a, b",
+            "a: b",
+            "a #b",
+            "[a]",
+            "é\"",
+            " a",
+            "a\n\n\tb\n",
+            "  indented\nless\n",
+            "\nlate\n",
+            "bell\u0007\nb")) {
+      ObjectNode document = JsonNodeFactory.instance.objectNode().put("cluster", value);
+      document.putObject("inline-policies").put("a b.drl", value);
+      ObjectNode step = document.putArray("steps").addObject().put("configure", value);
+      step.putObject("attribute").putArray("value").add(value);
+
+      String text = new YamlTree(document).text();
+
+      assertEquals(document, new YamlFile("s.yaml", text).bind(YamlTree.class).root(), text);
+    }
+  }
+}
