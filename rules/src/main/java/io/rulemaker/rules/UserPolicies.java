@@ -3,6 +3,7 @@ package io.rulemaker.rules;
 import io.rulemaker.rules.check.Diagnostic;
 import io.rulemaker.rules.check.PolicySetChecker;
 import io.rulemaker.rules.check.PolicySummary;
+import io.rulemaker.rules.check.SplitBrainCheck;
 import io.rulemaker.rules.compiler.KnowledgeBaseBuilder;
 import io.rulemaker.rules.compiler.LoadedPolicy;
 import io.rulemaker.rules.compiler.PolicyArtifact;
@@ -240,6 +241,15 @@ public final class UserPolicies {
    */
   public List<String> unknownNames(Collection<String> nodes, Collection<String> resources) {
     return messages(policy -> policy.summary().unknownNames(nodes, resources));
+  }
+
+  /**
+   * Reports the rules that visibly risk split brain without {@code EndangersData}, as {@code
+   * file:line: problem; remedy}. Such a file must not be loaded into a cluster. It still compiles,
+   * so that it can be simulated, and it fails if the conclusion would take effect.
+   */
+  public List<String> missingAnnotations() {
+    return messages(policy -> SplitBrainCheck.problems(policy.summary()));
   }
 
   private List<String> messages(Function<LoadedPolicy, List<Diagnostic>> diagnostics) {

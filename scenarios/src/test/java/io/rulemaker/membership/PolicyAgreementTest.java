@@ -71,6 +71,13 @@ class PolicyAgreementTest {
   }
 
   @Test
+  void rejectsPolicyThatIgnoresQuorumWithoutAnnotation() {
+    String text =
+        "import io.rulemaker.rules.demand.QuorumDemand; rule \"r\" when then insertLogical( new QuorumDemand( \"ignore\" ) ); end";
+    assertTrue(refusal("b", text).contains("add @EndangersData"));
+  }
+
+  @Test
   void invalidPolicyBlocksNeitherRollbackNorOtherPolicies() {
     ScriptedCluster.Machine leader = cluster.machine("a");
     Element configuration = leader.state().cib().child("configuration").copy();

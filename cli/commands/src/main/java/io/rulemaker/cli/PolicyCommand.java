@@ -69,7 +69,8 @@ final class PolicyCommand {
           Path cluster)
       throws CibException {
     output.rejectXml();
-    PolicySet policies = EffectivePolicies.of(List.of(), files);
+    PolicySet policies =
+        EffectivePolicies.requireAnnotations(EffectivePolicies.of(List.of(), files));
     if (cluster == null) {
       policies.user().ifPresent(user -> user.warnings().forEach(output.console::error));
     } else {

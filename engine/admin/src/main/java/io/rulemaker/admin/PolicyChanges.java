@@ -11,6 +11,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Command;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
@@ -98,7 +99,8 @@ public final class PolicyChanges {
       implements Analysis<List<String>> {
     @Override
     public List<String> run() {
-      return EffectivePolicies.warnings(Cibs.observe(cib, EffectivePolicies.of(policies)));
+      PolicySet loaded = EffectivePolicies.requireAnnotations(EffectivePolicies.of(policies));
+      return EffectivePolicies.warnings(Cibs.observe(cib, loaded));
     }
   }
 

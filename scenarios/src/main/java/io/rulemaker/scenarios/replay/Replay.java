@@ -116,6 +116,9 @@ public final class Replay implements Watcher {
 
   private ReplayResult run(StepSource steps) throws ScenarioException {
     listener.begins(scenario);
+    cluster.virtual().policies().user().stream()
+        .flatMap(user -> user.missingAnnotations().stream())
+        .forEach(problem -> note("'rulemaker policy load' would reject " + problem));
     runSteps(steps);
     ReplayResult result =
         new ReplayResult(

@@ -4,10 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.policy.PolicyReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +107,36 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     ok("policy", "load", file.toString());
     String change = "rule \"" + rule + "\" is disabled by full.drl:2\n";
     assertTrue(ok("policy", "list").endsWith("  built-in " + change), output);
+  }
+
+  @Test
+  void requiresAnnotationToIgnoreQuorumAndShowsItInStatus() throws Exception {
+    String text =
+        """
+        import io.rulemaker.rules.demand.QuorumDemand;
+        rule "go on" when then insertLogical( new QuorumDemand( "ignore" ) ); end
+        """;
+    Files.writeString(file, text);
+    assertTrue(refused(78, "policy", "check", file.toString()).contains("add @EndangersData"));
+    assertTrue(refused(78, "policy", "load", file.toString()).contains("add @EndangersData"));
+
+    String annotated =
+        text.replace(" when", " @EndangersData when")
+            + text.lines()
+                .skip(1)
+                .findFirst()
+                .orElseThrow()
+                .replace("go on", "halt")
+                .replace("ignore", "stop");
+    Files.writeString(file, annotated);
+    ok("policy", "load", file.toString());
+    // Record the report of a decision, as a leader does.
+    Cluster decided = Cibs.observe(cluster.cib, PolicySet.of(ConfiguredPolicies.of(cluster.cib)));
+    PolicyRecord.NONE.decided(List.of(), PolicyReport.of(decided)).writeTo(cluster.cib);
+    assertTrue(
+        ok("status").matches("(?s).*DATA AT RISK[^\n]*rule \"go on\" \\(full.drl:2\\).*"), output);
+    assertTrue(
+        output.matches("(?s).*Policy conflict: rule \"halt\"[^\n]*rule \"go on\".*"), output);
   }
 
   private void loadFragilePolicy() throws IOException {

@@ -62,6 +62,15 @@ public final class EffectivePolicies {
     }
   }
 
+  /** Rejects policies that risk split brain without {@code EndangersData}, or else returns them. */
+  public static PolicySet requireAnnotations(PolicySet policies) {
+    List<String> problems = policies.user().map(UserPolicies::missingAnnotations).orElse(List.of());
+    if (!problems.isEmpty()) {
+      throw INVALID_CONFIGURATION.exception("%s", String.join("\n", problems));
+    }
+    return policies;
+  }
+
   /**
    * Returns warnings about the custom policies applied to a cluster, such as disabled files and
    * references to unknown nodes or resources.
@@ -74,6 +83,7 @@ public final class EffectivePolicies {
       return warnings;
     }
     List<String> nodes = cluster.nodes.stream().map(node -> node.name).toList();
+    warnings.addAll(custom.missingAnnotations());
     warnings.addAll(custom.warnings());
     warnings.addAll(custom.unknownNames(nodes, ResourceNames.all(cluster)));
     return warnings;

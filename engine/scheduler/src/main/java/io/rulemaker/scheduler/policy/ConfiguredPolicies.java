@@ -146,7 +146,7 @@ public final class ConfiguredPolicies {
       if (!shadows.isEmpty()) {
         UserPolicies.compile(promoted(all, shadows));
       }
-      return Optional.empty();
+      return UserPolicies.compile(all(section, POLICY)).missingAnnotations().stream().findFirst();
     } catch (PolicyException e) {
       return Optional.of(String.join("; ", e.problems()));
     }
