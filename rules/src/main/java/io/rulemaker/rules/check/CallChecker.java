@@ -155,6 +155,10 @@ record CallChecker(
     String suffix = name.replaceFirst("^(get|is|set)(?=[A-Z])", "");
     String field = Character.toLowerCase(suffix.charAt(0)) + suffix.substring(1);
     if (receiver.declared() != null && receiver.fields().contains(field)) {
+      if (name.startsWith("is") && !name.equals(field)) {
+        throw mistake(
+            call, "'%s' has no method '%s'; did you mean 'get%s'", receiver.name(), name, suffix);
+      }
       unknownResult();
       return arguments.isEmpty() ? receiver.field(field) : Type.UNKNOWN;
     }

@@ -165,7 +165,7 @@ final class Names {
   /** Resolves a type name, ignoring type arguments; returns null if there is no such type. */
   Type find(String name) {
     String plain = name.replaceFirst("<.*>", "");
-    if (declared.containsKey(plain)) {
+    if (declared.containsKey(plain) && Vocabulary.ignoringImports(plain) == null) {
       return Type.of(declared.get(plain));
     }
     Class<?> type = findClass(plain);

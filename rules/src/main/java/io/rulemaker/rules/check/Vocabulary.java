@@ -129,7 +129,7 @@ public final class Vocabulary {
           DecisionTime.class);
 
   private static final Set<String> RESOURCE_FIELDS =
-      Set.of("resource", "topLevel", "dependent", "primary", "first", "then", "parent");
+      Set.of("resource", "dependent", "primary", "first", "then", "parent");
 
   static final String ROOT = "io.rulemaker.rules.";
 
