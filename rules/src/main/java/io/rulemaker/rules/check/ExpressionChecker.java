@@ -185,7 +185,11 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
       return scope.get(name).type();
     }
     Class<?> owner = rule.names.ownerOfStatic(name);
-    return owner == null ? null : owner.isEnum() ? Type.of(owner) : Type.UNKNOWN;
+    if (owner != null && owner.isEnum()) {
+      // Drools does not resolve imported enum constants in constraints.
+      return scope.subject() == null ? Type.of(owner) : null;
+    }
+    return owner == null ? null : Type.UNKNOWN;
   }
 
   private Type name(NameExpr expression) {
@@ -312,14 +316,8 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
   private Type binary(BinaryExpr binary) {
     String operator = binary.getOperator().asString();
     if (Expressions.isLogical(binary)) {
-      for (Expression operand : List.of(binary.getLeft(), binary.getRight())) {
-        // In "$a : x && $b : y", the operands only bind variables.
-        if (operand instanceof DrlxExpression) {
-          type(operand);
-        } else {
-          condition(operand);
-        }
-      }
+      condition(binary.getLeft());
+      condition(binary.getRight());
       return Type.BOOLEAN;
     }
     Type left = type(binary.getLeft());
@@ -339,6 +337,9 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
       return Type.UNKNOWN;
     }
     if (List.of("&", "|", "^").contains(operator)) {
+      if (left.is(Kind.BOOLEAN) && scope.subject() != null && !operator.equals("^")) {
+        throw mistake(binary, "'%1$s' cannot combine constraints; use %1$s%1$s", operator);
+      }
       return left.kind() == right.kind() ? left : Type.UNKNOWN;
     }
     requireNumber(binary.getLeft(), left, operator);

@@ -158,12 +158,7 @@ public final class Vocabulary {
     }
   }
 
-  /** Returns the record with this simple name; empty if it is not part of the vocabulary. */
-  public static Optional<Class<? extends Record>> named(String name) {
-    return types().filter(type -> type.getSimpleName().equals(name)).findFirst();
-  }
-
-  /** Like {@link #named}, but also finds records that only built-in rules and overrides use. */
+  /** Returns the record with this simple name, including those that only built-in rules use. */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
     return Optional.<Class<?>>ofNullable(ignoringImports(name))
         .filter(Class::isRecord)
@@ -211,13 +206,14 @@ public final class Vocabulary {
   }
 
   /** Returns whether the named conclusion type affects how the status is interpreted. */
-  public static boolean affectsStatus(String name) {
-    return STATUS_AFFECTING_CONCLUSIONS.stream().anyMatch(type -> isNamed(type, name));
+  static boolean affectsStatus(String name) {
+    return STATUS_AFFECTING_CONCLUSIONS.stream()
+        .anyMatch(type -> type.getSimpleName().equals(name));
   }
 
   /** Returns whether the named fact type is independent of the status. */
-  public static boolean isConfigured(String name) {
-    return CONFIGURATION_FACTS.stream().anyMatch(type -> isNamed(type, name));
+  static boolean isConfigured(String name) {
+    return CONFIGURATION_FACTS.stream().anyMatch(type -> type.getSimpleName().equals(name));
   }
 
   /** Returns whether rules in the given package override built-in ones. */
@@ -228,10 +224,5 @@ public final class Vocabulary {
   /** Returns a type name without its package. */
   public static String simpleName(String name) {
     return name.substring(name.lastIndexOf('.') + 1);
-  }
-
-  /** Returns whether a name is the simple or fully qualified name of a type. */
-  public static boolean isNamed(Class<?> type, String name) {
-    return name.equals(type.getSimpleName()) || name.equals(type.getName());
   }
 }

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.github.javaparser.ast.expr.Expression;
 import io.rulemaker.rules.BuiltInTexts;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.check.ParsedPolicy.Code;
 import io.rulemaker.rules.check.ParsedPolicy.Span;
 import java.io.IOException;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that valid policies pass, and that diagnostics and syntax trees have the right positions.
  */
 class PolicyCheckerTest {
+  private static final Path CONSTRUCTS =
+      Path.of("src/test/resources/io/rulemaker/rules/check/constructs.drl");
+
   private static final String LONG_RULES =
       """
       package site;
@@ -67,9 +74,14 @@ class PolicyCheckerTest {
 
   @Test
   void acceptsValidDroolsConstructs() throws IOException {
-    Path file = Path.of("src/test/resources/io/rulemaker/rules/check/constructs.drl");
-    assertEquals(List.of(), diagnostics(Files.readString(file)));
+    assertEquals(List.of(), diagnostics(Files.readString(CONSTRUCTS)));
     assertEquals(List.of(), diagnostics(LONG_RULES));
+  }
+
+  @Test
+  @Tag("long")
+  void droolsCompilesTheConstructsThatTheCheckerAccepts() throws PolicyException {
+    assertEquals(14, UserPolicies.compile(PolicySource.read(List.of(CONSTRUCTS))).size());
   }
 
   @Test
