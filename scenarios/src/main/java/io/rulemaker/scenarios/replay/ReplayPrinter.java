@@ -22,6 +22,11 @@ public final class ReplayPrinter implements ReplayListener {
   private final Map<String, String> shown = new HashMap<>();
   private int decisions;
 
+  /** The causes of the last printed line, if it was a decision without actions. */
+  private List<String> idleCauses;
+
+  private int repeats;
+
   public ReplayPrinter(Consumer<String> lines) {
     this.lines = lines;
   }
@@ -48,11 +53,15 @@ public final class ReplayPrinter implements ReplayListener {
 
   @Override
   public void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {
-    String nothing = why.isEmpty() && decided.actions() == 0 ? " (no actions)" : "";
-    line(
-        timeMs,
-        "decision " + ++decisions,
-        "triggered by: " + String.join("; ", decided.causes()) + nothing);
+    decisions++;
+    boolean idle = why.isEmpty() && decided.actions() == 0;
+    if (idle && decided.causes().equals(idleCauses)) {
+      repeats++;
+      return;
+    }
+    String causes = "triggered by: " + String.join("; ", decided.causes());
+    line(timeMs, "decision " + decisions, idle ? causes + " (no actions)" : causes);
+    idleCauses = idle ? decided.causes() : null;
     int subjects = why.stream().mapToInt(w -> w.subject().length()).max().orElse(0);
     int whats = why.stream().mapToInt(w -> w.what().length()).max().orElse(0);
     for (ExplainedEffect reason : why) {
@@ -146,6 +155,11 @@ public final class ReplayPrinter implements ReplayListener {
   }
 
   private void line(long timeMs, String kind, String text) {
+    if (repeats > 0) {
+      continuation("(and " + repeats + " more like it)");
+    }
+    repeats = 0;
+    idleCauses = null;
     lines.accept(time(timeMs) + "  " + pad(kind, WIDTH) + "  " + text);
   }
 
