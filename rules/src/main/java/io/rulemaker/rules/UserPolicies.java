@@ -219,7 +219,7 @@ public final class UserPolicies {
   }
 
   /** Returns whether a rule belongs to these policies and does not override a built-in rule. */
-  boolean isSupplementary(Derivation rule) {
+  public boolean isSupplementary(Derivation rule) {
     return supplementary.contains(rule);
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.AdminException;
@@ -138,26 +139,36 @@ final class PolicyCommand {
   @Command(
       name = "trace",
       description = {
-        "Show the conclusions that each rule reaches for a cluster, by file. Given a word, such as"
-            + " a resource or node name, show only conclusions that mention it.",
-        "With --time, show the run time of each custom rule instead."
+        "Show the conclusions that each rule reaches for a cluster, by file. For a custom"
+            + " rule without one, show the first condition that is not met. Given a word, such as"
+            + " a resource or node name, show only what mentions it."
       },
       exitCodeList = {"0:success", "65:the cluster cannot be read", "78:a policy is invalid"})
   void trace(
       @Mixin ClusterInput input,
-      @Option(names = "--time", description = "Show the run time of each custom rule in ms.")
+      @Option(
+              names = "--time",
+              description = "Show the run time of each custom rule in ms instead.")
           boolean time,
+      @Option(names = "--facts", description = "Show the facts that rules can match instead.")
+          boolean facts,
       @Parameters(
               arity = "0..1",
               paramLabel = "WORD",
-              description = "Show only conclusions that mention this word.")
+              description = "Show only conclusions or facts that mention this word.")
           String word)
       throws CibException {
+    if (time && (facts || word != null)) {
+      throw INVALID_ARGUMENT.exception("--time cannot be combined with --facts or a word.");
+    }
     Element cib = input.read();
-    input.output.list(
-        time
-            ? RuleTrace.times(cib, input.policies(), input.now(cib))
-            : RuleTrace.of(cib, input.policies(), input.now(cib), word));
+    if (time) {
+      input.output.list(RuleTrace.times(cib, input.policies(), input.now(cib)));
+    } else if (facts) {
+      input.output.list(RuleTrace.facts(cib, input.policies(), input.now(cib), word));
+    } else {
+      input.output.list(RuleTrace.of(cib, input.policies(), input.now(cib), word));
+    }
   }
 
   @Command(

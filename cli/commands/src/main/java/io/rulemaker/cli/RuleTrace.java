@@ -3,12 +3,17 @@ package io.rulemaker.cli;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.runtime.RuleProfiler;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.place.UserFacts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** A trace of the conclusions that each rule derived in one decision. */
 final class RuleTrace {
@@ -36,15 +42,60 @@ final class RuleTrace {
 
   /**
    * Runs the scheduler on a CIB and lists the conclusions that contain {@code word}, or all
-   * conclusions if {@code word} is null.
+   * conclusions if {@code word} is null. Explains each custom rule that has none.
    */
   static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     Decision decision =
         new Scheduler(policies.withListener((fact, rule) -> trace.add(fact, rule, word)))
-            .schedule(new ClusterSnapshot(cib, nowSeconds));
+            .schedule(snapshot);
     decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
-    return trace.lines();
+    List<String> lines = trace.lines();
+    policies.user().ifPresent(user -> lines.addAll(trace.silentRules(snapshot, policies, word)));
+    return lines;
+  }
+
+  /** Lists the facts that contain {@code word}, or all facts if it is null, sorted by type. */
+  static List<String> facts(Element cib, PolicySet policies, long nowSeconds, String word) {
+    return UserFacts.all(new Scheduler(policies).observe(new ClusterSnapshot(cib, nowSeconds)))
+        .stream()
+        .map(Object::toString)
+        .filter(fact -> word == null || fact.contains(word))
+        .sorted()
+        .toList();
+  }
+
+  /** Explains the custom rules without a listed conclusion. Overrides are not analyzed. */
+  private List<String> silentRules(ClusterSnapshot snapshot, PolicySet policies, String word) {
+    UserPolicies user = policies.user().orElseThrow();
+    List<Derivation> silent =
+        user.rules().stream()
+            .filter(user::isSupplementary)
+            .filter(
+                rule -> !conclusions.getOrDefault(rule.policy(), Map.of()).containsKey(rule.rule()))
+            .sorted(Comparator.comparing(Derivation::policy).thenComparing(user::line))
+            .toList();
+    if (silent.isEmpty()) {
+      return List.of();
+    }
+    Set<String> files =
+        silent.stream().map(Derivation::policy).collect(Collectors.toCollection(TreeSet::new));
+    List<String> lines = new ArrayList<>();
+    try {
+      UnmetConditions unmet = new UnmetConditions(snapshot, policies, files);
+      for (Derivation rule : silent) {
+        if (files.remove(rule.policy())) {
+          lines.add(rule.policy() + ": rules without a conclusion");
+        }
+        lines.add("  " + rule.rule());
+        unmet.describe(rule.policy(), rule.rule(), word).forEach(line -> lines.add("    " + line));
+      }
+    } catch (PolicyException | PolicyFailure e) {
+      silent.forEach(rule -> lines.add(rule + " has no conclusion"));
+      lines.add("Cannot analyze their conditions: " + e.getMessage());
+    }
+    return lines;
   }
 
   /** Lists the time that each custom rule takes, slowest first, and the total scheduling time. */

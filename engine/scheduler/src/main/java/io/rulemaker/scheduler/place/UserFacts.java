@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.LastStart;
@@ -26,7 +27,9 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.LastKnownLocations;
 import io.rulemaker.scheduler.status.StatusReader;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Converts the state of a cluster to the facts that user policies match. */
 public final class UserFacts {
@@ -91,6 +94,14 @@ public final class UserFacts {
   /** Returns the facts of a cluster whose configuration and status have been read. */
   public static List<Object> of(Cluster cluster) {
     return new UserFacts(cluster, cluster.policies, false, true).collect();
+  }
+
+  /** Returns all facts of an observed cluster, including those that no policy matches. */
+  public static List<Object> all(Cluster cluster) {
+    Set<Object> facts =
+        new LinkedHashSet<>(new UserFacts(cluster, cluster.policies, true, true).collect());
+    facts.addAll(EventFacts.of(cluster, ClusterEvent.TYPES));
+    return List.copyOf(facts);
   }
 
   /** Returns all facts except constraints, which the placement rules receive separately. */

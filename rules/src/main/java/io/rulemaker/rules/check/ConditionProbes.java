@@ -1,0 +1,190 @@
+package io.rulemaker.rules.check;
+
+import io.rulemaker.rules.check.SourceText.Token;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.drools.drl.ast.descr.RuleDescr;
+
+/**
+ * Extends a valid policy with probes, to find the condition that keeps a rule from firing. A probe
+ * is a rule with the conditions of another rule up to some point. It concludes only a private fact,
+ * whose text contains the values of the variables that are bound so far.
+ */
+public final class ConditionProbes {
+  private static final String TYPE = "ConditionProbe";
+  private static final Set<String> CONTINUATIONS = Set.of("over", "from", "or", "||");
+  private static final Set<String> QUANTIFIERS =
+      Set.of("not", "exists", "forall", "accumulate", "acc", "eval");
+
+  /**
+   * A point in the conditions of a rule.
+   *
+   * @param name the name of the probe's own rule
+   * @param rule the name of the probed rule
+   * @param line the line on which the last condition or constraint ends
+   * @param condition the last condition, up to the probed constraint
+   */
+  public record Probe(String name, String rule, int line, String condition) {}
+
+  private final SourceText source;
+
+  private final List<Probe> probes = new ArrayList<>();
+  private final StringBuilder text;
+
+  /** Creates the probes for a policy that has passed {@link PolicyChecker}. */
+  public ConditionProbes(String policy) {
+    source = new SourceText(policy);
+
+    text = new StringBuilder(source.text());
+    text.append("\ndeclare " + TYPE + " id : int @key bindings : String @key end\n");
+    for (RuleDescr rule : PolicyParser.parse(source).descriptor().getRules()) {
+      if (!rule.isQuery()) {
+        new RuleProbes(rule).add();
+      }
+    }
+  }
+
+  /** Returns the policy with its probes. */
+  public String text() {
+    return text.toString();
+  }
+
+  /** Returns the probes in the order of the conditions. */
+  public List<Probe> probes() {
+    return probes;
+  }
+
+  /** Returns the variable values in the conclusion of a probe, such as {@code $node=n1}. */
+  public static String bindings(Object conclusion) {
+    return conclusion.toString().replaceFirst("(?s).*?bindings=(.*) \\)$", "$1").strip();
+  }
+
+  /** Adds the probes of one rule. */
+  private final class RuleProbes {
+    private final RuleDescr rule;
+    private final List<String> variables = new ArrayList<>();
+    private int first;
+
+    RuleProbes(RuleDescr rule) {
+      this.rule = rule;
+    }
+
+    void add() {
+      first = source.indexAt(rule.getStartCharacter());
+      while (!is(first, "when") && !is(first, "then")) {
+        first++;
+      }
+      if (is(first, "when")) {
+        first++;
+        for (int at = first; !is(at, "then"); ) {
+          at = addCondition(at);
+        }
+      }
+    }
+
+    /** Adds the probes of the condition at a token, and returns the token after it. */
+    private int addCondition(int start) {
+      int open = start;
+      while (!is(open, "(") && !is(open, "then")) {
+        open++;
+      }
+      if (is(open, "then")) {
+        return open;
+      }
+      int close = closing(open);
+      int end = close + 1;
+      while (CONTINUATIONS.contains(source.token(end).text())) {
+        end = endOfContinuation(end);
+      }
+      boolean plain = open > start && IntStream.range(start, open).noneMatch(this::isQuantifier);
+      // A pattern without its source or its alternatives would match other facts.
+      if (plain
+          && IntStream.range(close + 1, end)
+              .noneMatch(at -> is(at, "from") || is(at, "or") || is(at, "||"))) {
+        addConstraints(start, open, close);
+      }
+      addProbe(start, end, "");
+      return is(end, ";") ? end + 1 : end;
+    }
+
+    /** Adds a probe for each constraint of a pattern except the last. */
+    private void addConstraints(int start, int open, int close) {
+      boolean constrained = false;
+      int from = open + 1;
+      for (int at = from; at <= close; at = is(at, "(") ? closing(at) + 1 : at + 1) {
+        if (is(at, ",") || at == close) {
+          boolean binds = is(from + 1, ":");
+          if (binds) {
+            variables.add(source.token(from).text());
+          }
+          constrained |= !binds || at - from > 3;
+          if (at < close && constrained) {
+            addProbe(start, at, " )");
+            constrained = false;
+          }
+          from = at + 1;
+        }
+      }
+    }
+
+    /** Skips a window, a source or an alternative. A source need not contain parentheses. */
+    private int endOfContinuation(int keyword) {
+      int at = keyword + 1;
+      if (is(keyword, "from") && source.token(at).text().startsWith("$")) {
+        for (at++; is(at, ".") || is(at, "("); ) {
+          at = is(at, "(") ? closing(at) + 1 : at + 2;
+        }
+        return at;
+      }
+      while (!is(at, "(")) {
+        at++;
+      }
+      return closing(at) + 1;
+    }
+
+    private void addProbe(int start, int end, String suffix) {
+      String name = "probe %s of %08x".formatted(probes.size(), source.text().hashCode());
+      String condition =
+          slice(start, end).replaceAll("\\s+", " ") + (suffix.isEmpty() ? "" : ", ... )");
+      String parent =
+          rule.getParentName() == null ? "" : " extends \"" + rule.getParentName() + "\"";
+      String bindings =
+          variables.stream()
+              .map(variable -> " + \" %1$s=\" + %1$s".formatted(variable))
+              .collect(Collectors.joining());
+      text.append("rule \"%s\"%s when %s%s\n".formatted(name, parent, slice(first, end), suffix))
+          .append(
+              "then insertLogical( new %s( %s, \"\"%s ) ); end\n"
+                  .formatted(TYPE, probes.size(), bindings));
+      probes.add(new Probe(name, rule.getName(), source.token(end - 1).line(), condition));
+    }
+
+    private boolean isQuantifier(int index) {
+      return QUANTIFIERS.contains(source.token(index).text());
+    }
+  }
+
+  private String slice(int start, int end) {
+    Token last = source.token(end - 1);
+    return source
+        .text()
+        .substring(source.token(start).offset(), last.offset() + last.text().length());
+  }
+
+  /** Returns the token that closes the parenthesis at a token. */
+  private int closing(int open) {
+    int at = open;
+    for (int depth = 1; depth > 0; ) {
+      at++;
+      depth += is(at, "(") ? 1 : is(at, ")") ? -1 : 0;
+    }
+    return at;
+  }
+
+  private boolean is(int index, String expected) {
+    return source.token(index).is(expected);
+  }
+}
