@@ -72,6 +72,7 @@ public final class IncrementalEvaluator {
       added = facts.stream().distinct().map(fact -> tracked.get(fact).fact).toList();
     }
     List<Object> ordered = factOrder.apply(new ArrayList<>(added));
+    session.begin();
     run(() -> session.change(timeMs, removed, ordered));
     Conclusions supplementary = new Conclusions();
     supplementary.addIf(session.conclusions(), (fact, rule) -> policies.isSupplementary(rule));
@@ -117,7 +118,8 @@ public final class IncrementalEvaluator {
   /**
    * Returns the conclusions for the last facts with different values for those that change with the
    * clock. The session's clock is not advanced, so the result holds only before {@link
-   * #nextTimerMs}. Later decisions are not affected.
+   * #nextTimerMs}. All previews share the evaluation budget of the last decision. Later decisions
+   * are not affected.
    *
    * @param later maps a fact that changes with the clock to its value at a later time
    * @throws PolicyFailure if a rule fails or the rules together exceed their limits
@@ -148,11 +150,10 @@ public final class IncrementalEvaluator {
     return records;
   }
 
-  /** Runs a change within a fresh budget. A session in which a rule has failed is discarded. */
+  /** Runs a change. A session in which a rule has failed is discarded. */
   private void run(Runnable change) {
     boolean succeeded = false;
     try {
-      session.begin();
       change.run();
       succeeded = true;
     } finally {

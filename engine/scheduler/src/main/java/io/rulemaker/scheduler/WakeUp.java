@@ -23,17 +23,29 @@ public final class WakeUp {
   /** The maximum distance between evaluated times. A shorter-lived condition can be missed. */
   private static final long MAX_STEP_SECONDS = 30;
 
+  /** The number of trial decisions that a cluster of any size may use for one search. */
+  private static final int MIN_TRIALS = 12;
+
+  /** Limits the product of trial decisions and resources, because events wait for the search. */
+  private static final int MAX_TRIAL_RESOURCES = 10_000;
+
   private final Cluster cluster;
   private final TimeDependence dependence;
   private final TimeConditions conditions;
+  private final SchedulerSession trials;
 
   /** The latest conclusions that are known to require no action. */
   private List<Set<Object>> harmless;
 
+  private int trialsLeft;
+
   private WakeUp(Cluster cluster, TimeDependence dependence) {
     this.cluster = cluster;
     this.dependence = dependence;
+    this.trialsLeft =
+        Math.max(MIN_TRIALS, MAX_TRIAL_RESOURCES / (cluster.resourcesById.size() + 1));
     this.conditions = new TimeConditions(cluster);
+    this.trials = new SchedulerSession(new Scheduler(cluster.policies));
   }
 
   /**
@@ -70,6 +82,9 @@ public final class WakeUp {
       long step = Math.max(2, Math.min(MAX_STEP_SECONDS, (idle - cluster.now) / 2));
       long time =
           resolution == 1 ? Math.min(end, idle + step) : (idle / resolution + 1) * resolution;
+      if (time <= end && trialsLeft <= 0) {
+        return idle; // The decision at that time continues the search.
+      }
       if (time <= end && actsAt(time)) {
         return resolution == 1 ? bisect(idle, time) : time;
       }
@@ -106,7 +121,7 @@ public final class WakeUp {
   }
 
   private boolean decidesToActAt(long time) {
-    return hasActions(
-        new Scheduler(cluster.policies).schedule(new ClusterSnapshot(cluster.cib, time)));
+    trialsLeft--;
+    return hasActions(trials.decide(new ClusterSnapshot(cluster.cib, time)));
   }
 }

@@ -9,8 +9,6 @@ import static io.rulemaker.scenarios.policy.PolicyReplay.rule;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which events a policy sees. The resource {@code flag} runs until the rule bans it. */
 class EventsTest {
@@ -28,30 +26,45 @@ class EventsTest {
 
   @TempDir Path directory;
 
-  /** The node n1 is the leader and runs the group and the promoted instance. */
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          node-lost: n1      | 1 | NodeLost( node == "n1" )
-          node-lost: n1      | 1 | NodeFenced( node == "n1" )
-          node-lost: n1      | 1 | ResourceMoved( resource == "shop", from == "n1", failover )
-          node-lost: n1      | 1 | ResourceMoved( resource == "db-clone", from == "n1", failover )
-          node-lost: n1      | 3 | ResourceMoved( failover )
-          node-leaves: n1    | 1 | NodeLeft( node == "n1" )
-          node-leaves: n1    | 3 | ResourceMoved( !failover )
-          service-fails: web | 1 | OperationFailed( resource == "shop", operation == "monitor" )
-          service-fails: web | 1 | ResourceMoved( resource == "shop", failover )
-          standby: n1        | 1 | ResourceStopped( resource == "shop", node == "n1" )
-          standby: n1        | 2 | ResourceStarted( resource == "shop" )
-          standby: n1        | 2 | ResourcePromoted( resource == "db" )
-          """)
-  void recordsEachEventOnce(String fault, int count, String pattern) throws Exception {
+  @Test
+  void recordsTheLossOfTheLeaderAndEachFailoverOnce() throws Exception {
+    assertEvents(
+        "node-lost: n1",
+        counted("NodeLost( node == \"n1\" )", 1),
+        counted("NodeFenced( node == \"n1\" )", 1),
+        counted("ResourceMoved( resource == \"shop\", from == \"n1\", failover )", 1),
+        counted("ResourceMoved( resource == \"db-clone\", from == \"n1\", failover )", 1),
+        counted("ResourceMoved( failover )", 3),
+        "not ResourceStopped()");
+  }
+
+  @Test
+  void gracefulShutdownIsNoLossAndCausesNoFailover() throws Exception {
+    assertEvents(
+        "node-leaves: n1",
+        counted("NodeLeft( node == \"n1\" )", 1),
+        counted("ResourceMoved( !failover )", 3),
+        counted("ResourceStopped( resource == \"shop\", node == \"n1\" )", 1),
+        counted("ResourceStarted( resource == \"shop\" )", 2),
+        counted("ResourcePromoted( resource == \"db\" )", 2),
+        "not NodeLost()");
+  }
+
+  @Test
+  void groupFailsOverWhenItsLastMemberFails() throws Exception {
+    assertEvents(
+        "service-fails: web",
+        counted("OperationFailed( resource == \"shop\", operation == \"monitor\" )", 1),
+        counted("OperationFailed()", 1),
+        counted("ResourceMoved( resource == \"shop\", failover )", 1));
+  }
+
+  /** Asserts that conditions hold after a fault of the leader, which runs a group and a primary. */
+  private void assertEvents(String fault, String... conditions) throws Exception {
     passes(
         directory,
         CLUSTER + GROUP + CLONE + "location home shop 10: n1\n",
-        rule(counted(pattern, count), BAN),
+        rule(String.join("\n", conditions), BAN),
         "expect: {running: {flag: n3, shop: n1}, promoted: {db: n1}}",
         fault + ", " + SEEN);
   }
@@ -91,6 +104,19 @@ class EventsTest {
   }
 
   @Test
+  void lostInstanceKeepsItsRole() throws Exception {
+    passes(
+        directory,
+        CLUSTER + CLONE,
+        rule(
+            "exists Running( resource == \"db\", lost, role == ResourceRole.PROMOTED )",
+            "PromotionVeto( \"db-clone\", \"manual\" )"),
+        "expect: {promoted: {db: n1}}",
+        "node-lost: n1, expect: {unpromoted: {db: [n2, n3]}, fenced: n1}",
+        "wait: 20m, expect: {unpromoted: {db: [n2, n3]}}");
+  }
+
+  @Test
   void lastStartSurvivesFencing() throws Exception {
     passes(
         directory,
@@ -104,6 +130,6 @@ class EventsTest {
   }
 
   private static String counted(String pattern, int count) {
-    return "accumulate( %s; $count : count(); $count == %d )".formatted(pattern, count);
+    return "Number( intValue == %d ) from accumulate( %s; count( 1 ) )".formatted(count, pattern);
   }
 }

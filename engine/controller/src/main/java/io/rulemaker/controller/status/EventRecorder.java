@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
 import java.util.Comparator;
@@ -135,11 +136,15 @@ public final class EventRecorder {
           default -> true;
         };
     if (active) {
-      if (promoted || isPromoted(operations.id(), node)) {
-        add(Type.DEMOTION, node, operations.id(), "", true);
-      }
-      add(Type.RESOURCE_LOST, node, operations.id(), "", true);
+      resourceLost(operations.id(), node, promoted || isPromoted(operations.id(), node));
     }
+  }
+
+  private void resourceLost(String resource, String node, boolean promoted) {
+    if (promoted) {
+      add(Type.DEMOTION, node, resource, "", true);
+    }
+    add(Type.RESOURCE_LOST, node, resource, promoted ? Role.PROMOTED.name() : "", true);
   }
 
   /** Records a failed operation. */

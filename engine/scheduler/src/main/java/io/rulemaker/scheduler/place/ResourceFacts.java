@@ -68,10 +68,10 @@ final class ResourceFacts {
   }
 
   /** Returns the fact for a primitive that was lost with its node. */
-  static Running lost(Primitive primitive, Node node) {
+  static Running lost(Primitive primitive, Node node, Role role) {
     List<String> partOf = ResourceNames.enclosing(primitive);
     return new Running(
-        primitive.id, node.name, ResourceRole.STARTED, false, true, false, partOf, false);
+        primitive.id, node.name, role(primitive, role), false, true, false, partOf, false);
   }
 
   /** Returns the fact for a primitive's assigned node; empty if it will be stopped. */

@@ -200,13 +200,15 @@ public final class UserFacts {
   }
 
   private static List<Running> awaitingFencing(Primitive primitive) {
-    return primitive.seen.activeOn.stream().map(n -> ResourceFacts.lost(primitive, n)).toList();
+    return primitive.seen.activeOn.stream()
+        .map(n -> ResourceFacts.lost(primitive, n, primitive.role()))
+        .toList();
   }
 
   private void addHistoryFacts(Primitive primitive) {
     Node lost = primitive.seen.active() ? null : lastKnown.findLostHost(primitive);
     if (lost != null) {
-      facts.add(ResourceFacts.lost(primitive, lost));
+      facts.add(ResourceFacts.lost(primitive, lost, lastKnown.lostRole(primitive, lost)));
     }
     LastKnownLocations.StateChange start =
         matched(LastStart.class) ? lastKnown.lastStart(primitive) : null;

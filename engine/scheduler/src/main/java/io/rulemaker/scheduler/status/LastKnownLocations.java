@@ -1,12 +1,17 @@
 package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -28,8 +33,12 @@ public final class LastKnownLocations {
   }
 
   private final Cluster cluster;
-  private Map<String, StateChange> changes;
+
+  /** The last change of each resource on each node, in the order in which they were read. */
+  private Map<String, Map<Node, StateChange>> changes;
+
   private Map<String, StateChange> starts;
+  private final Map<String, Node> lostWhilePromoted = new HashMap<>();
 
   /** When each node last joined, in epoch seconds. */
   private final Map<Node, Long> joins = new HashMap<>();
@@ -47,11 +56,45 @@ public final class LastKnownLocations {
       return null;
     }
     read();
-    StateChange last = changes.get(resource.historyId());
-    if (last == null || !last.active() || !lost(last.node())) {
-      return null;
+    Collection<StateChange> all = changes.getOrDefault(name(resource), Map.of()).values();
+    if (resource.isUnique()) {
+      return all.stream()
+          .reduce(StateChange::later)
+          .filter(this::isLoss)
+          .map(StateChange::node)
+          .orElse(null);
     }
-    return last.since() >= joins.getOrDefault(last.node(), 0L) ? last.node() : null;
+    // The instances of an anonymous clone share a name. Each inactive one takes one lost node.
+    List<Primitive> instances =
+        resource.top().primitives().stream().filter(p -> name(p).equals(name(resource))).toList();
+    return all.stream()
+        .filter(this::isLoss)
+        .map(StateChange::node)
+        .filter(node -> instances.stream().noneMatch(p -> p.seen.activeOn.contains(node)))
+        .skip(
+            instances.stream().takeWhile(p -> p != resource).filter(p -> !p.seen.active()).count())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns whether a resource was still active after a change when its node went offline. */
+  private boolean isLoss(StateChange last) {
+    return last.active()
+        && lost(last.node())
+        && last.since() >= joins.getOrDefault(last.node(), 0L);
+  }
+
+  /** Returns the role that a resource had when it was lost with a node. */
+  public Role lostRole(Primitive resource, Node node) {
+    read();
+    return node == lostWhilePromoted.get(name(resource)) ? Role.PROMOTED : Role.STARTED;
+  }
+
+  /** Returns the name of a resource in the histories, even if it has no operation history. */
+  private static String name(Primitive resource) {
+    return resource.isUnique()
+        ? resource.historyId()
+        : InstanceIds.stripInstanceNumber(resource.id);
   }
 
   private static boolean lost(Node node) {
@@ -61,7 +104,7 @@ public final class LastKnownLocations {
   /** Returns the last start of a resource, or null if there was none. */
   public StateChange lastStart(Primitive resource) {
     read();
-    return starts.get(resource.historyId());
+    return starts.get(name(resource));
   }
 
   private void read() {
@@ -83,15 +126,24 @@ public final class LastKnownLocations {
     RecordedEvent.in(cluster.cib).forEach(this::add);
   }
 
+  private void add(String resource, StateChange change) {
+    Map<Node, StateChange> byNode = changes.computeIfAbsent(resource, id -> new LinkedHashMap<>());
+    StateChange known = byNode.remove(change.node());
+    byNode.put(change.node(), known == null ? change : StateChange.later(known, change));
+  }
+
   private void add(RecordedEvent event) {
     Node node = cluster.nodes.named(event.node());
     boolean started = event.type() == Type.START;
     boolean active = started || event.type() == Type.RESOURCE_LOST;
+    if (event.type() == Type.RESOURCE_LOST && event.detail().equals(Role.PROMOTED.name())) {
+      lostWhilePromoted.put(event.resource(), node);
+    }
     if (event.type() == Type.NODE_JOINED) {
       joins.put(node, event.timeMs() / 1000);
     } else if (node != null && (active || event.type() == Type.STOP)) {
       StateChange change = new StateChange(node, event.timeMs() / 1000, active);
-      changes.merge(event.resource(), change, StateChange::later);
+      add(event.resource(), change);
       if (started) {
         starts.merge(event.resource(), change, StateChange::later);
       }
@@ -105,7 +157,7 @@ public final class LastKnownLocations {
       }
       boolean active = !operation.is(Task.STOP) && !operation.is(Task.MIGRATE_TO);
       StateChange change = new StateChange(node, operation.changedAt(), active);
-      changes.merge(history.id, change, StateChange::later);
+      add(history.id, change);
       if (operation.is(Task.START) || operation.is(Task.MIGRATE_FROM)) {
         starts.merge(history.id, change, StateChange::later);
       }

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  *
  * @param timeMs the time in ms since 1970; unique within a history
  * @param resource the id of the resource's operation history; empty for a node event
- * @param detail the operation of a failure, or the previous node of a move; otherwise empty
+ * @param detail the operation of a failure, the previous node of a move, or {@code PROMOTED} for a
+ *     lost resource in that role; otherwise empty
  * @param failover whether a failure or the loss of a node caused a stop, demotion or move
  * @param term the term of the leader that recorded the entry; 0 if that leader had no quorum
  */
