@@ -1,13 +1,18 @@
 package io.rulemaker.scenarios.policy;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.policy.PolicyTestFile.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,5 +42,28 @@ class PolicyTestFileTest {
         assertThrows(YamlException.class, () -> PolicyTestFile.read(file).run(PolicySet.builtIn()))
             .getMessage();
     assertTrue(message.startsWith(file + ":2: " + expected), message);
+  }
+
+  @Test
+  void givesEventsAndTheTimeToTheRules() throws Exception {
+    String policy =
+        PolicyReplay.rule(
+            "DecisionTime( hour == 22, weekday == 1 ) NodeLost( $n : node ) over window:time( 2m )",
+            "FencingHold( $n )");
+    Path file =
+        Files.writeString(
+            directory.resolve("tests.yaml"),
+            """
+            - time: 2026-01-05T22:30:00+01:00
+              given: [NodeLost: {node: n1, ago: 119s}]
+              expect: [FencingHold: {node: n1}]
+            - time: 2026-01-05T22:30:00+01:00
+              given: [NodeLost: {node: n1, ago: 2m}]
+              never: [FencingHold]
+            """);
+    PolicySet policies = PolicySet.of(List.of(new PolicySource("grace.drl", policy)));
+    assertEquals(
+        List.of(List.of(), List.of()),
+        PolicyTestFile.read(file).run(policies).stream().map(Outcome::failures).toList());
   }
 }

@@ -6,6 +6,7 @@ import static io.rulemaker.scenarios.policy.PolicyReplay.rule;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,8 @@ class WakeUpTest {
           200  | NodeUptime( node == "n2", seconds >= 200, seconds < 231 )
           1000 | NodeUptime( node == "n2", $s : seconds ) DecisionTime( $s * 2 >= 2000 )
           420  | DecisionTime( minute == 7 )
-          3600 | DecisionTime( hour == 1 )
+          7200 | DecisionTime( hour == 2 )
+          91   | $start : ResourceStarted() not OperationFailed( this after[ 0s, 90s ] $start )
           """)
   void actsWhenAConditionBecomesTrue(int seconds, String condition) throws Exception {
     passes(
@@ -52,6 +54,55 @@ class WakeUpTest {
   }
 
   @Test
+  @Tag("long")
+  void wakesUpForAWindowInAnOverrideOfABuiltInRule() throws Exception {
+    passes(
+        directory,
+        CLUSTER,
+        "package io.rulemaker.policies.place;\n"
+            + rule("not NodeJoined() over window:time( 100s )", BAN),
+        "wait: 96s, " + RUNS,
+        "wait: 4s, " + STOPPED);
+  }
+
+  @Test
+  @Tag("long")
+  void wakesUpOnTheEffectiveDateOfARule() throws Exception {
+    passes(
+        directory,
+        CLUSTER + "property cluster-recheck-interval=7min\n",
+        rule("ClusterNode( name == \"n1\" )", BAN)
+            .replace(" when ", " date-effective \"02-Jan-2026\" when "),
+        "wait: 86395s, " + RUNS,
+        "wait: 5s, " + STOPPED);
+  }
+
+  @Test
+  void windowEndsOnTimeAfterTheClockIsSetBack() throws Exception {
+    passes(
+        directory,
+        CLUSTER,
+        rule("not NodeJoined() over window:time( 100s )", BAN),
+        "clock-step: {node: [n1, n2, n3], back: 1h}",
+        "wait: 90s, " + RUNS,
+        "wait: 15s, " + STOPPED);
+  }
+
+  /** The check for oscillation must see the move that its own simulation makes. */
+  @Test
+  void cooldownAfterAMoveIsNotMistakenForOscillation() throws Exception {
+    passes(
+        directory,
+        CLUSTER + "rsc_defaults resource-stickiness=100\n",
+        rule(
+            "Running( resource == \"app\", $n : node ) not NodeJoined() over window:time( 1m )"
+                + " not ResourceMoved( resource == \"app\" ) over window:time( 10m )",
+            "NodeBan( \"app\", $n, \"rotate\" )"),
+        "wait: 9m, expect: {running: {app: n2}}",
+        "wait: 3m, expect: {running: {app: n1}}");
+  }
+
+  @Test
   void scoreThatChangesEverySecondCausesNoDecisionUntilItMatters() throws Exception {
     int decisions =
         passes(
@@ -68,6 +119,7 @@ class WakeUpTest {
 
   /** The wait includes more rechecks than the limit for a cluster that does not converge. */
   @Test
+  @Tag("long")
   void keepsTimeWhileSkippingIdlePeriodsOfALongWait() throws Exception {
     passes(
         directory,
