@@ -35,7 +35,7 @@ class EventsTest {
         counted("ResourceMoved( resource == \"shop\", from == \"n1\", failover )", 1),
         counted("ResourceMoved( resource == \"db-clone\", from == \"n1\", failover )", 1),
         counted("ResourceMoved( failover )", 3),
-        "not ResourceStopped()");
+        "not ResourceStopped( node == \"n1\" )");
   }
 
   @Test
@@ -67,6 +67,15 @@ class EventsTest {
         rule(String.join("\n", conditions), BAN),
         "expect: {running: {flag: n3, shop: n1}, promoted: {db: n1}}",
         fault + ", " + SEEN);
+  }
+
+  @Test
+  void restartThatHappensOnceIsNoOscillation() throws Exception {
+    passes(
+        directory,
+        CLUSTER,
+        rule("NodeLeft() not ResourceStopped( resource == \"flag\" )", BAN),
+        "node-leaves: n2, expect: {order: [stop flag, start flag], running: {flag: n3}}");
   }
 
   @Test

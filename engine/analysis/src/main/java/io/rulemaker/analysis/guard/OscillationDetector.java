@@ -8,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -54,9 +55,10 @@ public final class OscillationDetector {
       return;
     }
     List<Map<String, Set<String>>> placements = placements(snapshot, policies);
-    Set<String> oscillating = findOscillating(placements);
+    Set<String> oscillating = findOscillating(placements, policies);
     if (oscillating.isEmpty()
-        || !findOscillating(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
+        || !findOscillating(placements(snapshot, PolicySet.builtIn()), PolicySet.builtIn())
+            .isEmpty()) {
       return; // The cluster converges, or user policies are not the cause.
     }
     String moved = oscillating.iterator().next();
@@ -70,7 +72,7 @@ public final class OscillationDetector {
     throw Blame.failure(
         cluster,
         oscillating,
-        fewer -> !findOscillating(placements(snapshot, fewer)).isEmpty(),
+        fewer -> !findOscillating(placements(snapshot, fewer), fewer).isEmpty(),
         problem);
   }
 
@@ -103,7 +105,7 @@ public final class OscillationDetector {
     try {
       Optional<Cluster> cluster = Optional.of(simulation.begin(cib));
       all.add(placement(cluster.get()));
-      for (int i = 0; i < MAX_SCHEDULER_RUNS && findOscillating(all).isEmpty(); i++) {
+      for (int i = 0; i < MAX_SCHEDULER_RUNS && findOscillating(all, policies).isEmpty(); i++) {
         cluster = simulation.advance(cluster.get());
         if (cluster.isEmpty()) {
           return List.of(); // The cluster converges.
@@ -135,14 +137,18 @@ public final class OscillationDetector {
   /**
    * Returns the oscillating services. If the last decision restored an earlier placement, these are
    * the services that it moved. Once the run limit is reached, services that moved in at least half
-   * of the runs also count.
+   * of the runs also count. Only the latter applies to policies that match events, because an
+   * earlier placement with a longer history is a different state.
    */
-  private static Set<String> findOscillating(List<Map<String, Set<String>>> placements) {
+  private static Set<String> findOscillating(
+      List<Map<String, Set<String>>> placements, PolicySet policies) {
     int last = placements.size() - 1;
     if (last < 1) {
       return Set.of();
     }
-    boolean recurs = placements.subList(0, last - 1).contains(placements.get(last));
+    boolean recurs =
+        TimeDependence.of(policies).eventTypes().isEmpty()
+            && placements.subList(0, last - 1).contains(placements.get(last));
     Set<String> oscillating = new TreeSet<>();
     for (String resource : placements.get(last).keySet()) {
       boolean moved = moved(placements, resource, last);
