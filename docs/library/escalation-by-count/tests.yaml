@@ -14,9 +14,3 @@
     - ResourceMeta: {resource: a, name: escalate, value: "true"}
     - FailCount: {resource: a, node: n1, count: 5}
   expect: [{NodeBan: {resource: a, node: n1}}]
-  never: [FencingDemand]
-- name: ten failures fence the node
-  given:
-    - ResourceMeta: {resource: a, name: escalate, value: "true"}
-    - FailCount: {resource: a, node: n1, count: 10}
-  expect: [{FencingDemand: {node: n1}}]

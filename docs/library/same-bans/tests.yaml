@@ -1,6 +1,7 @@
 - name: a location ban of the database applies to its reporting tool
   given:
     - ResourceMeta: {resource: reports, name: same-bans-as, value: db}
+    - ConfiguredResource: {id: db, kind: PRIMITIVE}
     - ClusterNode: {name: n1}
     - ClusterNode: {name: n2}
     - LocationConstraint: {resource: db, scores: {n1: -1000000, n2: 100}, role: ANY, probes: ALWAYS}
@@ -14,6 +15,7 @@
 - name: a finite negative score does not apply to the reporting tool
   given:
     - ResourceMeta: {resource: reports, name: same-bans-as, value: db}
+    - ConfiguredResource: {id: db, kind: PRIMITIVE}
     - ClusterNode: {name: n1}
     - LocationConstraint: {resource: db, scores: {n1: -50}, role: ANY, probes: ALWAYS}
   never: [NodeBan]

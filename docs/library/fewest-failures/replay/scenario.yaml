@@ -1,18 +1,27 @@
-title: A node with many failures is avoided
-cluster: cluster.xml
+title: A node with failures is avoided
+cluster: |
+  node 1: n1
+  node 2: n2
+  node 3: n3
+  primitive shop-ip Dummy op monitor interval=10s
+  primitive shop-app Dummy op monitor interval=10s
+  group shop shop-ip shop-app
+  primitive mail Dummy op monitor interval=10s
+  primitive cache Dummy op monitor interval=10s
+  clone cache-clone cache
+  primitive power stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
+  location shop-on-n1 shop 2: n1
+  location mail-on-n1 mail 2: n1
+  location shop-on-n2 shop 1: n2
 policies: [../policy.drl]
+invariants:
+  must-run: [shop, mail, cache-clone]
 steps:
-  - expect: {running: {a: n1, b: n2, c: n3}}
-  - step: a fails on n1
-    service-fails: a
-    expect: {running: {a: n2}}
-  - step: b on n2 fails twice
-    service-fails: b
-  - service-fails: b
-  - step: all resources keep running although every node has a failure
-    service-fails: c
-    expect: {done: start c}
-  - step: n3 is lost, and c moves to the node with the fewest failures
-    node-lost: n3
-  - step: the failures expire after an hour
-    wait: 2h
+  - expect: {running: {shop: n1, mail: n1}}
+  - step: a failure does not move healthy services
+    service-fails: {resource: cache, node: n1}
+    expect: {running: {shop: n1, mail: n1}}
+  - service-fails: {resource: cache, node: n2}
+  - step: the services fail over to the node without failures
+    node-lost: n1
+    expect: {running: {shop: n3, mail: n3}}

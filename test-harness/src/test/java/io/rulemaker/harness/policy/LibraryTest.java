@@ -48,6 +48,7 @@ class LibraryTest {
             ScenarioReader.read(directory.resolve("replay/scenario.yaml")),
             new ReplayListener() {});
     assertTrue(result.checks() > 0);
+    assertEquals(List.of(), result.disabledPolicies());
     assertEquals(List.of(), result.passed() ? List.of() : ReplayPrinter.verdict(result));
   }
 
