@@ -12,8 +12,6 @@ import org.drools.model.impl.ModelImpl;
 import org.drools.modelcompiler.KieBaseBuilder;
 import org.kie.api.KieBase;
 import org.kie.api.conf.EventProcessingOption;
-import org.kie.internal.conf.AlphaRangeIndexThresholdOption;
-import org.kie.internal.conf.AlphaThresholdOption;
 
 /** Combines rules of custom and built-in policies into a knowledge base in stream mode. */
 public final class KnowledgeBaseBuilder {
@@ -48,14 +46,7 @@ public final class KnowledgeBaseBuilder {
 
   /** Builds the knowledge base, in which the joins of custom rules count against their budget. */
   public KieBase build() {
-    // Each custom rule has its own constraints, even if they are equal to those of another rule.
-    // The indexes of constraints with a constant assume that equal constraints are shared.
-    KieBase base =
-        KieBaseBuilder.createKieBaseFromModel(
-            combined,
-            EventProcessingOption.STREAM,
-            AlphaThresholdOption.get(0),
-            AlphaRangeIndexThresholdOption.get(0));
+    KieBase base = KieBaseBuilder.createKieBaseFromModel(combined, EventProcessingOption.STREAM);
     JoinMeter.install(base, rule -> sites.get(rule.getPackageName() + "/" + rule.getName()));
     return base;
   }

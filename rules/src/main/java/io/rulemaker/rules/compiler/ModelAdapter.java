@@ -20,7 +20,6 @@ import com.github.javaparser.ast.stmt.BlockStmt;
 import com.github.javaparser.ast.stmt.ReturnStmt;
 import com.github.javaparser.ast.stmt.Statement;
 import com.github.javaparser.ast.type.ClassOrInterfaceType;
-import com.github.javaparser.ast.type.UnknownType;
 import io.rulemaker.rules.check.ParsedPolicy;
 import io.rulemaker.rules.compiler.ModelGenerator.Generated;
 import io.rulemaker.rules.runtime.RuleGuard;
@@ -119,6 +118,7 @@ final class ModelAdapter {
     for (RuleDescr rule : policy.getRules()) {
       if (name.equals((rule.isQuery() ? "query_" : "rule_") + toId(rule.getName()))) {
         JavaSources.mark(method, rule.getLine());
+        ModelRepairs.apply(method);
         String guard = addGuard(method, rule);
         method.findAll(LambdaExpr.class).stream()
             .filter(lambda -> enclosing(lambda, LambdaExpr.class).isEmpty())
@@ -188,7 +188,6 @@ final class ModelAdapter {
     int line = conditionLine(call, rule).orElse(rule.getLine());
     String values =
         lambda.getParameters().stream().map(Parameter::getNameAsString).collect(joining(", "));
-    repairSignature(call, lambda);
     BlockStmt body;
     if (lambda.getExpressionBody().isPresent()) {
       body = new BlockStmt().addStatement(new ReturnStmt(lambda.getExpressionBody().get()));
@@ -209,24 +208,6 @@ final class ModelAdapter {
     BlockStmt guarded = parser.parseBlock(source).getResult().orElseThrow();
     JavaSources.mark(guarded.getStatement(2).asTryStmt(), line).setTryBlock(body);
     lambda.setBody(guarded);
-  }
-
-  /** Corrects two mistakes of Drools that make the generated code invalid. */
-  private static void repairSignature(MethodCallExpr call, LambdaExpr lambda) {
-    List<Parameter> parameters = lambda.getParameters();
-    if (call.getNameAsString().equals("expr")
-        && parameters.size() == 1
-        && parameters.get(0).toString().matches("(java\\.lang\\.)?Object _this")) {
-      // The result of an accumulate can have a more specific type.
-      parameters.get(0).setType(new UnknownType());
-    } else if (call.getNameAsString().equals("bind")
-        && call.getArgument(1) == lambda
-        && parameters.get(0).getNameAsString().equals("_this")) {
-      // A binding in parentheses lacks the variables that it uses.
-      for (int i = 1; i < parameters.size(); i++) {
-        call.getArguments().add(i, new NameExpr("var_" + parameters.get(i).getName()));
-      }
-    }
   }
 
   /** Returns the line of the constraint that a call such as {@code expr("id", lambda)} defines. */
