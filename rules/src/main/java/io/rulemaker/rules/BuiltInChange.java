@@ -2,14 +2,13 @@ package io.rulemaker.rules;
 
 import static java.util.Collections.disjoint;
 
-import io.rulemaker.rules.check.PolicyChecker;
 import io.rulemaker.rules.check.PolicySummary;
 import io.rulemaker.rules.compiler.BuiltInSources;
+import io.rulemaker.rules.compiler.LoadedPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A change that a user policy file makes to the built-in rules: it replaces, disables or adds one
@@ -63,7 +62,9 @@ public record BuiltInChange(String file, Change change) {
    * disabled, and a change that affects data protection must be annotated with {@code
    * EndangersData}.
    */
-  static List<String> problems(String file, PolicySummary policy) {
+  static List<String> problems(LoadedPolicy loaded) {
+    String file = loaded.file();
+    PolicySummary policy = loaded.summary();
     if (!policy.overridesBuiltIn()) {
       return List.of();
     }
@@ -73,18 +74,13 @@ public record BuiltInChange(String file, Change change) {
           "%s:1: package '%s' has no built-in rules; list them with 'rulemaker policy rules'"
               .formatted(file, policy.packageName()));
     }
-    String text = BuiltInSources.ofPackage(policy.packageName());
-    List<BuiltInTexts.Rule> rules = BuiltInTexts.rules(text);
-    Set<String> protectedTypes =
-        PolicyChecker.summarizeBuiltIn(text).rules().stream()
-            .filter(rule -> rule.annotations().contains("ProtectsData"))
-            .flatMap(rule -> rule.concludes().stream())
-            .collect(Collectors.toSet());
+    List<BuiltInTexts.Rule> rules =
+        BuiltInTexts.rules(BuiltInSources.ofPackage(policy.packageName()));
     List<String> problems = new ArrayList<>();
     for (PolicySummary.Rule rule : policy.rules()) {
       Change change = of(file, rule).change();
       String prefix = file + ":" + change.line() + ": rule '" + change.rule() + "' ";
-      problem(change, phase.get(), rules, protectedTypes)
+      problem(change, phase.get(), rules, loaded.artifact().protectedTypes())
           .ifPresent(problem -> problems.add(prefix + problem));
     }
     return problems;

@@ -102,7 +102,7 @@ public final class UserPolicies {
     }
     problems.addAll(PolicySetChecker.problems(summaries));
     if (problems.isEmpty()) {
-      summaries.forEach((file, summary) -> problems.addAll(BuiltInChange.problems(file, summary)));
+      policies.forEach(policy -> problems.addAll(BuiltInChange.problems(policy)));
     }
     if (!problems.isEmpty()) {
       throw new PolicyException(problems);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 
@@ -56,7 +57,12 @@ public final class DroolsCompiler implements PolicyCompiler {
       reject(SyntaxGuard.check(parsed));
       Program program = translate(parsed, checked.summary());
       PolicyArtifact artifact =
-          new PolicyArtifact(List.of(), checked.warnings(), checked.summary(), program);
+          new PolicyArtifact(
+              List.of(),
+              checked.warnings(),
+              checked.summary(),
+              protectedTypes(checked.summary()),
+              program);
       tryToLoad(artifact);
       return artifact;
     } catch (Rejection rejection) {
@@ -90,6 +96,18 @@ public final class DroolsCompiler implements PolicyCompiler {
                     new Diagnostic(sources.policyLine(bad.className(), bad.line()), bad.message()))
             .toList());
     return new Program(packageName, hasDates, incremental, classes);
+  }
+
+  /** Parses the built-in rules here, so that loading a cached override needs no parser. */
+  private static Set<String> protectedTypes(PolicySummary policy) {
+    String builtIn =
+        policy.overridesBuiltIn() ? BuiltInSources.ofPackage(policy.packageName()) : "";
+    return builtIn.isEmpty()
+        ? Set.of()
+        : PolicyChecker.summarizeBuiltIn(builtIn).rules().stream()
+            .filter(rule -> rule.annotations().contains("ProtectsData"))
+            .flatMap(rule -> rule.concludes().stream())
+            .collect(Collectors.toSet());
   }
 
   private static boolean isStateful(RuleDescr rule) {
