@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import java.io.IOException;
@@ -137,6 +139,19 @@ class ClusterPoliciesTest extends LiveConnectionTest {
         ok("status").matches("(?s).*DATA AT RISK[^\n]*rule \"go on\" \\(full.drl:2\\).*"), output);
     assertTrue(
         output.matches("(?s).*Policy conflict: rule \"halt\"[^\n]*rule \"go on\".*"), output);
+  }
+
+  @Test
+  void enablesOnlyDisabledPolicies() {
+    PolicyRecord.NONE
+        .with(new DisabledPolicy("/etc/a.drl", "1", true, "it failed"))
+        .writeTo(cluster.cib);
+    assertTrue(ok("policy", "list").startsWith("/etc/a.drl: DISABLED\n"), output);
+    assertTrue(refused(105, "policy", "enable", "a.drl").contains("[/etc/a.drl]"), errors);
+    ok("policy", "enable", "--dry-run");
+    assertEquals(List.of(), cluster.receivedCommands);
+    ok("policy", "enable");
+    assertEquals(List.of(new Command.EnablePolicy("/etc/a.drl")), cluster.receivedCommands);
   }
 
   private void loadFragilePolicy() throws IOException {

@@ -11,6 +11,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -191,6 +193,19 @@ class HttpsPagesTest extends HttpsTest {
     assertEquals("degraded: fencing-disabled\n", answer.body());
     String sample = "rulemaker_safety_warning{kind=\"fencing-disabled\",node=\"\"} 1";
     assertTrue(get("/metrics").body().contains(sample));
+  }
+
+  @Test
+  void healthAndMetricsShowDisabledPolicies() throws Exception {
+    PolicyRecord.NONE
+        .with(new DisabledPolicy("a.drl", "1", false, "it failed"))
+        .with(new DisabledPolicy("b.drl", "2", false, "it failed"))
+        .writeTo(cluster.cib);
+    assertEquals("degraded: fencing-disabled policy-disabled\n", send(request("/health")).body());
+    String metrics = get("/metrics").body();
+    assertTrue(metrics.contains("rulemaker_policy_disabled{file=\"b.drl\""), metrics);
+    assertEquals(
+        1, metrics.lines().filter(line -> line.contains("kind=\"policy-disabled\"")).count());
   }
 
   @Test
