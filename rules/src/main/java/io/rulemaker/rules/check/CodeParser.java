@@ -58,6 +58,9 @@ final class CodeParser {
   /** A unification, which Drools rewrites before it parses a constraint. */
   static final Pattern UNIFICATION = Pattern.compile("^(\\s*[\\w$]+\\s*):=");
 
+  /** The maximum length of a fragment. The time to parse one grows with the square of it. */
+  private static final int MAX_LENGTH = 20_000;
+
   private final SourceText source;
   private final String text;
   private final int offset;
@@ -88,6 +91,12 @@ final class CodeParser {
   }
 
   private Node parse(ParseStart<?> start, String input, int prefixLength) {
+    if (text.length() > MAX_LENGTH) {
+      throw new Mistake(
+          source.line(offset),
+          "this expression or block has more than %s characters; split it",
+          MAX_LENGTH);
+    }
     lineStarts.add(-prefixLength);
     for (int at = input.indexOf('\n'); at >= 0; at = input.indexOf('\n', at + 1)) {
       lineStarts.add(at + 1 - prefixLength);

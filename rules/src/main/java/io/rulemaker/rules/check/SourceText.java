@@ -21,6 +21,11 @@ final class SourceText {
   /** The time that Drools' parser takes triples with each level of parentheses. */
   private static final int MAX_NESTING = 10;
 
+  /** The time that Drools' parser takes grows with the square of a pattern's length. */
+  private static final int MAX_ENCLOSED_TOKENS = 5000;
+
+  private static final int MAX_WORD_LENGTH = 200;
+
   /** Control and bidirectional characters that can disguise code. Rejected even in comments. */
   private static final Pattern MISLEADING_CHARACTER =
       Pattern.compile(
@@ -97,6 +102,7 @@ final class SourceText {
   private void tokenize() {
     DRL6Lexer lexer = new DRL6Lexer(new ANTLRStringStream(text));
     int nesting = 0;
+    int enclosed = 0;
     for (int at = 0; at < text.length(); ) {
       CommonToken next = (CommonToken) lexer.nextToken();
       if (!lexer.getErrors().isEmpty() || next.getStartIndex() != at) {
@@ -110,6 +116,16 @@ final class SourceText {
         nesting += token.is("(") ? 1 : token.is(")") ? -1 : 0;
         if (nesting > MAX_NESTING) {
           throw new Mistake(token.line(), "parentheses are nested too deeply; simplify the rule");
+        }
+        if (token.isWord() && token.text().length() > MAX_WORD_LENGTH) {
+          throw new Mistake(
+              token.line(), "a name has more than %s characters; shorten it", MAX_WORD_LENGTH);
+        }
+        enclosed = nesting > 0 ? enclosed + 1 : 0;
+        if (enclosed > MAX_ENCLOSED_TOKENS) {
+          throw new Mistake(
+              token.line(),
+              "a '(' is not closed, or encloses too much; close it or split the rule");
         }
         tokens.add(token);
       }
