@@ -8,6 +8,7 @@ import io.rulemaker.rules.check.PolicySummary;
 import io.rulemaker.rules.compiler.ModelGenerator.Generated;
 import io.rulemaker.rules.compiler.PolicyArtifact.Program;
 import io.rulemaker.rules.sandbox.BytecodeVerifier;
+import io.rulemaker.rules.sandbox.EvaluationException;
 import io.rulemaker.rules.sandbox.SyntaxGuard;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -128,7 +129,11 @@ public final class DroolsCompiler implements PolicyCompiler {
               .map(PolicySummary.Rule::line)
               .findFirst()
               .orElse(1);
-      throw new Rejection(Rejection.quoting(line, String.valueOf(failure.getMessage())));
+      String message = String.valueOf(failure.getMessage());
+      throw new Rejection(
+          failure instanceof EvaluationException
+              ? new Diagnostic(line, message)
+              : Rejection.quoting(line, message));
     }
   }
 
@@ -137,7 +142,11 @@ public final class DroolsCompiler implements PolicyCompiler {
       new KnowledgeBaseBuilder().add(policy, rules).build();
       return null;
     } catch (RuntimeException | LinkageError e) {
-      return e.getCause() == null ? e : e.getCause();
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      return cause;
     }
   }
 

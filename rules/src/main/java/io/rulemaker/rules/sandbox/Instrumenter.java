@@ -91,12 +91,21 @@ final class Instrumenter implements Opcodes {
         rewrite(instruction);
       }
     }
+    method.tryCatchBlocks.stream().map(block -> block.handler).distinct().forEach(this::countCatch);
     // No handler can cover the start of a constructor, so constructors do not count as nesting.
     if (method.name.equals("<init>")) {
       code.insert(meter("step", "()V"));
     } else {
       countNesting();
     }
+  }
+
+  private void countCatch(LabelNode handler) {
+    AbstractInsnNode first = handler;
+    while (first.getOpcode() < 0) {
+      first = first.getNext();
+    }
+    code.insertBefore(first, meter("caught", "()V"));
   }
 
   private static List<LabelNode> targets(AbstractInsnNode instruction) {

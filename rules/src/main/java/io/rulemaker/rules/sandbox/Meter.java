@@ -14,11 +14,15 @@ public final class Meter {
 
   private static final int ARRAY_ELEMENTS_PER_STEP = 4;
 
+  /** Filling in a stack trace takes as long as this many steps. */
+  private static final int STEPS_PER_EXCEPTION = 500;
+
   private static final ThreadLocal<Meter> CURRENT = ThreadLocal.withInitial(Meter::new);
 
   private EvaluationBudget budget;
   private int depth;
   private long steps;
+  private long unpaidSteps;
 
   private Meter() {}
 
@@ -41,6 +45,11 @@ public final class Meter {
   /** Counts one iteration of a loop. */
   public static void step() {
     steps(1);
+  }
+
+  /** Counts a caught exception. It does not throw, so that the handler can report the exception. */
+  public static void caught() {
+    CURRENT.get().unpaidSteps += STEPS_PER_EXCEPTION;
   }
 
   /** Counts the allocation of an array. */
@@ -71,10 +80,13 @@ public final class Meter {
     meter.budget = next;
     // If the stack overflowed, exit() may have failed as well.
     meter.depth = 0;
+    meter.unpaidSteps = 0;
     return previous;
   }
 
-  private void count(long count) {
+  private void count(long more) {
+    long count = more + unpaidSteps;
+    unpaidSteps = 0;
     steps = (depth == 0 ? 0 : steps) + count;
     if (steps > MAX_STEPS_PER_CALL) {
       throw new EvaluationException(

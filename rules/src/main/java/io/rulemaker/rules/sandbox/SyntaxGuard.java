@@ -46,6 +46,7 @@ public final class SyntaxGuard {
     SyntaxGuard guard = new SyntaxGuard(policy);
     guard.file.getTypeDeclarations().forEach(guard::checkType);
     guard.file.getEnumDeclarations().forEach(guard::checkEnum);
+    guard.checkPackage();
     guard.checkHeaders();
     guard.checkAnonymousClasses();
     guard.problems.addAll(new TokenGuard(policy).check());
@@ -120,6 +121,13 @@ public final class SyntaxGuard {
           type,
           "the fields of the enum '%s' cannot have default values; pass literals to each constant"
               .formatted(type.getTypeName()));
+    }
+  }
+
+  /** Such a name would look like a built-in package without being one. */
+  private void checkPackage() {
+    if (file.getName().matches("(?s).*[\\s/].*")) {
+      reject(file, "the name after 'package' contains spaces or comments; remove them");
     }
   }
 
