@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.rules.fact.Quorum;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Map;
@@ -161,6 +162,31 @@ class SandboxClassLoaderTest implements Opcodes {
             });
     Throwable thrown = assertThrows(InvocationTargetException.class, () -> run(type)).getCause();
     assertInstanceOf(EvaluationException.class, thrown);
+  }
+
+  @Test
+  void cannotInsertOrDeleteInputFacts() {
+    for (String change : List.of("insert", "logicalInsert", "delete")) {
+      String quorum = Type.getInternalName(Quorum.class);
+      ClassNode type =
+          running(
+              code -> {
+                code.visitInsn(ACONST_NULL);
+                code.visitTypeInsn(NEW, quorum);
+                code.visitInsn(DUP);
+                code.visitInsn(ICONST_1);
+                code.visitMethodInsn(INVOKESPECIAL, quorum, "<init>", "(Z)V", false);
+                code.visitMethodInsn(
+                    INVOKEINTERFACE,
+                    "org/drools/model/Drools",
+                    change,
+                    "(Ljava/lang/Object;)V",
+                    true);
+                code.visitInsn(ACONST_NULL);
+              });
+      Throwable thrown = assertThrows(InvocationTargetException.class, () -> run(type)).getCause();
+      assertTrue(thrown.getMessage().matches("cannot (insert|delete) 'Quorum'.*"), change);
+    }
   }
 
   @Test

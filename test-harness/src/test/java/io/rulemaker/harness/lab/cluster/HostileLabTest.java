@@ -44,7 +44,7 @@ class HostileLabTest {
   private static final String POLICIES = "/etc/rulemaker/policies/";
   private static final String LOG = "/var/log/rulemaker/service.log";
   private static final Path HOSTILE_POLICIES =
-      Path.of("../rules/src/test/resources/io/rulemaker/rules/language/hostile");
+      Path.of("../rules/src/test/resources/io/rulemaker/rules/sandbox/hostile");
   private static final Path HOSTILE_COMMANDS =
       Path.of("../cli/commands/src/test/resources/io/rulemaker/cli/node/hostile-commands.jsonl");
   private static final List<String> HOSTS = List.of("web1", "web2");
