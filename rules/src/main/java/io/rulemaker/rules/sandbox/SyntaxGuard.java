@@ -72,7 +72,7 @@ public final class SyntaxGuard {
       }
     }
     for (AnnotationDescr annotation : type.getAnnotations()) {
-      String name = annotation.getName().replaceFirst(".*\\.", "");
+      String name = annotation.getName();
       String value = String.valueOf(annotation.getSingleValueAsString()).strip();
       // Drools evaluates anything but the name of a field as an MVEL expression.
       if (SafeEngine.hasExpression(name) && !fields(type).contains(value)) {

@@ -100,11 +100,10 @@ final class TokenGuard {
 
   private void checkAnnotation(int start) {
     int at = start + 1;
-    while (text(at + 1).equals(".")) {
-      at += 2;
-    }
     String name = text(at);
-    if (text(at + 1).equals("(")) {
+    if (text(at + 1).equals(".")) {
+      reject(start, "'@" + name + ".…' names a Java class; use a simple name, such as @key");
+    } else if (text(at + 1).equals("(")) {
       at += 2;
       while (ANNOTATION_TOKEN.matcher(text(at)).matches()) {
         at++;
