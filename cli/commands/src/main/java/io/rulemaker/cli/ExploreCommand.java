@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "102:with --live, no cluster member is reachable"
     })
 final class ExploreCommand implements Callable<Integer> {
-  private static final int DEFAULT_RUNS = 200;
+  private static final int DEFAULT_RUNS = 100;
 
   @Parameters(
       arity = "0..1",
@@ -67,7 +67,7 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "Stop after this many runs (default: 200, or no limit with --time).")
+      description = "Stop after this many runs (default: 100, or no limit with --time).")
   private Integer runs;
 
   @Option(
@@ -130,7 +130,7 @@ final class ExploreCommand implements Callable<Integer> {
         scenario == null
             ? input.policies()
             : input.policies(ScenarioInput.sources(start.scenario()));
-    ExploreProgress progress = new ExploreProgress(input.output.console, maxRuns, maxMs);
+    ExploreProgress progress = new ExploreProgress(input.output.console, out, maxRuns, maxMs);
     Explorer.Result result = new Explorer(start, policies, options, progress).search();
     ExploreReport report = ExploreReport.save(result, seed, out);
     input.output.show(report, report.lines());

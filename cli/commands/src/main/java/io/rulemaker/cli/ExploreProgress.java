@@ -2,6 +2,8 @@ package io.rulemaker.cli;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.scenarios.explore.Explorer;
+import io.rulemaker.scenarios.explore.Finding;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** Enforces the limits of a fault search, and reports its progress on standard error. */
@@ -9,14 +11,16 @@ final class ExploreProgress implements Explorer.Progress {
   private static final long INTERVAL_MS = 5_000;
 
   private final Console console;
+  private final Path directory;
   private final int maxRuns;
   private final long maxMs;
   private final long startNs = System.nanoTime();
   private long nextReportMs;
 
   /** Starts the clock. A limit is absent if it has the maximum value of its type. */
-  ExploreProgress(Console console, int maxRuns, long maxMs) {
+  ExploreProgress(Console console, Path directory, int maxRuns, long maxMs) {
     this.console = console;
+    this.directory = directory;
     this.maxRuns = maxRuns;
     this.maxMs = maxMs;
   }
@@ -36,6 +40,12 @@ final class ExploreProgress implements Explorer.Progress {
               .formatted(completedRuns + 1, of, elapsedMs / 1000, findings));
     }
     return true;
+  }
+
+  /** Saves the finding at once, so that it is not lost if the search is interrupted. */
+  @Override
+  public void found(Finding finding) {
+    console.error("Saved " + ExploreReport.save(finding, directory));
   }
 
   @Override

@@ -20,6 +20,7 @@ record ExploreReport(
     boolean passed,
     long seed,
     int runs,
+    int failedRuns,
     int steps,
     int maxDown,
     Set<String> attributes,
@@ -56,6 +57,7 @@ record ExploreReport(
         failures.isEmpty(),
         seed,
         result.runs(),
+        result.failedRuns(),
         result.steps(),
         result.maxDown(),
         result.attributes(),
@@ -65,7 +67,7 @@ record ExploreReport(
   }
 
   /** Saves a scenario under the name of its invariant, without overwriting a different file. */
-  private static Path save(Finding finding, Path directory) {
+  static Path save(Finding finding, Path directory) {
     String words = finding.expected().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     String name = "explore-" + words.substring(0, Math.min(words.length(), MAX_NAME_LENGTH));
     Path file = directory.resolve(name + ".yaml");
@@ -119,14 +121,9 @@ record ExploreReport(
       return "FAILED  before any random fault; fix this failure and search again";
     }
     String changed = attributes.isEmpty() ? "" : ", attributes: " + String.join(", ", attributes);
-    return "%s  %s runs, %s steps, %s violated (seed %s, max-down %s%s)"
-        .formatted(
-            passed ? "PASSED" : "FAILED",
-            runs,
-            steps,
-            failures.size() + (failures.size() == 1 ? " invariant" : " invariants"),
-            seed,
-            maxDown,
-            changed);
+    String outcome =
+        passed ? "PASSED  " + runs + " runs" : "FAILED  " + failedRuns + " of " + runs + " runs";
+    return "%s (%s steps, seed %s, max-down %s%s)"
+        .formatted(outcome, steps, seed, maxDown, changed);
   }
 }

@@ -111,7 +111,7 @@ class ExploreCommandTest {
         ExitCodes.OK,
         explore("--runs 4 --without wait -x", cluster, "--invariants", "max-downtime: {web: 1m}"),
         output);
-    assertEquals("PASSED  4 runs, 40 steps, 0 invariants violated (seed 1, max-down 1)\n", output);
+    assertEquals("PASSED  4 runs (40 steps, seed 1, max-down 1)\n", output);
   }
 
   @Test

@@ -46,12 +46,16 @@ public final class Explorer {
 
     /** Called before the steps of a new failure are shrunk. */
     default void shrinking(int run, String expected, int steps) {}
+
+    /** Called with each finding as soon as it is shrunk. */
+    default void found(Finding finding) {}
   }
 
   /**
    * The result of a search.
    *
    * @param runs the number of random runs; 0 if the starting point itself fails
+   * @param failedRuns the number of those runs that violated an invariant
    * @param steps the number of steps in those runs
    * @param maxDown the number of nodes that could be impaired at once
    * @param attributes the node attributes that the search could change
@@ -60,6 +64,7 @@ public final class Explorer {
    */
   public record Result(
       int runs,
+      int failedRuns,
       int steps,
       int maxDown,
       Set<String> attributes,
@@ -105,11 +110,13 @@ public final class Explorer {
     Map<String, Integer> intended = new TreeMap<>();
     RandomChoices seeds = new RandomChoices(options.seed());
     int runs = 0;
+    int failedRuns = 0;
     int steps = 0;
     while (baseline.failure().isEmpty() && progress.continues(runs, findings.size())) {
       Run run = randomRun(seeds.split());
       attempt(run);
       record(run, ++runs);
+      failedRuns += run.failure().isPresent() ? 1 : 0;
       steps += run.steps().size();
       run.intendedOutages().forEach(service -> intended.merge(service, 1, Integer::sum));
       neverRan.retainAll(run.neverRan());
@@ -118,6 +125,7 @@ public final class Explorer {
         space.faults().contains(Fault.ATTRIBUTE) ? space.attributes().keySet() : Set.of();
     return new Result(
         runs,
+        failedRuns,
         steps,
         space.maxDown(),
         attributes,
@@ -199,6 +207,7 @@ public final class Explorer {
         "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
             + start.write(expected, sources, steps);
     findings.put(expected, new Finding(expected, actual, number, lines, text));
+    progress.found(findings.get(expected));
   }
 
   private Optional<List<ObjectNode>> reproduce(List<ObjectNode> steps, String expected) {

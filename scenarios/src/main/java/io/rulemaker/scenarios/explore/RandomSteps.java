@@ -210,10 +210,20 @@ final class RandomSteps {
     return repairs.isEmpty() ? null : random.pick(repairs);
   }
 
-  /** Picks a node that may fail within the limit. Returns an empty list if there is none. */
+  /**
+   * Picks a node that may fail within the limit, preferably one that runs a service. Returns an
+   * empty list if there is none.
+   */
   private List<String> victim() {
     List<String> nodes = up().stream().filter(node -> isAffordable(List.of(node))).toList();
-    return nodes.isEmpty() ? List.of() : List.of(random.pick(nodes));
+    List<String> busy = nodes.stream().filter(this::runsService).toList();
+    List<String> preferred = busy.isEmpty() || random.percent(30) ? nodes : busy;
+    return preferred.isEmpty() ? List.of() : List.of(random.pick(preferred));
+  }
+
+  private boolean runsService(String node) {
+    return CibQueries.services(state.observed().cib).stream()
+        .anyMatch(service -> state.actual().nodesOf(service).contains(node));
   }
 
   /** Picks one node, or sometimes several, that may fail together within the limit. */
