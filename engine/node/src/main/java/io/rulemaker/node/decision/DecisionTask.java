@@ -1,5 +1,6 @@
 package io.rulemaker.node.decision;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.cib.CibException;
@@ -15,6 +16,8 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.model.Cluster;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /**
@@ -52,11 +55,15 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
   private static final class ProcessState {
     static final ProcessState INSTANCE = new ProcessState();
 
+    /** The product of nodes and resources from which speed matters more than memory. */
+    private static final long LARGE_CLUSTER = 5_000;
+
     private final ElementDecoder cib = new ElementDecoder();
     private final NodeTimers timers = new NodeTimers(1);
     private List<PolicySource> sources;
     private SchedulerSession session;
     private Deadline deadline;
+    private boolean roomyHeap;
 
     TransitionPlan decide(DecisionTask task) throws CibException, PolicyException {
       ClusterSnapshot snapshot = new ClusterSnapshot(cib.decode(task.changes), task.now);
@@ -67,11 +74,26 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
         Decision decision = current.decide(snapshot);
         OscillationDetector.check(snapshot, decision);
         TransitionPlan plan = TransitionPlan.of(decision);
+        adaptHeap(decision.cluster());
         session = current;
         sources = task.policies;
         return plan;
       } finally {
         deadline.close();
+      }
+    }
+
+    /**
+     * Lets the heap grow once the cluster is large. The worker starts with a tight heap, which
+     * keeps an idle node small, but would need a full collection during each large decision.
+     */
+    private void adaptHeap(Cluster cluster) {
+      if (!roomyHeap
+          && (long) cluster.nodes.size() * cluster.resourcesById.size() >= LARGE_CLUSTER) {
+        roomyHeap = true;
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        jvm.setVMOption("MaxHeapFreeRatio", "90");
+        jvm.setVMOption("MinHeapFreeRatio", "80");
       }
     }
 
