@@ -123,7 +123,7 @@ class PolicyAgreementTest {
   void rejectsPoliciesWhenOlderMemberDoesNotRespond() {
     cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
     String text = refusal("a", TEXT);
-    assertTrue(text.startsWith("nothing was changed: c did not confirm within 10 s"), text);
+    assertTrue(text.startsWith("nothing was changed: c did not confirm within 40 s"), text);
   }
 
   @Test

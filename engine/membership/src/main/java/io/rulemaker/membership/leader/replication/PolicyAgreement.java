@@ -22,8 +22,8 @@ import java.util.function.Consumer;
  * leader checks the policies itself first and queries the others only if that succeeds.
  */
 public final class PolicyAgreement {
-  /** The timeout for a member's response, in ms. */
-  static final long TIMEOUT_MS = 10_000;
+  /** The timeout for a member's response, in ms. It includes compiling the policies. */
+  static final long TIMEOUT_MS = 40_000;
 
   private final LocalNode self;
   private final Outbox out;
