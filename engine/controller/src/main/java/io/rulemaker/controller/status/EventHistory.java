@@ -71,7 +71,7 @@ final class EventHistory {
   private void append(RecordedEvent given) {
     long earliestMs = elements.isEmpty() ? Long.MIN_VALUE : elements.lastKey() + 1;
     RecordedEvent entry = given.at(Math.max(given.timeMs(), earliestMs));
-    Element section = cib.child("status").getOrCreateChild(RecordedEvent.SECTION);
+    Element section = RecordedEvent.sectionOf(cib.child("status"));
     elements.put(entry.timeMs(), section.add(entry.toElement()));
     Map<String, Deque<RecordedEvent>> ofType = subjects(entry.type());
     Deque<RecordedEvent> own = ofType.computeIfAbsent(entry.subject(), s -> new ArrayDeque<>(2));

@@ -42,10 +42,7 @@ public final class EventReplica {
 
   /** Adds copies of history entries to a {@code status} element that has no history yet. */
   public static void addTo(Element status, List<Element> events) {
-    if (!events.isEmpty()) {
-      Element section = status.add(new Element(RecordedEvent.SECTION));
-      events.forEach(event -> section.add(event.copy()));
-    }
+    events.forEach(event -> RecordedEvent.sectionOf(status).add(event.copy()));
   }
 
   /** Returns the entries, oldest first. */

@@ -76,6 +76,15 @@ public record RecordedEvent(
     return status == null ? List.of() : parse(status.childrenOf(SECTION));
   }
 
+  /**
+   * Returns the history element of a status, creating it if necessary. It precedes the node states,
+   * so that the status is the same on every member.
+   */
+  public static Element sectionOf(Element status) {
+    Element section = status.child(SECTION);
+    return section == null ? status.insert(0, new Element(SECTION)) : section;
+  }
+
   /** Parses {@code <event>} elements, and returns the entries of known types, oldest first. */
   public static List<RecordedEvent> parse(List<Element> elements) {
     return elements.stream()
