@@ -114,7 +114,7 @@ final class SampleMessages {
       };
     } else if (name.equals("leaseMs")) {
       return ScriptedCluster.LEASE_MS;
-    } else if (kind == long.class) {
+    } else if (kind == long.class || kind == Long.class) {
       return name.toLowerCase(Locale.ROOT).matches(".*(epoch|term).*") ? term : 1L;
     } else if (kind == int.class) {
       return 1;
