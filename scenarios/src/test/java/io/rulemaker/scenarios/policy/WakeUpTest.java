@@ -38,8 +38,11 @@ class WakeUpTest {
         directory,
         CLUSTER + "property cluster-recheck-interval=0\n",
         rule(condition, BAN),
-        "wait: " + (seconds - 4) + "s, " + RUNS,
-        "wait: 4s, " + STOPPED);
+        "wait: 30s",
+        // This decision keeps the later rechecks from coinciding with the full hour.
+        "attribute: {node: n3, name: load, value: low}",
+        "wait: " + (seconds - 35) + "s, " + RUNS,
+        "wait: 5s, " + STOPPED);
   }
 
   @Test
