@@ -390,8 +390,13 @@ public final class Replay implements Watcher {
 
   private View view() {
     Element current = cluster.cib();
-    return new View(
-        cluster.virtual().scheduler(current), current, cluster.virtual().time().nowSeconds());
+    Reply.State leader = cluster.state();
+    // Time conditions follow the leader's wall clock, which a scenario can step.
+    long nowSeconds =
+        leader == null
+            ? cluster.virtual().time().nowSeconds()
+            : cluster.virtual().machine(leader.node()).wallMs() / 1000;
+    return new View(cluster.virtual().scheduler(current), current, nowSeconds);
   }
 
   private List<ResourceLocation> placements(View view) {
