@@ -474,6 +474,9 @@
                     <ignoredNonTestScopedDependency>io.prometheus:*</ignoredNonTestScopedDependency>
                     <ignoredNonTestScopedDependency>com.fasterxml.jackson.dataformat:*</ignoredNonTestScopedDependency>
                     <ignoredNonTestScopedDependency>org.apache.commons:commons-compress</ignoredNonTestScopedDependency>
+                    <!-- The test of the confined compiler calls Drools directly. -->
+                    <ignoredNonTestScopedDependency>org.drools:*</ignoredNonTestScopedDependency>
+                    <ignoredNonTestScopedDependency>org.kie:*</ignoredNonTestScopedDependency>
                   </ignoredNonTestScopedDependencies>
                   <!-- Camel finds them by the names in routes, the rule engine its parts at run time. -->
                   <ignoredUnusedDeclaredDependencies>
