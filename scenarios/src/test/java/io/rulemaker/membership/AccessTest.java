@@ -150,6 +150,7 @@ class AccessTest {
     commands.put("remove a member: ", new Command.RemoveMember("c"));
     commands.put("recover: ", new Command.Recover());
     commands.put("confirm a change: ", new Command.ConfirmChange());
+    commands.put("enable a policy: ", new Command.EnablePolicy("site.drl"));
     commands.put("collect diagnostics: ", new Command.GetDiagnostics("c", 0, 1, 0));
     commands.put("record: ", new Command.GetRecording(0, 0));
     commands.put("history: ", new Command.GetVersions(null));
