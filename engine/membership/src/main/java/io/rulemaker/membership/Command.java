@@ -13,8 +13,8 @@ public sealed interface Command extends Message {
 
   /** Returns whether this command requests a graceful shutdown of the given node. */
   default boolean requestsShutdownOf(String node) {
-    return this instanceof SubmitEvent happen
-        && happen.event() instanceof Event.ShutdownRequested request
+    return this instanceof SubmitEvent submitted
+        && submitted.event() instanceof Event.ShutdownRequested request
         && request.node().equals(node);
   }
 

@@ -94,8 +94,8 @@ final class Preview implements LiveConnection {
   private static Event event(Command command) {
     if (command instanceof Command.ChangeConfiguration change) {
       return new Event.ConfigurationChanged(change.configuration(), change.what(), change.origin());
-    } else if (command instanceof Command.SubmitEvent happen) {
-      return happen.event();
+    } else if (command instanceof Command.SubmitEvent submitted) {
+      return submitted.event();
     } else if (command instanceof Command.Dampen dampen) {
       return dampen.change();
     } else if (command instanceof Command.FenceNow fence) {

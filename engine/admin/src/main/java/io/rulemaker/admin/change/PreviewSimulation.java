@@ -40,7 +40,7 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, boolea
           event instanceof Event.ConfigurationChanged change
               ? Cibs.with(simulation.cib(), change.configuration())
               : simulation.cib();
-      simulation.happen(event, EffectivePolicies.after(state, after));
+      simulation.submit(event, EffectivePolicies.after(state, after));
     }
     return new Result(
         simulation.cib(),

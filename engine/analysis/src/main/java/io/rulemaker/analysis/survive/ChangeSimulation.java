@@ -77,7 +77,7 @@ public final class ChangeSimulation {
    *
    * @param policies the policies that are active after the event
    */
-  public void happen(Event event, PolicySet policies) {
+  public void submit(Event event, PolicySet policies) {
     if (event instanceof Event.FencingFinished fencing) {
       simulation.fence(fencing.request().target());
     }

@@ -99,14 +99,14 @@ public final class Access {
     if (command instanceof Command.Dampen dampen) {
       return targetOf(status, dampen.change());
     }
-    if (command instanceof Command.SubmitEvent happen) {
-      if (happen.event() instanceof Event.AttributeChanged event) {
+    if (command instanceof Command.SubmitEvent submitted) {
+      if (submitted.event() instanceof Event.AttributeChanged event) {
         return targetOf(status, event);
       }
-      if (happen.event() instanceof Event.HistoryCleared event) {
+      if (submitted.event() instanceof Event.HistoryCleared event) {
         return Optional.of(event.node() == null ? status : state(status, event.node()));
       }
-      if (happen.event() instanceof Event.TicketChanged) {
+      if (submitted.event() instanceof Event.TicketChanged) {
         return Optional.of(status.child("tickets") == null ? status : status.child("tickets"));
       }
     }

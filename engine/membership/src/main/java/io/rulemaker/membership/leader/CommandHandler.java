@@ -90,8 +90,8 @@ public final class CommandHandler {
       replication.confirm(client);
     } else if (command instanceof Command.EnablePolicy request) {
       enable(request.file(), client);
-    } else if (command instanceof Command.SubmitEvent happen) {
-      inject(happen.event(), client);
+    } else if (command instanceof Command.SubmitEvent submitted) {
+      inject(submitted.event(), client);
     } else if (command instanceof Command.Dampen request) {
       dampening.delay(request.change(), request.delayMs(), client);
     } else if (command instanceof Command.FenceNow request) {
@@ -144,8 +144,8 @@ public final class CommandHandler {
       return request.node();
     } else if (command instanceof Command.ConfirmDown confirmation) {
       return confirmation.node();
-    } else if (command instanceof Command.SubmitEvent happen) {
-      return nodeOf(happen.event());
+    } else if (command instanceof Command.SubmitEvent submitted) {
+      return nodeOf(submitted.event());
     }
     return null;
   }

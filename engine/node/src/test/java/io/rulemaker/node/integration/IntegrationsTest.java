@@ -104,8 +104,8 @@ class IntegrationsTest {
 
   /** Handles a command in place of a member, storing the delivery progress attribute in the CIB. */
   private synchronized void ask(Command command, Consumer<Reply> callback) {
-    if (command instanceof Command.SubmitEvent happen
-        && happen.event() instanceof AttributeChanged change) {
+    if (command instanceof Command.SubmitEvent submitted
+        && submitted.event() instanceof AttributeChanged change) {
       assertTrue(change.forAgents(), "the progress attribute must be private");
       Element state = cluster.cib.getOrCreateChild("status").child("node_state");
       String block = StatusDocument.attributeBlockName(true);
