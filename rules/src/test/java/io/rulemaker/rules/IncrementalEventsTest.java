@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks windows and temporal operators, in a new session and in a standing one. */
+/** Checks windows and temporal operators, in a new session and in a reused one. */
 class IncrementalEventsTest {
   private static final long START = 1_767_225_600;
   private static final String POLICY =
@@ -86,7 +86,7 @@ class IncrementalEventsTest {
   }
 
   @Test
-  void standingSessionConcludesTheSameAsANewOne() {
+  void reusedSessionReachesSameConclusionsAsNewSession() {
     Set<String> fired = new TreeSet<>();
     for (int seed = 0; seed < 20; seed++) {
       Random random = new Random(seed);

@@ -7,7 +7,7 @@ import io.rulemaker.scheduler.status.RecordedEvent.Type;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that all members have the same event history, whichever of them leads. */
+/** Checks that all members have the same event history, regardless of which one is the leader. */
 class EventReplicationTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
 

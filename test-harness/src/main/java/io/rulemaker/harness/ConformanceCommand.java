@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "conformance",
     mixinStandardHelpOptions = true,
     description = {
-      "Compare decisions on recorded clusters with the expected results.",
+      "Compare decisions on a CIB corpus with the expected results.",
       "Exits with 0 if all cases match at all levels, otherwise with 1."
     })
 final class ConformanceCommand extends HarnessCommand implements Callable<Integer> {

@@ -23,9 +23,9 @@ import picocli.CommandLine.Parameters;
     name = "failover",
     mixinStandardHelpOptions = true,
     description =
-        "Inject faults into storage clusters while clients write data. Each host runs its own guest"
-            + " kernel. Check that no acknowledged write is lost, that there are never two writers,"
-            + " and that the service returns.",
+        "Inject faults into storage clusters while clients write data. Each host runs its"
+            + " own guest kernel. Checks that no acknowledged write is lost, that there are"
+            + " never two writers, and that the service recovers.",
     exitCodeList = {
       "0:all checks passed",
       "1:a check failed",

@@ -74,7 +74,7 @@ abstract class LabFaultCommands extends HarnessCommand {
               index = "1..*",
               arity = "0..*",
               paramLabel = "OTHER",
-              description = "Hosts to isolate it from.")
+              description = "Hosts from which to isolate the first host.")
           List<String> others,
       @Option(names = "--one-way", description = "Drop only the traffic that the host sends.")
           boolean oneWay)

@@ -78,7 +78,7 @@ final class TryCommand extends HarnessCommand {
       @Parameters(
               arity = "0..*",
               paramLabel = "FILE",
-              description = "Recorded clusters to compare instead of random ones.")
+              description = "CIB files to use as input instead of randomly generated CIBs.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
     if (!DifferentialRun.isPeerInstalled()) {
@@ -102,8 +102,8 @@ final class TryCommand extends HarnessCommand {
   @Command(
       name = "damage",
       description =
-          "Fuzz the scheduler with corrupted CIBs. Each must either be rejected with a"
-              + " one-line error or produce a decision.",
+          "Fuzz the scheduler with corrupted CIBs. Each CIB must either be rejected with"
+              + " a one-line error or produce a decision.",
       exitCodeList = {
         "0:every input was rejected or scheduled in time",
         "1:an input caused a crash or took too long",
@@ -122,7 +122,7 @@ final class TryCommand extends HarnessCommand {
       @Parameters(
               arity = "0..*",
               paramLabel = "FILE",
-              description = "Recorded clusters to corrupt in addition to random ones.")
+              description = "CIB files to corrupt, in addition to randomly generated CIBs.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
     FuzzRun run = new FuzzRun(directory, this::print, files == null ? List.of() : files);

@@ -33,8 +33,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Search for fault sequences that violate an invariant. Injects random faults into a"
           + " simulation of the cluster and its policies. The real cluster is not affected.",
-      "Split brain, oscillation and needless outages are checked by default. The first failure of"
-          + " each invariant is shrunk and saved as a scenario for 'rulemaker replay'."
+      "Split brain, oscillation and needless outages are checked by default. The first"
+          + " violation of each invariant is reduced to its essential steps and saved as a"
+          + " scenario for 'rulemaker replay'."
     },
     exitCodeList = {
       "0:no run violates an invariant",
@@ -61,7 +62,7 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--invariants",
       paramLabel = "FILE|YAML",
-      description = "Check these invariants too, such as 'max-downtime: {db: 30s}'.")
+      description = "Check additional invariants, such as 'max-downtime: {db: 30s}'.")
   private String invariants;
 
   @Option(
@@ -73,14 +74,14 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Start no run after this duration, such as 90s or 10m.")
+      description = "Stop starting new runs after this duration, such as 90s or 10m.")
   private String time;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Seed the random faults (default: ${DEFAULT-VALUE}).")
+      description = "Seed for the random fault generator (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
@@ -94,8 +95,8 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--max-down",
       paramLabel = "N",
       description =
-          "Let at most this many nodes be down, isolated, in standby or faulty at the same time"
-              + " (default: a minority, and at least 1).")
+          "Maximum number of nodes that may be down, isolated, in standby or faulty at"
+              + " the same time (default: a minority, and at least 1).")
   private Integer maxDown;
 
   @Option(
@@ -103,15 +104,16 @@ final class ExploreCommand implements Callable<Integer> {
       paramLabel = "FAULT",
       split = ",",
       description =
-          "Do not inject these faults: power-loss, reboot, partition, standby, service-failure,"
-              + " operation-failure, attribute, wait.")
+          "Fault types to exclude. Valid types: power-loss, reboot, partition, standby,"
+              + " service-failure, operation-failure, attribute, wait.")
   private List<String> without = new ArrayList<>();
 
   @Option(
       names = "--out",
       paramLabel = "DIRECTORY",
       defaultValue = "",
-      description = "Write the scenarios of failures here (default: the current directory).")
+      description =
+          "Directory in which to save failing scenarios (default: the current directory).")
   private Path out;
 
   @Override

@@ -140,17 +140,19 @@ final class PolicyCommand {
       name = "trace",
       description = {
         "Show the conclusions that each rule reaches for a cluster, by file. For a custom"
-            + " rule without one, show the first condition that is not met. Given a word, such as"
-            + " a resource or node name, show only what mentions it."
+            + " rule that reaches no conclusion, show the first condition that is not met. To"
+            + " filter the output, specify a word such as a resource or node name."
       },
       exitCodeList = {"0:success", "65:the cluster cannot be read", "78:a policy is invalid"})
   void trace(
       @Mixin ClusterInput input,
       @Option(
               names = "--time",
-              description = "Show the run time of each custom rule in ms instead.")
+              description = "Show the run time of each custom rule in ms, instead of conclusions.")
           boolean time,
-      @Option(names = "--facts", description = "Show the facts that rules can match instead.")
+      @Option(
+              names = "--facts",
+              description = "Show the facts that rules can match, instead of conclusions.")
           boolean facts,
       @Parameters(
               arity = "0..1",

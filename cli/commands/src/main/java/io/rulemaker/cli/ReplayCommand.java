@@ -70,7 +70,8 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--html",
       paramLabel = "OUT",
-      description = "Write the verdict, a timeline and the reasons of each step to this HTML file.")
+      description =
+          "Write the verdict, a timeline and the reasons for each step to this HTML file.")
   private Path html;
 
   @Option(

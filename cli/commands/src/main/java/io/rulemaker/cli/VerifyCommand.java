@@ -22,8 +22,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "verify",
     description =
-        "Validate a configuration. Reports the element, the problem and the fix. Errors are"
-            + " settings that the cluster overrides or ignores; other problems are warnings.",
+        "Validate a configuration. Reports each problem with its location and a suggested"
+            + " fix. A setting that the cluster would override or ignore is reported as an"
+            + " error; any other problem is reported as a warning.",
     exitCodeList = {
       "0:no errors were found",
       "1:errors were found, or warnings with --strict",

@@ -94,7 +94,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void repeatsRunsOfSameSeed() throws IOException {
+  void sameSeedProducesSameRuns() throws IOException {
     String cluster = file("c.crm", UNFENCED);
     explore("--runs 3 --without wait --seed 1 -x", cluster);
     String first = output;
@@ -140,7 +140,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void beginsWithStepsOfScenarioAndShrinksThemToo() throws IOException {
+  void startsFromScenarioStepsAndIncludesThemInShrinking() throws IOException {
     String scenario =
         file(
             "s.yaml",

@@ -60,7 +60,7 @@ class ScenarioSchemaTest {
           steps: [{expect: {typo: 1}}] | /$defs/expect/properties
           invariants: {typo: 1}        | /$defs/invariants/properties
           """)
-  void hasTheKeysThatTheReaderAccepts(String invalid, String pointers, @TempDir Path directory)
+  void schemaKeysMatchScenarioReaderKeys(String invalid, String pointers, @TempDir Path directory)
       throws IOException {
     String text = "cluster: <cib/>\n" + invalid;
     assertFalse(schema.validate(text, InputFormat.YAML).isEmpty());

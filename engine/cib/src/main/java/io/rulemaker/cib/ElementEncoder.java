@@ -32,7 +32,7 @@ public final class ElementEncoder {
 
   private Sent root;
 
-  /** An element as the decoder knows it. */
+  /** The state of an element when it was last sent to the decoder. */
   private record Sent(Element element, int revision, Sent[] children) {
     boolean isCurrent() {
       return revision == element.revision();
@@ -116,7 +116,10 @@ public final class ElementEncoder {
       return count;
     }
 
-    /** Writes 0 and the text at its first occurrence in the message, and its number afterwards. */
+    /**
+     * Writes a string: 0 and the text on its first occurrence in the message, and only its number
+     * on later occurrences.
+     */
     private void string(String text) {
       Integer known = strings.putIfAbsent(text, strings.size() + 1);
       number(known == null ? 0 : known);

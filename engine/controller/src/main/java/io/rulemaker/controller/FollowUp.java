@@ -19,8 +19,8 @@ final class FollowUp {
   }
 
   /**
-   * Returns whether to decide again. Actions that cause no event get one follow-up only, so that an
-   * action that recurs in every transition cannot cause an endless loop.
+   * Returns whether to decide again. Actions that cause no event trigger only one follow-up
+   * decision, so that an action that recurs in every transition cannot cause an endless loop.
    */
   boolean isDue(TransitionPlan plan, int actions, long events) {
     return (plan.timeDependent() || plan.placementDependent())

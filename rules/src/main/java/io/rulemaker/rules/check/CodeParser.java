@@ -58,7 +58,7 @@ final class CodeParser {
   /** A unification, which Drools rewrites before it parses a constraint. */
   static final Pattern UNIFICATION = Pattern.compile("^(\\s*[\\w$]+\\s*):=");
 
-  /** The maximum length of a fragment. The time to parse one grows with the square of it. */
+  /** The maximum length of a fragment. Parsing time is quadratic in the length. */
   private static final int MAX_LENGTH = 20_000;
 
   private final SourceText source;
@@ -140,8 +140,8 @@ final class CodeParser {
   }
 
   /**
-   * Gives each token its own string instance and records its position. The parser hands nothing
-   * else of a token on to the nodes.
+   * Gives each token its own string instance and records its position. That string is the only part
+   * of a token that the parser stores in the nodes.
    */
   private void labelTokens(Object parser) throws ReflectiveOperationException {
     Method read = parser.getClass().getMethod("getToken", int.class);

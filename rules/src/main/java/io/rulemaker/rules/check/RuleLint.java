@@ -31,7 +31,7 @@ record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
       List.of("salience", "no-loop", "lock-on-active");
 
   /**
-   * Adds warnings to the analysis; throws a {@link Mistake} if the rule orders in a cycle.
+   * Adds warnings to the analysis; throws a {@link Mistake} if the rule creates an ordering cycle.
    *
    * @param orderMatters whether the result of any rule in the file depends on the firing order
    */

@@ -20,7 +20,7 @@ import org.drools.drl.ast.descr.GroupByDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
 
-/** Brings the arguments of accumulate functions into a form that Drools evaluates correctly. */
+/** Rewrites the arguments of accumulate functions into a form that Drools evaluates correctly. */
 final class AccumulateArguments {
   private static final Pattern FIELD_BINDING =
       Pattern.compile("([\\w$]+)\\s*:\\s*(\\w+)\\s*(?:[<>=!].*)?", Pattern.DOTALL);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers from a cache, and passes all other texts to another compiler in one call. */
+/** Returns cached artifacts, and passes all uncached texts to another compiler in one call. */
 abstract class CachingCompiler implements PolicyCompiler {
   private final PolicyCompiler compiler;
 

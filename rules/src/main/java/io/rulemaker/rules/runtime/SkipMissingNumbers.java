@@ -9,7 +9,7 @@ import org.kie.api.runtime.rule.AccumulateFunction;
 
 /**
  * Wraps a numeric accumulate function. It converts strings to numbers and ignores missing numbers,
- * one of which would spoil the result.
+ * because a single NaN would make the result NaN.
  */
 @SuppressWarnings("serial")
 public final class SkipMissingNumbers<C extends Serializable> implements AccumulateFunction<C> {

@@ -160,7 +160,10 @@ public final class EvaluationBudget {
     }
   }
 
-  /** Fails the heaviest rule of the heaviest file, because a failure disables the whole file. */
+  /**
+   * Blames the most expensive rule of the most expensive file, because a failure disables the whole
+   * file.
+   */
   private RuntimeException exceeded(ToLongFunction<Usage> measure, String problem) {
     if (failure != null) {
       return failure;

@@ -46,7 +46,7 @@ final class MethodVerifier implements Opcodes {
     }
     method.instructions.forEach(this::verify);
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
-      // Such a handler could catch the end of the budget and start over, forever.
+      // Such a handler could catch the budget failure and retry forever.
       if (method.instructions.indexOf(block.handler) < method.instructions.indexOf(block.end)) {
         reject("'synchronized' or this form of 'try' is not allowed; remove it");
       }

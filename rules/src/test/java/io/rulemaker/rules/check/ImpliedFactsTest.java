@@ -40,7 +40,7 @@ class ImpliedFactsTest {
         "!( resource == \"db\" )",
         "resource != null"
       })
-  void anyOtherPatternDoesNot(String constraint) {
+  void patternThatDoesNotSelectByNameSkipsImpliedFacts(String constraint) {
     assertEquals(List.of("!implied"), ImpliedFacts.restrictions("Running", List.of(constraint)));
   }
 
@@ -57,7 +57,7 @@ class ImpliedFactsTest {
   }
 
   @Test
-  void leavesOtherTypesAlone() {
+  void addsNoConstraintsToTypesWithoutImpliedFacts() {
     assertEquals(List.of(), ImpliedFacts.restrictions("NodeAttribute", List.of("$n : node")));
     assertEquals(List.of(), ImpliedFacts.restrictions("Declared", List.of("resource != $r")));
   }

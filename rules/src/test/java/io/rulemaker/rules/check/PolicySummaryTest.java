@@ -31,7 +31,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void ownLocationIsNoPlacementDependence() {
+  void matchingOwnLocationIsNotPlacementDependent() {
     assertFalse(
         lastRule("rule r when Running( $r : resource, $n : node )" + BAN).placementDependent());
     String other = "rule r when ConfiguredResource( $r : id ) Running( resource != $r, $n : node )";
@@ -113,7 +113,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void constraintThatNeedNotHoldSelectsNothing() {
+  void optionalConstraintDoesNotRestrictFieldValues() {
     for (String conditions :
         List.of(
             "FailCount( node == \"a\" || count > 1 )",

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DiskCacheTest {
   @TempDir Path parent;
 
-  /** The texts of each call of the compiler. */
+  /** The policy texts passed in each call to the compiler. */
   private final List<List<String>> calls = new ArrayList<>();
 
   /** Compiles with a new cache object, as another process would, and checks the result. */

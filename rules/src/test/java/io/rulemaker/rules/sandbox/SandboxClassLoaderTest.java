@@ -151,7 +151,7 @@ class SandboxClassLoaderTest implements Opcodes {
   }
 
   @Test
-  void endsLoopOutsideOfAnyBudget() {
+  void abortsEndlessLoopEvenWithoutEvaluationBudget() {
     Label start = new Label();
     ClassNode type =
         running(

@@ -30,7 +30,7 @@ final class Run implements ReplayListener {
   private final Set<String> neverRan = new TreeSet<>();
   private Violation failure;
 
-  /** Creates a run of the steps that a source returns until it is empty. */
+  /** Creates a run that takes steps from a source until the source is exhausted. */
   Run(Function<ConvergedState, Optional<ObjectNode>> source) {
     this.source = source;
   }

@@ -55,7 +55,7 @@ final class Shrinker {
     return Optional.empty();
   }
 
-  /** Returns the simplifications of the steps, the boldest first. */
+  /** Returns the simplifications of the steps, most aggressive first. */
   private List<List<ObjectNode>> candidates(List<ObjectNode> steps) {
     List<List<ObjectNode>> all = new ArrayList<>();
     for (int size = Math.max(1, steps.size() / 2); size > 0; size /= 2) {

@@ -18,7 +18,7 @@ import java.util.Map;
  * driven by time.
  */
 final class OscillationCheck implements Watcher {
-  /** A service that returns to a node less often than this follows a schedule. */
+  /** A service that returns to a node less often than this is assumed to follow a schedule. */
   private static final long PERIOD_MS = 3_600_000;
 
   private final NoOscillation invariant;

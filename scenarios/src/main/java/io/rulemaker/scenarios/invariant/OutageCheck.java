@@ -98,7 +98,7 @@ final class OutageCheck implements Watcher {
         : unfenced(alternatives, down, unclean);
   }
 
-  /** Finds a service that the cluster believes to be running, and has no means to check. */
+  /** Finds a failed service that the cluster reports as running because it is not monitored. */
   private Optional<Violation> undetected(Cluster observed, Set<String> down) {
     Set<String> services = reportable(observed, down);
     for (Primitive instance : observed.primitives()) {
@@ -139,7 +139,7 @@ final class OutageCheck implements Watcher {
                 .formatted(String.join(", ", blocked), unclean.get(0)));
   }
 
-  /** Finds a service that would run without the policies, and that they do not mean to stop. */
+  /** Finds a service that would run without the policies, and whose outage appears unintended. */
   private Optional<Violation> keptDown(
       Alternatives alternatives, Set<String> down, Set<String> running) {
     Cluster observed = alternatives.observed();

@@ -228,7 +228,7 @@ class InvariantsTest {
   }
 
   @Test
-  void acceptsFailoverThatPolicyHoldsBack() throws Exception {
+  void acceptsOutageWhenPolicyPreventsFailover() throws Exception {
     usePolicy();
     assertEquals(
         List.of(),
@@ -252,7 +252,7 @@ class InvariantsTest {
   }
 
   @Test
-  void reportsOscillationThatTimeDrives() throws Exception {
+  void reportsTimeDrivenOscillation() throws Exception {
     usePolicy();
     String ticking =
         "primitive ticking ocf:heartbeat:Dummy\nproperty cluster-recheck-interval=20s\n";

@@ -39,7 +39,7 @@ class EventsTest {
   }
 
   @Test
-  void gracefulShutdownIsNoLossAndCausesNoFailover() throws Exception {
+  void gracefulShutdownIsNotRecordedAsNodeLossOrFailover() throws Exception {
     assertEvents(
         "node-leaves: n1",
         counted("NodeLeft( node == \"n1\" )", 1),
@@ -70,7 +70,7 @@ class EventsTest {
   }
 
   @Test
-  void restartThatHappensOnceIsNoOscillation() throws Exception {
+  void singleRestartIsNotAnOscillation() throws Exception {
     passes(
         directory,
         CLUSTER,
@@ -79,7 +79,7 @@ class EventsTest {
   }
 
   @Test
-  void plannedMoveAfterAnEarlierRecoveryIsNoFailover() throws Exception {
+  void plannedMoveAfterAnEarlierRecoveryIsNotAFailover() throws Exception {
     passes(
         directory,
         CLUSTER + APP.strip() + " meta migration-threshold=5\n",

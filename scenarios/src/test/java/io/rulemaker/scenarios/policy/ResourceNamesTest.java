@@ -114,7 +114,7 @@ class ResourceNamesTest {
   }
 
   @Test
-  void vetoOfInstanceLetsAnotherBePromoted() throws Exception {
+  void vetoingOneInstancePromotesAnother() throws Exception {
     passes(
         directory,
         CLONE,

@@ -106,7 +106,7 @@ class WakeUpTest {
   }
 
   @Test
-  void scoreThatChangesEverySecondCausesNoDecisionUntilItMatters() throws Exception {
+  void timeDependentScoreTriggersDecisionOnlyWhenActionIsNeeded() throws Exception {
     int decisions =
         passes(
                 directory,

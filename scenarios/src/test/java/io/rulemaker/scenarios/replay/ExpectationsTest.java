@@ -71,7 +71,7 @@ class ExpectationsTest {
           during: {node-lost: n1}                     | specify an action and an event
           standby: n1, during: {action: stop web, node-lost: n9}      | unknown node 'n9'
           """)
-  void rejectsStepThatChecksOrChangesNothing(String step, String message) {
+  void rejectsInvalidStepAndReportsItsLine(String step, String message) {
     String error = assertThrows(ScenarioException.class, () -> runStep(step)).getMessage();
     assertTrue(error.contains("s.yaml:12: ") && error.contains(message), error);
   }

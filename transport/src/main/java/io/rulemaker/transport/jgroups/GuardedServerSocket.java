@@ -75,7 +75,7 @@ final class GuardedServerSocket extends ServerSocket {
     if (now - last >= WARNING_INTERVAL_NS && lastWarningNs.compareAndSet(last, now)) {
       LOG.warn(
           "Rejected a connection from '{}': it did not authenticate with the cluster key"
-              + " ({}). If it is a member, copy the key file to it.",
+              + " ({}). If that host is a member, copy the key file to it.",
           raw.getInetAddress().getHostAddress(),
           cause.getMessage());
     }

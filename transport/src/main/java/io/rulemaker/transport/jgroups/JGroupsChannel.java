@@ -281,7 +281,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
     leaving.await(lossDetectionMs + LEAVE_TIMEOUT_MS);
     if (leaving.isAlive()) {
-      LOG.warn("Timed out leaving the cluster: a member is not accepting the leave message");
+      LOG.warn(
+          "Timed out leaving the cluster: the leave message could not be delivered to a member");
     }
   }
 }

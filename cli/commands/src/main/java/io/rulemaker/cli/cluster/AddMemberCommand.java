@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "add",
     description = {
-      "Add members to the running cluster. Prints the join command for each. A new member gets a"
-          + " vote as soon as its service is running. No resources are moved and no services are"
-          + " restarted.",
+      "Add members to the running cluster. Prints a join command for each new member. A"
+          + " new member gets a vote as soon as its service is running. No resources are moved"
+          + " and no services are restarted.",
       "If NODE is already a member, its addresses are updated; they take effect when its service is"
           + " restarted."
     })

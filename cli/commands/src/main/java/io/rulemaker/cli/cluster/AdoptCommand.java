@@ -53,7 +53,7 @@ import picocli.CommandLine.ParentCommand;
     },
     exitCodeList = {
       "0:the step succeeded; with --check, the cluster can be adopted",
-      "1:refused, because something would break or move; the reasons are printed",
+      "1:refused because of blockers or because resources would move; the reasons are printed",
       "65:a file is unreadable or invalid",
       "108:this host already belongs to a Rulemaker cluster"
     })

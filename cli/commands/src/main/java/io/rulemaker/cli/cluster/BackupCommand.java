@@ -35,10 +35,10 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "backup",
     description =
-        "Back up everything that a new host of this cluster needs. The archive contains node.yaml"
-            + " and the other files in its directory, keys, certificates, policies and the"
-            + " configuration. It allows a host to join the cluster, so only its owner can"
-            + " read it.")
+        "Back up everything that a new host of this cluster needs. The archive contains"
+            + " the cluster configuration, policies, keys, certificates, and all files in the"
+            + " directory of node.yaml. Keep the archive secret: anyone who has it can join the"
+            + " cluster. It is created readable only by its owner.")
 public final class BackupCommand implements Callable<Integer> {
   /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";

@@ -29,8 +29,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "certificate",
     description =
-        "Manage the HTTPS certificate of this node. To use your own certificate authority, have it"
-            + " issue a certificate, and put the chain and the unencrypted key into one PEM file.")
+        "Manage the HTTPS certificate of this node. To use a certificate from your own"
+            + " certificate authority, put the certificate chain and the unencrypted key into"
+            + " one PEM file.")
 public final class CertificateCommand {
 
   @ParentCommand private ClusterCommand cluster;
@@ -38,8 +39,9 @@ public final class CertificateCommand {
   @Command(
       name = "make",
       description =
-          "Create a self-signed certificate and key (mode 0600). It covers the names and addresses"
-              + " of this host. Give clients the output of 'show' so that they can trust it.")
+          "Create a self-signed certificate and key (mode 0600). The certificate is valid"
+              + " for the names and addresses of this host. Export it with 'rulemaker cluster"
+              + " certificate show', and pass that file to clients with --trust.")
   void make(
       @Mixin Output output,
       @Option(

@@ -54,7 +54,7 @@ import picocli.CommandLine.Option;
     description = {
       "Create a cluster, and manage its members, users and backups. To create one:",
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 --now",
-      "  on each other host: run the join command that it prints"
+      "  on each other host: run the join command that 'init' prints"
     },
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {

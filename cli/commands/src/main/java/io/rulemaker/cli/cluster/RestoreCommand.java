@@ -30,10 +30,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restore this host as a cluster member from an archive that 'cluster backup' wrote on any"
-          + " host. Use it to replace one permanently lost host, or all hosts.",
-      "The restored member does not vote until it has caught up from a quorum of other members. If"
-          + " too few of them are left, run 'cluster recover' after starting it."
+      "Restore this host as a cluster member from an archive that 'cluster backup' wrote"
+          + " on any host. Use this command to replace one permanently lost host, or all hosts.",
+      "The restored member does not vote until it has caught up from a quorum of other"
+          + " members. If too few members are left for a quorum, start the restored member and"
+          + " run 'cluster recover'."
     })
 public final class RestoreCommand implements Callable<Integer> {
 

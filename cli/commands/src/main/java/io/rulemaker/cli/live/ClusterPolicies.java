@@ -66,7 +66,9 @@ public final class ClusterPolicies extends ClusterChangeCommand {
 
   @Command(
       name = "list",
-      description = "List the cluster's policies, their overrides of built-in rules, and failures.")
+      description =
+          "List the cluster's policies. Shows which built-in rules each policy overrides"
+              + " and, for a disabled policy, why it failed.")
   static void list(@Mixin LiveSession session) {
     PolicyQueries queries = session.admin().policies();
     List<PolicyQueries.PolicySummary> policies = queries.list();
@@ -162,7 +164,7 @@ public final class ClusterPolicies extends ClusterChangeCommand {
 
   @Command(
       name = "enable",
-      description = "Evaluate policies that were disabled after a failure again (default: all).")
+      description = "Re-enable policies that were disabled after a failure (default: all).")
   static void enable(
       @Mixin ChangeSession session,
       @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")

@@ -14,9 +14,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "witness",
     description =
-        "Manage the witness, the third vote in a two-node cluster. It runs on a third machine"
-            + " ('rulemaker witness run'). If the two nodes are partitioned, at most one of them"
-            + " keeps quorum. 'rulemaker status' shows the state of the witness.")
+        "Manage the witness, the third vote in a two-node cluster. The witness runs on a"
+            + " third machine ('rulemaker witness run'). If the two nodes are partitioned, at"
+            + " most one of them keeps quorum. 'rulemaker status' shows the state of the"
+            + " witness.")
 public final class ClusterWitnessCommand extends ClusterChangeCommand {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
 

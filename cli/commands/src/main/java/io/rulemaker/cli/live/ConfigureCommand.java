@@ -33,10 +33,10 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "show",
       description = {
-        "Show the configuration, or selected objects, in crmsh syntax. Select objects by ID."
-            + " 'primitive', 'property', 'rsc_defaults' and so on select all statements of that"
-            + " kind. 'related:NAME' selects those that refer to a resource or agent."
-            + " 'obscure:passw*' hides the values of matching names.",
+        "Show the configuration, or selected objects, in crmsh syntax. Select objects by"
+            + " ID. 'primitive', 'property', 'rsc_defaults' and so on select all statements of"
+            + " that kind. 'related:NAME' selects those that refer to a resource or agent."
+            + " 'obscure:passw*' hides the values of parameters whose names match.",
         "XML output is the whole CIB with its version, but without the status."
       })
   static void show(
@@ -152,9 +152,9 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "edit",
       description =
-          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text replaces"
-              + " the configuration; concurrent changes are not overwritten. Given IDs, edit only"
-              + " those objects.")
+          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
+              + " replaces the configuration; concurrent changes are not overwritten. If IDs are"
+              + " specified, only those objects are edited.")
   static void edit(
       @Mixin ChangeSession session,
       @Option(names = "--xml", description = "Edit the configuration as XML.") boolean xml,

@@ -23,8 +23,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "integration",
     description =
-        "Manage integrations with external systems. An integration either sends failures, decisions"
-            + " and incidents to such a system, or turns its messages into node attributes.")
+        "Manage integrations with external systems. An integration either sends failures,"
+            + " decisions and incidents to an external system, or sets node attributes from that"
+            + " system's messages.")
 public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(

@@ -37,8 +37,8 @@ public final class MemberCommands extends ClusterChangeCommand {
       description = {
         "Restore quorum after most or all members lost their data or were restored from a backup."
             + " The cluster continues from this member's configuration.",
-        "Start every surviving and restored member first, then run this command on one of them."
-            + " Changes that none of the connected members has stored are lost."
+        "Start every surviving and restored member first, then run this command on one of"
+            + " them. Any change that is not stored on a connected member is lost."
       },
       exitCodeList = {
         "0:the cluster has quorum again",

@@ -16,7 +16,8 @@ public final class MemberOptions {
   @Option(
       names = "--socket",
       paramLabel = "PATH",
-      description = "Socket of the node service (default: $RULEMAKER_SOCKET, or the local one).")
+      description =
+          "Socket of the node service (default: $RULEMAKER_SOCKET, or the local node's socket).")
   private Path socket;
 
   @Option(
@@ -29,7 +30,8 @@ public final class MemberOptions {
       names = "--trust",
       paramLabel = "FILE",
       description =
-          "PEM certificates to trust for --server (default: $RULEMAKER_TRUST, or the system's).")
+          "PEM certificates to trust for --server (default: $RULEMAKER_TRUST, or the"
+              + " system trust store).")
   private Path trust;
 
   @Option(

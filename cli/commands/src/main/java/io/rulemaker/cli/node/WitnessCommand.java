@@ -34,10 +34,10 @@ public final class WitnessCommand {
   @Command(
       name = "run",
       description =
-          "Run the witness in the foreground, logging to standard error. Clusters do not have to be"
-              + " registered with it. Its persistent state is in the data directory: never restore"
-              + " an older copy of it. If the directory is lost, clusters treat the witness as a"
-              + " new one.",
+          "Run the witness in the foreground, logging to standard error. Clusters do not"
+              + " have to be registered in advance. The witness keeps its state in the data"
+              + " directory; never restore that directory from a backup. If the directory is"
+              + " lost, clusters treat the witness as a new one.",
       exitCodeList = {
         "64:invalid option or argument",
         "69:cannot listen on the address, or the key is invalid",

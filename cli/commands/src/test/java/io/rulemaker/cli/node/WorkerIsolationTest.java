@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that nothing that happens to a worker process affects the node service. */
+/** Tests that the failure of a worker process does not affect the node service. */
 @Timeout(400)
 class WorkerIsolationTest {
 
@@ -69,7 +69,7 @@ class WorkerIsolationTest {
   }
 
   @Test
-  void replacesKilledWorkerWhichExitsWithTheService() throws Exception {
+  void restartsKilledWorkerAndStopsItWithTheService() throws Exception {
     long term = node.state().term();
     long first = node.decisionWorker();
     ProcessHandle.of(first).orElseThrow().destroyForcibly();

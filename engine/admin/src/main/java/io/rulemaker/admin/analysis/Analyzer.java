@@ -2,7 +2,10 @@ package io.rulemaker.admin.analysis;
 
 import io.rulemaker.admin.common.AdminException;
 
-/** Runs analyses. The node service uses a worker process, so that no analysis can harm it. */
+/**
+ * Runs analyses. The node service uses a worker process, so that an analysis cannot crash or block
+ * the service.
+ */
 public interface Analyzer {
 
   /** Runs each analysis on the calling thread, without limits; for short-lived commands. */

@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Attributes a harmful decision to one policy file and rule. The leader disables that file, so it
- * is found by experiment: other files may have harmless rules about the same resources.
+ * Attributes a harmful decision to one policy file and rule. Other files may have harmless rules
+ * about the same resources, and the leader disables the blamed file, so the file is identified by
+ * repeating the decision with subsets of the policies.
  */
 final class Blame {
   private Blame() {}

@@ -30,7 +30,7 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
   private static final int HEAP_MB = 384;
   private static final int CPU_LIMIT_SECONDS = 30;
 
-  /** Ends a process that waits instead of computing, or that gets no CPU time. */
+  /** The wall-clock limit, which terminates a process that is blocked or gets no CPU time. */
   private static final int TIMEOUT_SECONDS = 300;
 
   private static final int EXIT_OUT_OF_MEMORY = 3;

@@ -72,7 +72,7 @@ final class Privileges {
     // Container engines usually grant only the broader capability.
     int capability =
         (permitted & (1 << CAP_DAC_READ_SEARCH)) != 0 ? CAP_DAC_READ_SEARCH : CAP_DAC_OVERRIDE;
-    // Changing the user clears the ambient set. The first call fails while it is still safe to.
+    // Changing the user clears the ambient set. The first call detects a failure before that.
     keepAcrossExec(permitted, capability);
     libc.prctl(PR_SET_KEEPCAPS, 1L, 0L, 0L, 0L);
     changeUser();

@@ -212,8 +212,8 @@ public final class EventRecorder {
   }
 
   /**
-   * Returns whether a stop or demotion only cleans up after a failed start or promotion, so that
-   * the resource does not give up anything.
+   * Returns whether a stop or demotion only cleans up after a failed start or promotion, in which
+   * case the resource never held the role that it is leaving.
    */
   private boolean isCleanup(String resource, String node, Task attempt, Type success) {
     RecordedEvent last = history.latest(resource, Type.FAILURE, success);

@@ -81,7 +81,7 @@ final class Dampening {
     due.values().forEach(pending -> pending.client().accept(new Reply.Done("")));
   }
 
-  /** Drops all pending changes; their clients are told that the leader was lost. */
+  /** Drops all pending changes and cancels their timers. Does not reply to their clients. */
   void end() {
     byName.keySet().forEach(name -> out.cancel(TIMER + name));
     byName.clear();

@@ -55,7 +55,7 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
   private static final class ProcessState {
     static final ProcessState INSTANCE = new ProcessState();
 
-    /** The product of nodes and resources from which speed matters more than memory. */
+    /** The cluster size (nodes times resources) from which the heap may grow to gain speed. */
     private static final long LARGE_CLUSTER = 5_000;
 
     private final ElementDecoder cib = new ElementDecoder();

@@ -47,7 +47,8 @@ public final class InputSeries implements AutoCloseable {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
           InputSeries::newThread,
-          (task, pool) -> LOG.warn("Dropped a scheduler input: too many are waiting to be saved"));
+          (task, pool) ->
+              LOG.warn("Dropped a scheduler input: the queue of inputs to save is full"));
 
   /**
    * Creates a series in a directory. The callback runs on the writer thread after each file is

@@ -8,10 +8,10 @@ public enum WorkerKind {
   /** Computes the leader's decisions. It keeps running while idle. */
   DECISIONS(-10, "--other", 8),
 
-  /** Runs the analyses for which a client waits. */
+  /** Runs the analyses that a client is waiting for. */
   REQUESTS(0, "--other", 16),
 
-  /** Runs the analyses for which nobody waits, when the CPU is otherwise idle. */
+  /** Runs background analyses when the CPU is otherwise idle. */
   BACKGROUND(19, "--idle", 16);
 
   /**
@@ -22,7 +22,10 @@ public enum WorkerKind {
   private static final String WRAPPER =
       "{ echo %d > /proc/self/autogroup; } 2> /dev/null; exec chrt %s 0 \"$0\" \"$@\"";
 
-  /** The nice value if the service runs as root, where a worker inherits that of decisions. */
+  /**
+   * The nice value to use if the service runs as root. A worker would otherwise inherit the nice
+   * value used for decisions.
+   */
   private final int niceness;
 
   private final String policy;

@@ -4,7 +4,7 @@ import io.rulemaker.controller.port.TaskTimer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Timers of which only those with one delay ever fire, and only when a test asks for it. */
+/** Timers that a test fires manually. Only timers with one specific delay ever fire. */
 public final class ManualTimers implements TaskTimer {
   /** The time limit whose ticks the test controls. */
   public static final long TIMEOUT_MS = 770_000;
@@ -19,7 +19,10 @@ public final class ManualTimers implements TaskTimer {
     return () -> ticks.remove(task);
   }
 
-  /** Waits until a worker has begun an analysis, and lets a tenth of its time limit pass. */
+  /**
+   * Waits until a worker has begun an analysis, and advances the timers by a tenth of its time
+   * limit.
+   */
   public void tick() throws InterruptedException {
     ticks.take().run();
   }

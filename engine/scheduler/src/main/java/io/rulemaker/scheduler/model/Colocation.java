@@ -3,7 +3,7 @@ package io.rulemaker.scheduler.model;
 import io.rulemaker.cib.value.Score;
 
 /**
- * A preference of one resource to run with, or apart from, another (PL §5).
+ * A preference of one resource to run with, or apart from, another (specification chapter 03 §5).
  *
  * @param id the constraint's id, or a name such as {@code #group-members}
  * @param dependent the resource that is placed relative to the other

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Names what a question to the built-in rules is about, for overrides that match the names. */
+/**
+ * Identifies the resource or node that the built-in rules are evaluated for, so that overrides can
+ * match it by name.
+ */
 public final class Subjects {
   private Subjects() {}
 

@@ -22,7 +22,7 @@ final class CapacityFacts {
   /** The nodes whose capacity each primitive is using. */
   private final Map<Primitive, List<Node>> charged = new HashMap<>();
 
-  /** The facts that the rules have, which are removed by identity. */
+  /** The facts that are currently in the session. They are removed by identity. */
   private final Map<Slot, NodeCapacity> published = new LinkedHashMap<>();
 
   /** Starts from the current placement. */

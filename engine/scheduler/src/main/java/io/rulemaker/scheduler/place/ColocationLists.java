@@ -45,8 +45,8 @@ public final class ColocationLists {
   }
 
   /**
-   * Stores a colocation. For a mandatory anti-colocation, also stores the implied orderings (PL §5,
-   * OG-11).
+   * Stores a colocation. For a mandatory anti-colocation, also stores the implied orderings
+   * (specification chapter 03 §5 and rule OG-11).
    */
   static void store(Cluster cluster, Colocation colocation) {
     cluster.colocate(colocation);

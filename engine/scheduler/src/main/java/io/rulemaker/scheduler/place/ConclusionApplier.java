@@ -176,7 +176,7 @@ final class ConclusionApplier {
     }
   }
 
-  /** Adds a colocation (PL §5). */
+  /** Adds a colocation (specification chapter 03 §5). */
   void addColocation(ColocationPreference preference) {
     String source = source(preference, preference.source());
     Resource dependent = resource(source, preference.dependent());

@@ -79,7 +79,9 @@ final class EventFacts {
     return names;
   }
 
-  /** Returns whether a resource's event also counts for its parent. A group counts each once. */
+  /**
+   * Returns whether a resource's event also counts for its parent. A group counts each event once.
+   */
   private static boolean representsParent(Resource resource, RecordedEvent entry) {
     if (!(resource.parent instanceof Group group)) {
       return true;

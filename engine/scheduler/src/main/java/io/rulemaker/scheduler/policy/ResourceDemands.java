@@ -25,7 +25,10 @@ final class ResourceDemands {
   private final Cluster cluster;
   private final Conclusions conclusions;
 
-  /** For each setting, how far the name that set it is from the primitive; 0 is its own id. */
+  /**
+   * For each setting, the nesting distance between the primitive and the resource named in the
+   * conclusion that set it; 0 if the conclusion names the primitive itself.
+   */
   private final Map<Setting, Integer> distances = new HashMap<>();
 
   ResourceDemands(Cluster cluster, Conclusions conclusions) {

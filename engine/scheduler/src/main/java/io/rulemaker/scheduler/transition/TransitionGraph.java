@@ -17,12 +17,12 @@ public record TransitionGraph(Options options, List<Synapse> synapses) {
   }
 
   /**
-   * The configured cluster options that are recorded in the graph header.
+   * The values in the graph header: cluster options and the time of the next scheduler run.
    *
    * @param batchLimit the maximum number of concurrent actions; 0 for no limit
    * @param migrationLimit the maximum number of concurrent migrations per node; 0 or less for no
    *     limit
-   * @param recheckAt the latest time for the next scheduler run, in epoch seconds; 0 if the
+   * @param recheckAt the time by which the scheduler must run again, in epoch seconds; 0 if the
    *     decision does not depend on time
    */
   public record Options(

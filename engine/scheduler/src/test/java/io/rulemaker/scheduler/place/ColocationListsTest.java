@@ -117,7 +117,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void mergingColocationListsDuplicatesFirstEntryAndDropsTheRest() {
+  void lastMemberInheritsFirstGroupColocationTwiceAndSecondNotAtAll() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))
