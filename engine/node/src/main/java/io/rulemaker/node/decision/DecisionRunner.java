@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +33,9 @@ public final class DecisionRunner implements AutoCloseable {
   private static final double CANCEL_AFTER = 0.8;
 
   /** The delays before a process is replaced without a request for a decision. */
-  private static final long RESTART_DELAY_MS = 1_000;
+  static final long RESTART_DELAY_MS = 1_000;
 
-  private static final long RETRY_DELAY_MS = 30_000;
+  static final long RETRY_DELAY_MS = 30_000;
 
   private final long timeoutMs;
   private final TaskTimer timers;
@@ -42,6 +43,7 @@ public final class DecisionRunner implements AutoCloseable {
   private final Worker worker;
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "decisions"));
+  private final AtomicBoolean restartPending = new AtomicBoolean();
   private volatile MemberOutput.Decide newest;
   private volatile List<PolicySource> expected = List.of();
 
@@ -54,8 +56,7 @@ public final class DecisionRunner implements AutoCloseable {
     this.timeoutMs = limits.timeoutMs();
     this.timers = timers;
     this.results = results;
-    this.worker =
-        new Worker(WorkerKind.DECISIONS, limits, timers, () -> restartAfter(RESTART_DELAY_MS));
+    this.worker = new Worker(WorkerKind.DECISIONS, limits, timers, this::requestRestart);
   }
 
   /**
@@ -79,6 +80,12 @@ public final class DecisionRunner implements AutoCloseable {
     return problem;
   }
 
+  private void requestRestart() {
+    if (restartPending.compareAndSet(false, true)) {
+      restartAfter(RESTART_DELAY_MS);
+    }
+  }
+
   private void restartAfter(long delayMs) {
     if (!thread.isShutdown()) {
       timers.after(delayMs, () -> thread.execute(this::restart));
@@ -92,7 +99,12 @@ public final class DecisionRunner implements AutoCloseable {
       if (problem != null) {
         LOG.error("This node cannot compute decisions: {}", problem);
         restartAfter(RETRY_DELAY_MS);
+        return;
       }
+    }
+    restartPending.set(false);
+    if (!worker.isRunning()) {
+      requestRestart(); // The process has exited while this restart was still pending.
     }
   }
 

@@ -3,12 +3,14 @@ package io.rulemaker.node.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.node.worker.ManualTimers;
@@ -22,6 +24,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
@@ -145,6 +148,26 @@ class DecisionRunnerTest {
     loseNode();
     decide();
     assertNotEquals(pid, workerPid());
+  }
+
+  @Test
+  void schedulesOneRestartAtATimeIfTheProcessCannotStart() throws Exception {
+    BlockingQueue<Map.Entry<Long, Runnable>> restarts = new LinkedBlockingQueue<>();
+    TaskTimer timers =
+        (delayMs, task) -> {
+          if (delayMs == DecisionRunner.RESTART_DELAY_MS
+              || delayMs == DecisionRunner.RETRY_DELAY_MS) {
+            restarts.add(Map.entry(delayMs, task));
+          }
+          return () -> {};
+        };
+    WorkerLimits tooSmall = new WorkerLimits(1, ManualTimers.TIMEOUT_MS);
+    try (DecisionRunner runner = new DecisionRunner(tooSmall, timers, RESULTS::add)) {
+      assertNotNull(runner.warmUp(List.of()).get());
+      restarts.take().getValue().run();
+      assertEquals(DecisionRunner.RETRY_DELAY_MS, restarts.take().getKey());
+      assertEquals(List.of(), List.copyOf(restarts));
+    }
   }
 
   @Test
