@@ -185,6 +185,20 @@ class DecisionFailureTest {
   }
 
   @Test
+  void repeatsFailedDecisionImmediatelyWithoutCustomPolicies() {
+    ScriptedCluster cluster = three();
+    cluster.decidedWith.clear();
+    cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.HANGS);
+    triggerDecision(cluster, "a");
+    cluster.until(() -> !cluster.decidedWith.isEmpty());
+    cluster.virtual.simulatedPolicies().recover();
+    cluster.settle();
+    assertEquals(List.of("a with []", "a with []"), cluster.decidedWith);
+    String notes = cluster.machine("a").state().notes().toString();
+    assertFalse(notes.contains("Cannot compute a decision"), notes);
+  }
+
+  @Test
   void keepsResourcesInPlaceAndRetriesWhenNoDecisionSucceeds() {
     ScriptedCluster cluster = three();
     Set<String> places = cluster.nodesOf("db");

@@ -187,7 +187,8 @@ public final class LeaderController {
 
   /**
    * Handles a failed decision. If the decision used user policies, it is retried immediately with
-   * fewer files. If it used only the built-in policies, the controller retries after a delay.
+   * fewer files. If there are none, it is repeated once. After that, the controller retries after a
+   * delay.
    *
    * @return whether the decision is retried immediately
    */

@@ -40,6 +40,9 @@ public final class PolicySelector {
 
   private boolean searching;
 
+  /** Whether an attempt without files has been repeated for the current decision. */
+  private boolean repeated;
+
   /** The local files of the current decision; null before the first decision. */
   private MemberInput.PoliciesLoaded local;
 
@@ -68,6 +71,7 @@ public final class PolicySelector {
     Set<String> existing = new TreeSet<>(names(all));
     local.unreadable().forEach((path, why) -> disableUnder(path, why, existing));
     known = known.retain(existing::contains);
+    repeated = false;
     select(all);
   }
 
@@ -120,6 +124,10 @@ public final class PolicySelector {
   boolean failed(String file, String reason) {
     Optional<PolicySource> named =
         attempt().stream().filter(source -> source.file().equals(file)).findFirst();
+    if (enabled.isEmpty() && !repeated && known.undecided() == null) {
+      repeated = true; // A single crash of the worker process must not delay a failover.
+      return true;
+    }
     if (attempted == 0) {
       PolicyRecord before = known;
       known = known.undecided(reason);
