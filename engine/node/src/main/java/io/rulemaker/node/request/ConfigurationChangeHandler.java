@@ -3,13 +3,16 @@ package io.rulemaker.node.request;
 import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.analysis.TrialDecision;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Command.ChangeConfiguration;
 import io.rulemaker.membership.Command.OnBehalfOf;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.worker.Worker;
+import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -18,8 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes a client's configuration change to the member, unless a {@link TrialDecision} on it
- * exceeds the worker's limits. Adds a warning to the reply for each failure that the cluster would
- * no longer survive. No method blocks.
+ * exceeds the worker's limits. Only a user to whom ACLs apply is rejected if the trial cannot
+ * begin. Adds a warning to the reply for each failure that the cluster would no longer survive. No
+ * method blocks.
  */
 record ConfigurationChangeHandler(MemberClient member, Worker worker) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationChangeHandler.class);
@@ -56,27 +60,45 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
     Consumer<Reply> replies =
         user != null ? callback : reply -> addWarnings(reply, before, configuration, callback);
     trial(new TrialDecision(before.cib(), configuration, user))
-        .thenAccept(
-            rejection -> {
-              if (rejection instanceof Reply.Refused) {
+        .whenComplete(
+            (rejection, failure) -> {
+              if (failure == null && rejection instanceof Reply.Refused) {
                 callback.accept(rejection);
-              } else {
+              } else if (failure == null) {
                 member.ask(command, replies);
+              } else if (hasNotBegun(failure) && (user == null || !hasAcls(before.cib()))) {
+                // A busy or broken worker must not block repairs.
+                member.ask(command, reply -> callback.accept(warnOfSkippedTrial(reply, failure)));
+              } else {
+                callback.accept(rejection(failure));
               }
             });
   }
 
   private CompletableFuture<Reply> trial(TrialDecision trial) {
-    return trial.isNeeded()
-        ? worker.submit(trial).exceptionally(ConfigurationChangeHandler::rejection)
-        : CompletableFuture.completedFuture(null);
+    return trial.isNeeded() ? worker.submit(trial) : CompletableFuture.completedFuture(null);
+  }
+
+  private static boolean hasNotBegun(Throwable failure) {
+    return failure instanceof AdminException known && known.kind() == AdminException.Kind.TRY_AGAIN;
+  }
+
+  private static boolean hasAcls(Element cib) {
+    return AccessControl.enabled(new ClusterSnapshot(Cibs.upgraded(cib), Cibs.nowSeconds()));
+  }
+
+  private static Reply warnOfSkippedTrial(Reply reply, Throwable failure) {
+    if (!(reply instanceof Reply.Done done)) {
+      return reply;
+    }
+    String warning = "The change was applied without a trial run: " + failure.getMessage();
+    LOG.warn("{}", warning);
+    return new Reply.Done(done.text(), List.of(warning));
   }
 
   private static Reply rejection(Throwable failure) {
-    boolean busy =
-        failure instanceof AdminException known && known.kind() == AdminException.Kind.TRY_AGAIN;
     return new Reply.Refused(
-        busy ? Reply.Kind.NO_LEADER : Reply.Kind.INVALID,
+        hasNotBegun(failure) ? Reply.Kind.NO_LEADER : Reply.Kind.INVALID,
         "nothing was changed, because a trial run of the scheduler on the new configuration failed: "
             + failure.getMessage());
   }

@@ -1,7 +1,6 @@
 package io.rulemaker.node.worker;
 
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
-import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
@@ -22,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs analyses in a confined child process, one at a time and in order. The process is started
  * when needed. If it dies or exceeds a limit, only the running analysis fails, with an {@link
- * AdminException}, and the next one gets a new process. Thread-safe.
+ * AdminException}, and the next one gets a new process. The kind of the exception is {@code
+ * TRY_AGAIN} if the analysis has not begun. Thread-safe.
  */
 public final class Worker implements Analyzer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
@@ -133,7 +133,7 @@ public final class Worker implements Analyzer, AutoCloseable {
     try {
       started = new WorkerProcess(kind, limits, timers);
     } catch (IOException e) {
-      throw UNAVAILABLE.exception(e, "cannot start a worker process: %s", e.getMessage());
+      throw cannotStart(e);
     }
     process = started;
     processes++;
@@ -144,10 +144,18 @@ public final class Worker implements Analyzer, AutoCloseable {
             onExit.run();
           }
         });
-    started.awaitReady();
+    try {
+      started.awaitReady();
+    } catch (AdminException e) {
+      throw cannotStart(e);
+    }
     readyNanos = System.nanoTime();
     LOG.info("Started worker process {} for {}", started.pid(), kind);
     return started;
+  }
+
+  private static AdminException cannotStart(Exception cause) {
+    return TRY_AGAIN.exception(cause, "cannot start a worker process: %s", cause.getMessage());
   }
 
   private void requireOpen() {
