@@ -157,15 +157,16 @@ final class PolicyCommand {
       @Parameters(
               arity = "0..1",
               paramLabel = "WORD",
-              description = "Show only conclusions or facts that mention this word.")
+              description =
+                  "Show only the conclusions, facts or timed rules that mention this word.")
           String word)
       throws CibException {
-    if (time && (facts || word != null)) {
-      throw INVALID_ARGUMENT.exception("--time cannot be combined with --facts or a word.");
+    if (time && facts) {
+      throw INVALID_ARGUMENT.exception("Specify either --time or --facts, not both.");
     }
     Element cib = input.read();
     if (time) {
-      input.output.list(RuleTrace.times(cib, input.policies(), input.now(cib)));
+      input.output.list(RuleTrace.times(cib, input.policies(), input.now(cib), word));
     } else if (facts) {
       input.output.list(RuleTrace.facts(cib, input.policies(), input.now(cib), word));
     } else {

@@ -98,8 +98,11 @@ final class RuleTrace {
     return lines;
   }
 
-  /** Lists the time that each custom rule takes, slowest first, and the total scheduling time. */
-  static List<String> times(Element cib, PolicySet policies, long nowSeconds) {
+  /**
+   * Lists the time that each custom rule takes, slowest first, and the total scheduling time.
+   * Unless {@code word} is null, lists only rules whose name or file contains it.
+   */
+  static List<String> times(Element cib, PolicySet policies, long nowSeconds, String word) {
     Scheduler scheduler = new Scheduler(policies);
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     long begin = System.nanoTime();
@@ -119,7 +122,9 @@ final class RuleTrace {
     lines.add("%10s  %s".formatted("ms", "rule: fact combinations evaluated"));
     for (RuleProfiler.RuleTiming timing : rules) {
       Derivation rule = new Derivation(timing.file(), timing.rule());
-      lines.add(time(timing.nanos()) + rule + ": " + timing.steps());
+      if (word == null || rule.toString().contains(word)) {
+        lines.add(time(timing.nanos()) + rule + ": " + timing.steps());
+      }
     }
     lines.add(time(whole[0]) + "total scheduling time");
     return lines;
