@@ -1,5 +1,6 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.compiler.PolicyCompiler;
 import java.util.Comparator;
 import java.util.List;
 
@@ -15,6 +16,17 @@ public final class PolicyException extends Exception {
   PolicyException(List<String> problems) {
     super(String.join(System.lineSeparator(), problems));
     this.problems = List.copyOf(problems);
+  }
+
+  /** Creates an exception whose message names no file, because no policy is at fault. */
+  PolicyException(PolicyCompiler.Unavailable cause) {
+    super(cause.getMessage(), cause);
+    this.problems = List.of(cause.getMessage());
+  }
+
+  /** Returns whether the compiler failed, so that the same policies may compile later. */
+  public boolean isCompilerUnavailable() {
+    return getCause() instanceof PolicyCompiler.Unavailable;
   }
 
   /** Returns the file that the first problem refers to, or null if it is none of the sources. */

@@ -114,8 +114,7 @@ public final class UserPolicies {
     try {
       return PolicyCompilers.current().compile(files.stream().map(PolicySource::text).toList());
     } catch (PolicyCompiler.Unavailable e) {
-      // The message names no file, because no policy is at fault.
-      throw new PolicyException(List.of(e.getMessage()));
+      throw new PolicyException(e);
     }
   }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
@@ -126,6 +127,29 @@ class DecisionFailureTest {
     assertEquals(List.of("ban.drl"), disabled(cluster, "b"));
     leaveOnly(cluster, banned);
     assertEquals(Set.of(), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void keepsLastBansDuringCompilerOutageAndThenUsesFileAgain() {
+    ScriptedCluster cluster = three();
+    String banned = banCurrentNode(cluster);
+    SimulatedPolicies policies = cluster.virtual.simulatedPolicies();
+    policies.setCompilerAvailable(false);
+    policies.markUnusableOn("a", "the compiler failed");
+    cluster.virtual.notifyPoliciesChanged();
+    set(cluster, "a", "any", "1");
+    assertEquals(List.of("ban.drl"), disabled(cluster, "b"));
+    cluster.decidedWith.clear();
+    leaveOnly(cluster, banned);
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+    assertEquals(Set.of("a with []"), Set.copyOf(cluster.decidedWith));
+
+    policies.setCompilerAvailable(true);
+    policies.markUnusableOn("a", null);
+    cluster.virtual.notifyPoliciesChanged();
+    cluster.settle();
+    assertEquals(List.of(), disabled(cluster, "b"));
+    assertEquals("a with [ban.drl]", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
   }
 
   @Test

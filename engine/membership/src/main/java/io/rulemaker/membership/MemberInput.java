@@ -39,11 +39,13 @@ public sealed interface MemberInput {
    *
    * @param reason a one-line message for the operator with the problem and its remedy
    * @param file the policy file that caused the failure; null if it is unknown, as after a crash
+   * @param compilerUnavailable whether the policy compiler failed, for which no file is at fault
    */
-  record DecisionFailed(long requestId, String reason, String file) implements MemberInput {
+  record DecisionFailed(long requestId, String reason, String file, boolean compilerUnavailable)
+      implements MemberInput {
     /** Creates a failure that names no policy file. */
     public DecisionFailed(long requestId, String reason) {
-      this(requestId, reason, null);
+      this(requestId, reason, null, false);
     }
   }
 

@@ -52,6 +52,9 @@ final class SimulatedDecider {
   }
 
   private MemberInput compute(MemberOutput.Decide request) {
+    if (!cluster.simulatedPolicies().isCompilerAvailable() && !request.policies().isEmpty()) {
+      return new MemberInput.DecisionFailed(request.requestId(), "the compiler failed", null, true);
+    }
     try {
       if (!request.policies().equals(sources)) {
         decider = cluster.decider(cluster.simulatedPolicies().compile(request.policies()));
@@ -68,7 +71,7 @@ final class SimulatedDecider {
   }
 
   private static MemberInput failure(MemberOutput.Decide request, String reason, String file) {
-    return new MemberInput.DecisionFailed(request.requestId(), reason, file);
+    return new MemberInput.DecisionFailed(request.requestId(), reason, file, false);
   }
 
   /**

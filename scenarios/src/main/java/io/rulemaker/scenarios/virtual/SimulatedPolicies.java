@@ -24,6 +24,7 @@ public final class SimulatedPolicies {
   private final Map<String, String> problems = new HashMap<>();
   private final Set<String> olderVersionNodes = new HashSet<>();
   private DecisionOutcome builtIn = DecisionOutcome.DECIDES;
+  private boolean compilerAvailable = true;
 
   /** The random source that selects failing decisions, or null if none fail at random. */
   private RandomChoices failureRandom;
@@ -95,6 +96,15 @@ public final class SimulatedPolicies {
   /** Sets the outcome of decisions that use only the built-in policies. */
   public void builtIn(DecisionOutcome outcome) {
     builtIn = outcome;
+  }
+
+  /** Starts or ends a compiler outage, during which all decisions with policy files fail. */
+  public void setCompilerAvailable(boolean available) {
+    compilerAvailable = available;
+  }
+
+  boolean isCompilerAvailable() {
+    return compilerAvailable;
   }
 
   /** Makes a percentage of decisions fail at random, regardless of leader and policies. */

@@ -125,7 +125,11 @@ public final class DecisionRunner implements AutoCloseable {
       results.accept(new MemberInput.Decided(request.requestId(), outcome.plan()));
     } else {
       results.accept(
-          new MemberInput.DecisionFailed(request.requestId(), outcome.failure(), outcome.file()));
+          new MemberInput.DecisionFailed(
+              request.requestId(),
+              outcome.failure(),
+              outcome.file(),
+              outcome.compilerUnavailable()));
     }
   }
 
@@ -134,7 +138,7 @@ public final class DecisionRunner implements AutoCloseable {
       return worker.runStateful(process -> task(process, snapshot, policies));
     } catch (AdminException e) {
       encoder = null; // It is unknown whether the process has applied the changes.
-      return new Outcome(null, e.getMessage(), null);
+      return new Outcome(null, e.getMessage(), null, false);
     }
   }
 

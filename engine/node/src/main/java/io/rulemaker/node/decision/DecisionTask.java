@@ -35,17 +35,19 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
    * Either a plan, or the reason why there is none.
    *
    * @param file the policy file that caused the failure; null if there is none or it is unknown
+   * @param compilerUnavailable whether the policy compiler failed
    */
-  record Outcome(TransitionPlan plan, String failure, String file) {}
+  record Outcome(TransitionPlan plan, String failure, String file, boolean compilerUnavailable) {}
 
   @Override
   public Outcome run() {
     try {
-      return new Outcome(ProcessState.INSTANCE.decide(this), null, null);
+      return new Outcome(ProcessState.INSTANCE.decide(this), null, null, false);
     } catch (PolicyException e) {
-      return new Outcome(null, e.problems().get(0), e.fileAmong(policies));
+      return new Outcome(
+          null, e.problems().get(0), e.fileAmong(policies), e.isCompilerUnavailable());
     } catch (PolicyFailure e) {
-      return new Outcome(null, e.getMessage(), e.file());
+      return new Outcome(null, e.getMessage(), e.file(), false);
     } catch (CibException e) {
       throw new IllegalStateException(e);
     }

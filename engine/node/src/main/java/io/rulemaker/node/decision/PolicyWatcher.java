@@ -32,9 +32,11 @@ public final class PolicyWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyWatcher.class);
 
   private static final long POLL_INTERVAL_MS = 5_000;
+  private static final long RETRY_INTERVAL_MS = 30_000;
 
   private final List<Path> paths;
   private List<PolicySource> compiled;
+  private boolean compilerUnavailable;
   private volatile List<PolicySource> configured;
   private volatile MemberInput.PoliciesLoaded loaded;
   private volatile Runnable scheduleReload = () -> {};
@@ -61,6 +63,19 @@ public final class PolicyWatcher {
     scheduleReload = () -> timers.after(0, reload);
     if (!paths.isEmpty()) {
       timers.every(POLL_INTERVAL_MS, reload);
+    }
+    timers.every(RETRY_INTERVAL_MS, () -> retry(member));
+  }
+
+  /** Compiles the policies again if the compiler failed last time, and reports a new result. */
+  synchronized void retry(Consumer<MemberInput> member) {
+    if (compilerUnavailable) {
+      MemberInput.PoliciesLoaded before = loaded;
+      compiled = null;
+      reloadIfChanged();
+      if (!loaded.equals(before)) {
+        member.accept(loaded);
+      }
     }
   }
 
@@ -92,6 +107,7 @@ public final class PolicyWatcher {
       return false;
     }
     compiled = all;
+    compilerUnavailable = false;
     List<String> problems = new ArrayList<>(unreadable.values());
     int rules = compile(all, problems);
     problems.forEach(problem -> LOG.error("Cannot use a policy: {}", problem));
@@ -108,6 +124,7 @@ public final class PolicyWatcher {
       return rules;
     } catch (PolicyException e) {
       problems.add(e.problems().get(0));
+      compilerUnavailable |= e.isCompilerUnavailable();
       String invalid = e.fileAmong(sources);
       return compile(
           sources.stream().filter(each -> invalid != null && !each.file().equals(invalid)).toList(),

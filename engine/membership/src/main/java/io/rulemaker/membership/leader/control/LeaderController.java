@@ -193,7 +193,7 @@ public final class LeaderController {
    * @return whether the decision is retried immediately
    */
   public boolean retryFailedDecision(MemberInput.DecisionFailed failure) {
-    boolean retry = policies.failed(failure.file(), failure.reason());
+    boolean retry = policies.failed(failure);
     if (retry) {
       requestDecision(request.snapshot());
     }

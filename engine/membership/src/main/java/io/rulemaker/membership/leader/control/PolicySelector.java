@@ -25,6 +25,9 @@ import java.util.function.Consumer;
  * file, two files and so on, and disables the file with which the failure recurs. Only a decision
  * with all enabled files is executed. Successful attempts are fast, so this search costs one more
  * timeout at most, and a failure that does not recur disables nothing.
+ *
+ * <p>A file that cannot be used because the compiler is unavailable is disabled only until the
+ * compiler works again.
  */
 public final class PolicySelector {
   private final String self;
@@ -37,6 +40,9 @@ public final class PolicySelector {
 
   /** The number of enabled files in the current attempt. */
   private int attempted;
+
+  /** The files that are left out until the compiler works again. */
+  private final List<PolicySource> uncompiled = new ArrayList<>();
 
   private boolean searching;
 
@@ -66,7 +72,11 @@ public final class PolicySelector {
   /** Selects the files for a new decision on a CIB, and forgets the files that were removed. */
   void begin(Element cib) {
     List<PolicySource> all = new ArrayList<>(ConfiguredPolicies.of(cib));
-    local = localPolicies.loaded();
+    MemberInput.PoliciesLoaded loaded = localPolicies.loaded();
+    if (loaded.problem() == null || !loaded.equals(local)) {
+      uncompiled.clear();
+    }
+    local = loaded;
     all.addAll(local.files());
     Set<String> existing = new TreeSet<>(names(all));
     local.unreadable().forEach((path, why) -> disableUnder(path, why, existing));
@@ -82,22 +92,24 @@ public final class PolicySelector {
     files.add(path);
     for (String file : files) {
       existing.add(file);
-      DisabledPolicy policy = new DisabledPolicy(file, "", true, reason);
-      if (!known.disabled().contains(policy)) {
-        disable(policy);
-      }
+      disable(new DisabledPolicy(file, "", true, reason));
     }
   }
 
   private void select(List<PolicySource> sources) {
-    enabled = known.enabled(sources);
+    enabled = known.enabled(sources).stream().filter(each -> !uncompiled.contains(each)).toList();
     attempted = enabled.size();
     searching = false;
   }
 
-  /** Returns whether the local files have changed since the last decision began. */
+  /**
+   * Returns whether the local files or the compiler's state have changed since the last decision
+   * began.
+   */
   public boolean isOutdated() {
-    return local != null && !local.hasSameFiles(localPolicies.loaded());
+    MemberInput.PoliciesLoaded loaded = localPolicies.loaded();
+    return local != null
+        && !(uncompiled.isEmpty() ? local.hasSameFiles(loaded) : local.equals(loaded));
   }
 
   /** Returns the files for the current attempt. */
@@ -115,15 +127,11 @@ public final class PolicySelector {
     return true;
   }
 
-  /**
-   * Records that an attempt failed.
-   *
-   * @param file the file that caused the failure; null if it is unknown
-   * @return whether another attempt can succeed
-   */
-  boolean failed(String file, String reason) {
+  /** Records that an attempt failed. Returns whether another attempt can succeed. */
+  boolean failed(MemberInput.DecisionFailed failure) {
+    String reason = failure.reason();
     Optional<PolicySource> named =
-        attempt().stream().filter(source -> source.file().equals(file)).findFirst();
+        attempt().stream().filter(source -> source.file().equals(failure.file())).findFirst();
     if (enabled.isEmpty() && !repeated && known.undecided() == null) {
       repeated = true; // A single crash of the worker process must not delay a failover.
       return true;
@@ -141,7 +149,11 @@ public final class PolicySelector {
     } else if (named.isPresent() || searching) {
       PolicySource source = named.orElse(enabled.get(attempted - 1));
       boolean isLocal = local.files().contains(source);
-      disable(new DisabledPolicy(source.file(), source.digest(), isLocal, reason));
+      String digest = failure.compilerUnavailable() ? "" : source.digest();
+      disable(new DisabledPolicy(source.file(), digest, isLocal, reason));
+      if (failure.compilerUnavailable()) {
+        uncompiled.add(source);
+      }
       select(enabled);
     } else {
       searching = true;
@@ -151,8 +163,10 @@ public final class PolicySelector {
   }
 
   private void disable(DisabledPolicy policy) {
-    known = known.with(policy);
-    notes.accept(policy.summary());
+    if (!known.disabled().contains(policy)) {
+      known = known.with(policy);
+      notes.accept(policy.summary());
+    }
   }
 
   /**
@@ -160,6 +174,7 @@ public final class PolicySelector {
    * again. Returns false if the file is not disabled.
    */
   public boolean enable(String file) {
+    uncompiled.removeIf(source -> source.file().equals(file));
     Optional<DisabledPolicy> found = known.disabled(file);
     found.ifPresent(
         policy ->
