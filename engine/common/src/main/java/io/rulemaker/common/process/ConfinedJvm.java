@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +48,7 @@ public final class ConfinedJvm {
   private List<String> wrapper = List.of();
   private int cpuLimitSeconds;
   private int niceness;
+  private long startTimeoutMs = TimeUnit.MINUTES.toMillis(5);
   private Redirect errors = Redirect.PIPE;
 
   /** Prepares a JVM that exits when its heap of {@code heapMb} megabytes is exhausted. */
@@ -78,6 +81,12 @@ public final class ConfinedJvm {
     return this;
   }
 
+  /** Sets how long {@link #start} waits before it kills the process. The default is 5 minutes. */
+  public ConfinedJvm startTimeoutMs(long timeoutMs) {
+    startTimeoutMs = timeoutMs;
+    return this;
+  }
+
   /** Lowers the scheduling priority by 0 to 19 steps. */
   public ConfinedJvm niceness(int steps) {
     niceness = steps;
@@ -100,11 +109,28 @@ public final class ConfinedJvm {
    * Starts the process and waits until it is confined. If the host lacks a protection, the process
    * runs without it, and the result reports that.
    *
-   * @throws IOException if the JVM cannot be started
+   * @throws IOException if the JVM cannot be started in time
    */
   public ConfinedProcess start(String... arguments) throws IOException {
     List<String> command = command(arguments);
     Process process = launch(confining(command));
+    CompletableFuture<Void> deadline = new CompletableFuture<>();
+    deadline.thenRun(process.toHandle()::destroyForcibly);
+    deadline.completeOnTimeout(null, startTimeoutMs, TimeUnit.MILLISECONDS);
+    try {
+      return awaitConfinement(process, command);
+    } catch (IOException e) {
+      throw deadline.isDone()
+          ? new IOException(
+              "The child JVM did not start within " + startTimeoutMs / 1000.0 + " s.", e)
+          : e;
+    } finally {
+      deadline.cancel(false);
+    }
+  }
+
+  private ConfinedProcess awaitConfinement(Process process, List<String> command)
+      throws IOException {
     List<String> gaps = new ArrayList<>();
     for (String line = readLine(process); line != null; line = readLine(process)) {
       if (line.equals(Confinement.CONFINED)) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -63,6 +64,15 @@ class ConfinedJvmTest {
         Thread.onSpinWait();
       }
     }
+  }
+
+  @Test
+  void killsProcessThatDoesNotStartInTime() {
+    ConfinedJvm stuck =
+        new ConfinedJvm(Spinner.class, 16).wrapper("sh", "-c", "exec sleep 60").startTimeoutMs(100);
+    assertEquals(
+        "The child JVM did not start within 0.1 s.",
+        assertThrows(IOException.class, stuck::start).getMessage());
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.rulemaker.node.worker;
 
 import io.rulemaker.common.process.ConfinedJvm;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /** The workers of a node. Each has its own process, so that none of them waits for another. */
 public enum WorkerKind {
@@ -41,6 +42,7 @@ public enum WorkerKind {
     ConfinedJvm jvm =
         new ConfinedJvm(WorkerMain.class, heapMb)
             .wrapper("setsid", "sh", "-c", WRAPPER.formatted(niceness, policy))
+            .startTimeoutMs(startTimeoutMs())
             .niceness(niceness - DECISIONS.niceness);
     // Relocating the class data archive would give each process a private copy of 30 MB.
     jvm.options("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
@@ -48,6 +50,11 @@ public enum WorkerKind {
     return this == DECISIONS
         ? jvm.options("-Xms16m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30")
         : jvm.options("-Xms32m", "-XX:TieredStopAtLevel=1");
+  }
+
+  /** Returns the time limit for starting a process, which is longer at a low CPU priority. */
+  long startTimeoutMs() {
+    return TimeUnit.MINUTES.toMillis(this == DECISIONS ? 2 : 10);
   }
 
   /** Returns the size of the largest result that the service can safely hold and parse. */

@@ -28,7 +28,6 @@ import org.slf4j.LoggerFactory;
 /** One child process of a {@link Worker}. Only {@link #kill} may be called from other threads. */
 final class WorkerProcess {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
-  private static final long START_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
 
   /** The exit status of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
@@ -47,6 +46,7 @@ final class WorkerProcess {
   private final Process process;
   private final DataInputStream in;
   private final DataOutputStream out;
+  private final long launchedNanos = System.nanoTime();
   private volatile boolean killed;
 
   /** Starts a process. It accepts analyses after {@link #awaitReady}. */
@@ -63,7 +63,9 @@ final class WorkerProcess {
   }
 
   void awaitReady() {
-    exchange(START_TIMEOUT_MS, deadline -> Frame.read(in, kind.maxResultBytes()));
+    long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - launchedNanos);
+    long remainingMs = Math.max(0, kind.startTimeoutMs() - elapsedMs);
+    exchange(remainingMs, deadline -> Frame.read(in, kind.maxResultBytes()));
   }
 
   /**
