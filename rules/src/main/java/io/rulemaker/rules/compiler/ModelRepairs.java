@@ -58,12 +58,13 @@ final class ModelRepairs {
   private static void inferPatternType(MethodCallExpr constraint) {
     for (Expression argument : constraint.getArguments()) {
       if (argument instanceof LambdaExpr lambda
-          && lambda.getParameters().size() == 1
+          && lambda.getParameters().isNonEmpty()
           && lambda
               .getParameter(0)
               .toString()
               .matches("((java\\.lang\\.)?Object|int|long|double) _this")) {
-        lambda.getParameter(0).setType(new UnknownType());
+        // Java infers the types of either all parameters or none.
+        lambda.getParameters().forEach(parameter -> parameter.setType(new UnknownType()));
       }
     }
   }
