@@ -77,6 +77,10 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
     if (comparison.isRelational() && (type.is(Kind.NULL) || other.is(Kind.NULL))) {
       throw mistake(left, "'null' cannot be compared with < or >; use == or !=");
     }
+    if (comparison.isRelational() || type.is(Kind.NUMBER) || other.is(Kind.NUMBER)) {
+      Concatenations.rejectAsNumber(left);
+      Concatenations.rejectAsNumber(right);
+    }
     if (type.fits(other) || other.is(Kind.NULL)) {
       checkCompatible(type, right, other);
     } else if (Set.of(Kind.TEXT, Kind.NUMBER).containsAll(List.of(type.kind(), other.kind()))) {
@@ -127,13 +131,13 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
       rule.refer(type.meaning(), right);
     } else if (type.is(Kind.TEXT)
         && Expressions.literal(right) instanceof String text
+        && Expressions.number(text) == null
         && text.matches("[+-]?[\\d.]*\\d\\s*[A-Za-z%]*")) {
       rule.warn(
           line,
-          "compares strings alphabetically, so \"9\" is greater than \"10\"; write %s",
-          Expressions.number(text) == null
-              ? "a number without a unit or quotes"
-              : text + " without quotes to compare numbers");
+          "compares alphabetically with \"%s\", which is not a number; write a number without a"
+              + " unit or quotes",
+          text);
     }
   }
 }

@@ -245,6 +245,14 @@ record ConditionChecker(
       }
       Type argument =
           call.getParams().length == 0 ? Type.UNKNOWN : arguments.get(call.getParams()[0]);
+      // Node and resource names are not numbers, so their alphabetical order is intended.
+      if (function.matches("min|max") && argument.is(Kind.TEXT) && argument.meaning() == null) {
+        throw new Mistake(
+            accumulate.getLine(),
+            "'%1$s' requires numbers, but '%2$s' is a string; write %1$s( number( %2$s ) )",
+            function,
+            call.getParams()[0].strip());
+      }
       Type result =
           function.startsWith("collect")
               ? Type.of(Collection.class)

@@ -17,14 +17,12 @@ import com.github.javaparser.ast.expr.LiteralExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
-import com.github.javaparser.ast.expr.StringLiteralExpr;
 import com.github.javaparser.ast.expr.ThisExpr;
 import com.github.javaparser.ast.expr.TypePatternExpr;
 import com.github.javaparser.ast.expr.UnaryExpr;
 import com.github.javaparser.ast.stmt.SwitchEntry;
 import io.rulemaker.rules.check.Scope.Variable;
 import io.rulemaker.rules.check.Type.Kind;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -323,14 +321,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     Type left = type(binary.getLeft());
     Type right = type(binary.getRight());
     if (operator.equals("+") && (left.is(Kind.TEXT) || right.is(Kind.TEXT))) {
-      if (Expressions.literal(binary.getRight()) instanceof BigDecimal number
-          && binary.getLeft().findFirst(StringLiteralExpr.class).isEmpty()) {
-        rule.warn(
-            ParsedPolicy.line(binary),
-            "appends %1$s to the string '%2$s'; to add numbers, write number( %2$s )",
-            number,
-            source(binary.getLeft()));
-      }
+      Concatenations.check(rule, binary, left, right);
       return Type.TEXT;
     }
     if (operator.equals("+") && (left.is(Kind.UNKNOWN) || right.is(Kind.UNKNOWN))) {
