@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.FunctionDescr;
@@ -29,14 +29,10 @@ final class Names {
       Stream.of("fact", "place", "demand", "event").map(each -> Vocabulary.ROOT + each).toList();
 
   private static final Map<String, Class<?>> WITHOUT_IMPORT =
-      Map.of(
-          "List", List.class,
-          "Set", Set.class,
-          "Map", Map.class,
-          "int", int.class,
-          "long", long.class,
-          "double", double.class,
-          "boolean", boolean.class);
+      Stream.<Class<?>>concat(
+              Vocabulary.IMPLICIT_TYPES.stream(),
+              Stream.of(int.class, long.class, double.class, boolean.class))
+          .collect(Collectors.toMap(Class::getSimpleName, type -> type));
 
   private final ParsedPolicy policy;
   private final List<String> packages = new ArrayList<>(List.of("java.lang"));
@@ -82,8 +78,9 @@ final class Names {
     return true;
   }
 
+  /** Within these packages, the sandbox rejects each class that is not on its allow-list. */
   private static boolean isVisiblePackage(String name) {
-    return name.matches("java\\.(lang|math|util(\\.stream|\\.function)?)")
+    return name.matches("java\\.(lang|math|time|util(\\.(concurrent|function|regex|stream))?)")
         || Vocabulary.SUBPACKAGES.stream().anyMatch(each -> name.equals(Vocabulary.ROOT + each));
   }
 
@@ -121,7 +118,7 @@ final class Names {
             ? "the built-in rules of this version use different facts: copy them again from"
                 + " 'rulemaker policy rules'"
             : "a policy may import io.rulemaker.rules.fact.*, event.*, place.* and demand.*, and"
-                + " the collections of java.util";
+                + " the Java classes listed in docs/reference/policies.md";
     String remedy = intended.map(each -> "did you mean '" + each + "'").orElse(general);
     return new Mistake(wanted.getLine(), "import '%s' is not allowed; %s", name, remedy)
         .diagnostic();

@@ -45,7 +45,9 @@ import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.rules.place.TicketConstraint;
 import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -113,6 +115,10 @@ public final class Vocabulary {
                   FencingHold.class,
                   QuorumDemand.class))
           .toList();
+
+  /** The classes outside {@code java.lang} that need no import. */
+  public static final List<Class<?>> IMPLICIT_TYPES =
+      List.of(List.class, Set.class, Map.class, Arrays.class);
 
   /** Conclusions that affect how the cluster status is interpreted. */
   private static final Set<Class<?>> STATUS_AFFECTING_CONCLUSIONS =

@@ -12,10 +12,8 @@ import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.runtime.Comparisons;
 import io.rulemaker.rules.runtime.Numbers;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -41,9 +39,6 @@ import org.drools.mvel.parser.ast.expr.DrlxExpression;
  */
 final class DrlAdapter {
   private static final String VOCABULARY = "io.rulemaker.rules.";
-
-  private static final List<Class<?>> IMPLICIT_TYPES =
-      List.of(List.class, Set.class, Map.class, Arrays.class);
 
   private static final List<String> IMPLICIT_FUNCTIONS =
       List.of(
@@ -114,7 +109,7 @@ final class DrlAdapter {
       Stream.of("fact", "place", "demand", "event")
           .forEach(part -> policy.addImport(new ImportDescr(VOCABULARY + part + ".*")));
     }
-    for (Class<?> type : IMPLICIT_TYPES) {
+    for (Class<?> type : Vocabulary.IMPLICIT_TYPES) {
       if (policy.getClassAndEnumDeclarationDescrs().stream()
           .noneMatch(declared -> declared.getTypeName().equals(type.getSimpleName()))) {
         policy.addImport(new ImportDescr(type.getName()));

@@ -69,6 +69,16 @@ class DroolsCompilerTest {
   }
 
   @Test
+  void rejectsImportedClassesThatRulesMustNotUse() {
+    for (String name : List.of("java.time.LocalTime", "java.time.*")) {
+      String drl =
+          policy("import " + name + "; rule \"r\" when eval( LocalTime.NOON != null ) then end");
+      String problem = assertThrows(PolicyException.class, () -> compile(drl)).getMessage();
+      assertTrue(problem.contains("'java.time.LocalTime' is not available"), problem);
+    }
+  }
+
+  @Test
   void keepsDeclarationsPrivateToTheirFile() throws PolicyException {
     String template =
         """
