@@ -126,10 +126,15 @@ final class OutageCheck implements Watcher {
   private Optional<Violation> unfenced(
       Alternatives alternatives, Set<String> down, List<Node> unclean) {
     Cluster observed = alternatives.observed();
-    if (!observed.quorate || !Collections.disjoint(unclean, observed.fencingHeld)) {
+    if (!observed.quorate) {
       return Optional.empty();
     }
     Set<String> blocked = reportable(observed, down);
+    Optional<Node> held = unclean.stream().filter(observed.fencingHeld::contains).findFirst();
+    if (held.isPresent()) {
+      blocked.retainAll(alternatives.withoutPolicies());
+      return heldBack(observed, blocked, held.get());
+    }
     blocked.retainAll(alternatives.onHealthyNodes());
     return blocked.isEmpty()
         ? Optional.empty()
@@ -137,6 +142,16 @@ final class OutageCheck implements Watcher {
             "failed fencing",
             "%s cannot start, because %s could not be fenced"
                 .formatted(String.join(", ", blocked), unclean.get(0)));
+  }
+
+  /** Treats the outages that a fencing hold causes as intended, unless the service must run. */
+  private Optional<Violation> heldBack(Cluster observed, Set<String> blocked, Node node) {
+    Set<String> needless = named(observed, invariant.mustRun(), blocked);
+    if (needless.isEmpty()) {
+      blocked.forEach(intendedOutages);
+      return Optional.empty();
+    }
+    return causedByPolicy(needless, "the fencing of " + node + " is on hold");
   }
 
   /** Finds a service that would run without the policies, and whose outage appears unintended. */
@@ -166,7 +181,10 @@ final class OutageCheck implements Watcher {
       suspects.forEach(intendedOutages);
       return Optional.empty();
     }
-    String reason = alternatives.explain(primitive(needless.iterator().next()));
+    return causedByPolicy(needless, alternatives.explain(primitive(needless.iterator().next())));
+  }
+
+  private Optional<Violation> causedByPolicy(Set<String> needless, String reason) {
     return violation(
         "a policy",
         "policies keep "

@@ -41,6 +41,7 @@ class InvariantsTest {
       """
       package test;
 
+      import io.rulemaker.rules.demand.FencingHold;
       import io.rulemaker.rules.fact.ClusterNode;
       import io.rulemaker.rules.fact.ConfiguredResource;
       import io.rulemaker.rules.fact.DecisionTime;
@@ -64,6 +65,13 @@ class InvariantsTest {
           not NodeAttribute( node == $node, name == "rack", value == "b" )
       then
           insertLogical( new NodeBan( "app", $node, "wrong rack" ) );
+      end
+
+      rule "the node of held is not fenced"
+      when
+          ConfiguredResource( id == "held" )
+      then
+          insertLogical( new FencingHold( "n1" ) );
       end
 
       rule "restless leaves its node"
@@ -239,6 +247,17 @@ class InvariantsTest {
             "service-fails: web",
             "node-lost: n3"));
     assertEquals(Set.of("web"), intendedOutages);
+  }
+
+  @Test
+  void acceptsHeldFencingUnlessResourceMustRun() throws Exception {
+    usePolicy();
+    String held = WEB.replace("web", "held") + FENCE + "location first held 20: n1\n";
+    assertEquals(List.of(), failures(held, "", "node-lost: n1"));
+    assertEquals(Set.of("held"), intendedOutages);
+    assertFails(
+        "1: .* by a policy: policies keep held down: the fencing of n1 is on hold",
+        failures(held, "must-run: held", "node-lost: n1"));
   }
 
   @Test
