@@ -109,9 +109,7 @@ record ExpectationChecker(
           e.line(), expected, describeActions(), changes().isEmpty() == e.expected());
     }
     if (expectation instanceof Within e) {
-      long ms = log.lastChangeEndedMs();
-      String actual = "the last action ended after " + seconds(ms);
-      return new Outcome(e.line(), "done within " + seconds(e.ms()), actual, ms <= e.ms());
+      return within(e);
     }
     if (expectation instanceof NotBefore e) {
       long ms = log.firstChangeBeganMs();
@@ -119,6 +117,22 @@ record ExpectationChecker(
       return new Outcome(e.line(), "no action before " + seconds(e.ms()), actual, ms >= e.ms());
     }
     throw new IllegalArgumentException("Unsupported expectation: " + expectation);
+  }
+
+  /** A deadline is not met by a cluster that did nothing, or that gave up after a failure. */
+  private Outcome within(Within e) {
+    String expected = "done within " + seconds(e.ms());
+    List<CompletedAction> changes = changes();
+    if (changes.isEmpty()) {
+      return new Outcome(e.line(), expected, describeActions(), false);
+    }
+    CompletedAction last = changes.get(changes.size() - 1);
+    if (!last.ok()) {
+      return new Outcome(e.line(), expected, "the last action failed: " + last, false);
+    }
+    long ms = log.lastChangeEndedMs();
+    return new Outcome(
+        e.line(), expected, "the last action ended after " + seconds(ms), ms <= e.ms());
   }
 
   private String describeActions() {
@@ -143,37 +157,23 @@ record ExpectationChecker(
       String verb,
       Set<String> expected,
       Function<String, Set<String>> where) {
-    Set<String> actual = commonNodes(resource, where);
+    List<String> primitives = primitives(resource);
+    List<Set<String>> places = primitives.stream().map(where).distinct().toList();
+    String actual =
+        places.size() == 1
+            ? resource + " " + verb + " " + nodes(new TreeSet<>(places.get(0)))
+            : primitives.stream()
+                .map(primitive -> primitive + " " + verb + " " + nodes(where.apply(primitive)))
+                .collect(Collectors.joining("; ", "the members of " + resource + " differ: ", ""));
     return new Outcome(
         line,
         resource + " " + verb + " " + nodes(expected),
-        resource + " " + verb + " " + nodes(actual) + parts(resource, where, actual),
-        primitives(resource).stream().map(where).allMatch(expected::equals));
+        actual,
+        places.equals(List.of(expected)));
   }
 
   private static String nodes(Set<String> nodes) {
     return nodes.isEmpty() ? "no node" : String.join(", ", nodes);
-  }
-
-  /** Returns the nodes on which all primitives of a resource are active. */
-  private Set<String> commonNodes(String resource, Function<String, Set<String>> where) {
-    List<String> primitives = primitives(resource);
-    Set<String> common = new TreeSet<>(where.apply(primitives.get(0)));
-    primitives.forEach(primitive -> common.retainAll(where.apply(primitive)));
-    return common;
-  }
-
-  /** Lists the locations of a resource's primitives if they are not all on the same nodes. */
-  private String parts(
-      String resource, Function<String, Set<String>> where, Set<String> commonNodes) {
-    List<String> apart = new ArrayList<>();
-    for (String primitive : primitives(resource)) {
-      Set<String> nodes = where.apply(primitive);
-      if (!nodes.equals(commonNodes)) {
-        apart.add(primitive + ": " + nodes(nodes));
-      }
-    }
-    return apart.isEmpty() ? "" : " (" + String.join("; ", apart) + ")";
   }
 
   private List<String> primitives(String resource) {

@@ -6,6 +6,7 @@ import io.rulemaker.scenarios.ActionPattern;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -24,7 +25,10 @@ final class KnownNames {
         .flatMap(top -> top.subtree().stream())
         .forEach(
             resource -> {
-              resources.add(resource.id);
+              // The instance numbers of anonymous clones are not stable, and no action has one.
+              if (resource instanceof Primitive && resource.isUnique()) {
+                resources.add(resource.id);
+              }
               resources.add(InstanceIds.stripInstanceNumber(resource.id));
             });
   }

@@ -85,6 +85,8 @@ class ExpectationsTest {
         "standby: n1, expect: {order: [start vip, start shop]}",
         "wait: 1s, expect: {nothing-moved: false}",
         "node-lost: n1, expect: {within: 5s}",
+        "wait: 1s, expect: {within: 5s}",
+        "fencing-fails: n1, node-lost: n1, expect: {within: 1h}",
         "node-lost: n1, expect: {not-before: 5s}",
         "wait: 1s, during: {action: start web, node-lost: n2}",
       })
@@ -103,6 +105,27 @@ class ExpectationsTest {
       })
   void passesMetExpectation(String step) throws Exception {
     assertEquals(List.of(), runStep(step).failures());
+  }
+
+  @Test
+  void describesGroupThatRunsPartly() throws Exception {
+    assertEquals(
+        "the members of shop differ: vip runs on n1; web runs on no node",
+        runStep("stop: web, expect: {stopped: shop}").failures().get(0).actual());
+  }
+
+  @Test
+  void acceptsInstanceNumbersOnlyForUniqueClones() throws Exception {
+    String rest =
+        """
+          primitive db ocf:heartbeat:Dummy
+          clone dbs db meta globally-unique=%s
+        steps: [{stop: dbs, expect: {not-done: "stop db:0"}}]
+        """;
+    assertEquals(1, run(rest.formatted(true)).failures().size());
+    String error =
+        assertThrows(ScenarioException.class, () -> run(rest.formatted(false))).getMessage();
+    assertTrue(error.contains("unknown resource 'db:0'") && !error.contains("db:1"), error);
   }
 
   @Test
