@@ -13,6 +13,10 @@ final class JUnitReport {
 
   void addScenario(ReplayResult result) {
     Element test = testCase(result.file(), result.title());
+    for (String warning : result.warnings()) {
+      Element property = test.getOrCreateChild("properties").add(new Element("property"));
+      property.set("name", "warning").set("value", warning);
+    }
     if (!result.passed()) {
       List<String> verdict = ReplayPrinter.verdict(result);
       addProblem(test, "failure", String.join("\n", verdict.subList(1, verdict.size())));

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathFactory;
@@ -102,6 +103,30 @@ class ReplayCommandTest {
     assertEquals("0", path.evaluate("count(//testcase[1]/*)", xml));
     assertTrue(path.evaluate("//testcase[2]/failure/@message", xml).contains("b.yaml:10: step 1"));
     assertTrue(path.evaluate("//testcase[3]/error/@message", xml).contains("c.yaml:2"));
+  }
+
+  @Test
+  void showsPolicyErrorsInVerdictAndJUnitReport() throws Exception {
+    Files.writeString(
+        directory.resolve("typo.drl"),
+        """
+        import io.rulemaker.rules.fact.ClusterNode;
+        import io.rulemaker.rules.place.NodeBan;
+        rule "typo" when ClusterNode( $n : name )
+        then insertLogical( new NodeBan( "bd", $n, "" ) ); end
+        """);
+    Path report = directory.resolve("report.xml");
+    Path file = directory.resolve("s.yaml");
+    Files.writeString(file, SCENARIO.replace("NODE", "n1") + "policies: [typo.drl]\n");
+    String[] args = {"replay", "-q", "--junit", report.toString(), file.toString()};
+    int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
+    assertEquals(ExitCodes.OK, exitCode, err.toString());
+
+    Document xml = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile());
+    XPath path = XPathFactory.newInstance().newXPath();
+    String warning = path.evaluate("//testcase/properties/property[@name='warning']/@value", xml);
+    assertTrue(warning.contains("resource 'bd', which does not exist"), warning);
+    assertEquals(List.of("warning: " + warning), out.toString().lines().skip(1).toList());
   }
 
   @Test

@@ -63,7 +63,7 @@ public final class Replay implements Watcher {
   private List<ExplainedEffect> reasons = List.of();
   private final Set<String> connected = new TreeSet<>();
   private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
-  private final Set<String> conflicts = new LinkedHashSet<>();
+  private final Set<String> policyProblems = new LinkedHashSet<>();
   private int decisions;
   private int actions;
   private int checks;
@@ -130,7 +130,7 @@ public final class Replay implements Watcher {
             checks,
             failures,
             List.copyOf(disabledPolicies),
-            List.copyOf(conflicts),
+            List.copyOf(policyProblems),
             timeMs());
     listener.over(result);
     return result;
@@ -149,7 +149,7 @@ public final class Replay implements Watcher {
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.Decided answer) {
       reasons = cluster.reasonsOf(answer.decision());
-      conflicts.addAll(answer.decision().policies().conflicts());
+      policyProblems.addAll(ReplayResult.policyProblemsOf(answer.decision()));
     } else if (input instanceof MemberInput.ViewChanged viewed) {
       viewed(node, viewed.view().members());
     } else if (input instanceof MemberInput.LocalEvent happened) {

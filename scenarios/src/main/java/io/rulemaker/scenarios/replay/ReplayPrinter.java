@@ -144,8 +144,7 @@ public final class ReplayPrinter implements ReplayListener {
     String disabled =
         files == 0 ? "" : ", " + files + (files == 1 ? " policy" : " policies") + " DISABLED";
     lines.add(verdict + "  " + result.title() + "  (" + counts + failed + disabled + ")");
-    result.disabledPolicies().forEach(policy -> lines.add("warning: " + policy.summary()));
-    result.conflicts().forEach(conflict -> lines.add("warning: Policy conflict: " + conflict));
+    result.warnings().forEach(warning -> lines.add("warning: " + warning));
     for (ReplayResult.Failure failure : result.failures()) {
       lines.add(
           "%s:%s: step %s: ".formatted(result.file(), failure.line(), failure.step())

@@ -1,7 +1,10 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The result of a replay.
@@ -11,7 +14,7 @@ import java.util.List;
  * @param checks the number of expectations checked
  * @param failures unmet expectations and invariant violations
  * @param disabledPolicies the policy files that failed; they do not fail the scenario
- * @param conflicts the conflicting conclusions of policies, one line each
+ * @param policyProblems the conclusions of policies that conflict or are invalid, one line each
  * @param virtualMs the elapsed virtual time, in ms
  */
 public record ReplayResult(
@@ -23,7 +26,7 @@ public record ReplayResult(
     int checks,
     List<Failure> failures,
     List<DisabledPolicy> disabledPolicies,
-    List<String> conflicts,
+    List<String> policyProblems,
     long virtualMs) {
 
   /** An unmet expectation, with its line in the scenario file and the number of its step. */
@@ -35,5 +38,22 @@ public record ReplayResult(
 
   public boolean passed() {
     return failures.isEmpty();
+  }
+
+  /** Returns the problems that do not fail the scenario, one line each. */
+  public List<String> warnings() {
+    return Stream.concat(
+            disabledPolicies.stream().map(DisabledPolicy::summary), policyProblems.stream())
+        .toList();
+  }
+
+  static List<String> policyProblemsOf(TransitionPlan decision) {
+    return Stream.concat(
+            decision.policies().conflicts().stream().map(each -> "Policy conflict: " + each),
+            decision.problems().stream()
+                .filter(
+                    each -> each.isCausedByPolicy() && each.severity() == Problem.Severity.ERROR)
+                .map(each -> "Policy error: " + each.message()))
+        .toList();
   }
 }
