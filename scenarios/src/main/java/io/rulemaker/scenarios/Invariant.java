@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** A condition that must hold throughout a scenario, whatever its steps are. */
 public sealed interface Invariant {
 
-  /** Returns the place where the invariant is written. */
+  /** Returns the file and line of the invariant's definition. */
   Source source();
 
   /** Returns the resources that the invariant names. */

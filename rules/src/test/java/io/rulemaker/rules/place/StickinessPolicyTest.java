@@ -39,7 +39,7 @@ class StickinessPolicyTest extends PolicyTest {
   }
 
   @Test
-  void leavesStickinessOfGroupsAndClonesToTheirParts() {
+  void derivesNoStickinessForGroupOrCloneItself() {
     Running summary =
         new Running("db", "n1", ResourceRole.STARTED, false, false, false, List.of(), true);
     given(db(true, 5), summary).derivesNo(Stickiness.class);

@@ -111,7 +111,10 @@ public final class ExecutorNode implements Participant {
     return storageFencing ? new Element("cib").set(STORAGE_FENCING, "true") : new Element("cib");
   }
 
-  /** Switches to a new instance name, so that the leader probes this node. */
+  /**
+   * Takes a new instance name, so that the leader treats this node as restarted and probes its
+   * resources again.
+   */
   private void beginNewInstance() {
     instance = settings.instance() + (runs++ == 0 ? "" : "~" + runs);
     reports = new Reports(settings.node(), instance);

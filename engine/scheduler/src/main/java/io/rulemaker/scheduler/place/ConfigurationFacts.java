@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Builds the facts about the configuration of resources. A setting has one plain fact, for the
- * resource on which it is configured, and implied facts for the other resources that it affects.
+ * Builds the facts about the configuration of resources. A setting yields one fact for the resource
+ * on which it is configured, and implied facts for the other resources that it affects.
  */
 final class ConfigurationFacts {
   /** The meta-attribute that holds the number of an instance. */
