@@ -18,7 +18,7 @@ public enum WorkerKind {
   /**
    * Starts a command with a scheduling policy in a session of its own, which terminal signals for
    * the service do not reach. The kernel may share the CPU between sessions first, so the session
-   * gets the nice value too.
+   * gets a positive nice value too. A negative one would let the worker starve the service.
    */
   private static final String WRAPPER =
       "{ echo %d > /proc/self/autogroup; } 2> /dev/null; exec chrt %s 0 \"$0\" \"$@\"";
@@ -41,7 +41,7 @@ public enum WorkerKind {
   ConfinedJvm jvm(int heapMb) {
     ConfinedJvm jvm =
         new ConfinedJvm(WorkerMain.class, heapMb)
-            .wrapper("setsid", "sh", "-c", WRAPPER.formatted(niceness, policy))
+            .wrapper("setsid", "sh", "-c", WRAPPER.formatted(Math.max(0, niceness), policy))
             .startTimeoutMs(startTimeoutMs())
             .niceness(niceness - DECISIONS.niceness);
     // Relocating the class data archive would give each process a private copy of 30 MB.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.common.AdminException;
@@ -100,6 +101,17 @@ class WorkerTest {
     }
     assertFails(Kind.TIMEOUT, "the analysis did not finish within 770.0 s", result);
     before.onExit().get();
+  }
+
+  @Test
+  void decisionWorkerDoesNotOutrankTheSessionOfTheService() throws Exception {
+    assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "the kernel has no autogroups");
+    WorkerLimits limits = new WorkerLimits(48, ManualTimers.TIMEOUT_MS);
+    try (Worker decisions = new Worker(WorkerKind.DECISIONS, limits, new ManualTimers())) {
+      String session =
+          Files.readString(Path.of("/proc/" + decisions.run(new Pid()) + "/autogroup"));
+      assertTrue(session.endsWith(" nice 0\n"), session);
+    }
   }
 
   @Test
