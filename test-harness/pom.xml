@@ -10,7 +10,7 @@
   <name>Rulemaker test-harness</name>
 
   <properties>
-    <test.processes>3</test.processes>
+    <test.processes>2</test.processes>
   </properties>
 
   <dependencies>
