@@ -238,6 +238,40 @@ class DecisionFailureTest {
   }
 
   @Test
+  void handsLeadershipOverWithoutFencingIfTheDeciderIsUnavailable() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    Set<String> places = cluster.nodesOf("db");
+    cluster.virtual.setDecisionDuration(100 * ScriptedCluster.LEASE_MS);
+    triggerDecision(cluster, "a");
+    cluster.run(ScriptedCluster.LEASE_MS);
+    cluster.virtual.setDecisionDuration(0);
+
+    cluster.machine("a").step(new MemberInput.DeciderUnavailable("out of memory"));
+    cluster.settle();
+
+    for (String node : List.of("a", "b", "c")) {
+      assertEquals("b", cluster.machine(node).state().leader(), cluster.describe());
+    }
+    assertEquals(List.of(), cluster.fenced);
+    assertEquals(places, cluster.nodesOf("db"));
+  }
+
+  @Test
+  void keepsLeadershipWithoutADeciderIfNoMemberCanTakeOver() {
+    ScriptedCluster cluster = three();
+    cluster.machine("b").powerOff();
+    cluster.machine("c").powerOff();
+    cluster.run(10 * ScriptedCluster.LEASE_MS);
+    long term = cluster.machine("a").state().term();
+
+    cluster.machine("a").step(new MemberInput.DeciderUnavailable("out of memory"));
+    cluster.run(10 * ScriptedCluster.LEASE_MS);
+
+    assertEquals("a", cluster.machine("a").state().leader());
+    assertEquals(term, cluster.machine("a").state().term());
+  }
+
+  @Test
   void keepsLeadershipAndDefersStatusChangesDuringLongDecision() {
     ScriptedCluster cluster = three();
     long term = cluster.machine("b").state().term();

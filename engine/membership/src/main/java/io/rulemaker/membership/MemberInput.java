@@ -19,6 +19,12 @@ public sealed interface MemberInput {
   /** The bus rejects this leader's messages because its term has been superseded. */
   record Outranked(String reason) implements MemberInput {}
 
+  /**
+   * This node cannot start the process that computes decisions. The input is repeated for as long
+   * as the problem persists.
+   */
+  record DeciderUnavailable(String reason) implements MemberInput {}
+
   /** A message was received from a member, possibly this one. */
   record MessageReceived(String sender, Message message) implements MemberInput {}
 

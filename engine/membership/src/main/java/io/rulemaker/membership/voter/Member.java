@@ -201,6 +201,8 @@ public final class Member implements Participant {
       role.handleView(event.view());
     } else if (input instanceof MemberInput.Outranked event) {
       stepDown.resign(event.reason());
+    } else if (input instanceof MemberInput.DeciderUnavailable event) {
+      stepDown.resignIfReplaceable("this node cannot compute decisions: " + event.reason());
     } else if (input instanceof MemberInput.MessageReceived received) {
       handleMessage(received.sender(), received.message());
     } else if (input instanceof MemberInput.WitnessResponded event) {

@@ -38,6 +38,16 @@ final class StepDown {
     }
   }
 
+  /**
+   * Steps down if this member leads other members, one of which then takes over. This member still
+   * votes, so the quorum is unchanged.
+   */
+  void resignIfReplaceable(String reason) {
+    if (state.leadership() != null && !state.leadership().term().followers().others().isEmpty()) {
+      resign(reason);
+    }
+  }
+
   /** Ends the leadership without notifying the followers. */
   void endLeadership(String reason) {
     state.leadership().end(reason);

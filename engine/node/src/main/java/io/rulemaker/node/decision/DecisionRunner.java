@@ -35,7 +35,7 @@ public final class DecisionRunner implements AutoCloseable {
   /** The delays before a process is replaced without a request for a decision. */
   static final long RESTART_DELAY_MS = 1_000;
 
-  static final long RETRY_DELAY_MS = 30_000;
+  static final long RETRY_DELAY_MS = 15_000;
 
   private final long timeoutMs;
   private final TaskTimer timers;
@@ -51,7 +51,10 @@ public final class DecisionRunner implements AutoCloseable {
   private ElementEncoder encoder;
   private long encodedFor;
 
-  /** Creates a runner that passes each decision, or the reason why it failed, to a consumer. */
+  /**
+   * Creates a runner that passes each decision, or the reason why it failed, to a consumer. It also
+   * reports each failed attempt to replace the process.
+   */
   public DecisionRunner(WorkerLimits limits, TaskTimer timers, Consumer<MemberInput> results) {
     this.timeoutMs = limits.timeoutMs();
     this.timers = timers;
@@ -98,6 +101,7 @@ public final class DecisionRunner implements AutoCloseable {
       String problem = warmUp();
       if (problem != null) {
         LOG.error("This node cannot compute decisions: {}", problem);
+        results.accept(new MemberInput.DeciderUnavailable(problem));
         restartAfter(RETRY_DELAY_MS);
         return;
       }

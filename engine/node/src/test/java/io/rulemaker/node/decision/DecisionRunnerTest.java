@@ -167,6 +167,7 @@ class DecisionRunnerTest {
       restarts.take().getValue().run();
       assertEquals(DecisionRunner.RETRY_DELAY_MS, restarts.take().getKey());
       assertEquals(List.of(), List.copyOf(restarts));
+      assertInstanceOf(MemberInput.DeciderUnavailable.class, RESULTS.poll());
     }
   }
 

@@ -1,0 +1,50 @@
+package io.rulemaker.harness.lab.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabPlan;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the cluster replaces a leader whose host can no longer start a worker process. */
+@Tag("long")
+class BrokenWorkerLabTest {
+  private static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+  @Test
+  void anotherMemberTakesOverAndCanUseTheFormerLeader() throws LabException {
+    try (LiveCluster cluster =
+        LiveCluster.start(
+            "worker", LabPlan.numbered(3), "/usr/lib/ocf/resource.d/pacemaker/Dummy")) {
+      cluster.command("node1", "property", "set", "stonith-enabled=false");
+      String broken = leader(cluster, "node1");
+      List<String> others = new ArrayList<>(List.of("node1", "node2", "node3"));
+      others.remove(broken);
+      String healthy = others.get(0);
+
+      cluster.lab().run(broken, "mount", "--bind", "/dev/null", JAVA);
+      cluster.lab().run(broken, "pkill", "-KILL", "-f", "io.rulemaker.node.worker");
+      cluster.await("another member leads", () -> others.contains(leader(cluster, healthy)));
+
+      for (String other : others) {
+        cluster.command(healthy, "node", "standby", other);
+      }
+      cluster.command(healthy, "resource", "create", "r", "ocf:pacemaker:Dummy");
+      cluster.await("r is running", () -> !cluster.nodesOn(healthy, "r").isEmpty());
+      assertEquals(Set.of(broken), cluster.nodesOn(healthy, "r"));
+      assertTrue(
+          cluster.lab().run(broken, "find", "/run/", "-name", "Dummy-r.state").contains("r"));
+    }
+  }
+
+  private static String leader(LiveCluster cluster, String host) throws LabException {
+    return cluster.json(host, "status", "--output-as=json").path("leader").asText();
+  }
+}
