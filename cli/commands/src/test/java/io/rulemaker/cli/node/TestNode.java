@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.fixtures.ChildJvm;
+import io.rulemaker.fixtures.ClassArchive;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -68,8 +68,7 @@ final class TestNode {
 
   private static List<String> program(String... arguments) {
     List<String> command =
-        ChildJvm.command(
-            "-Xmx192m", "-cp", System.getProperty("java.class.path"), "io.rulemaker.cli.Main");
+        ClassArchive.program(System.getProperty("java.class.path"));
     command.addAll(List.of(arguments));
     return command;
   }

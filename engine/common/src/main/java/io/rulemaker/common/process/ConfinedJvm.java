@@ -40,6 +40,7 @@ public final class ConfinedJvm {
           "-Xlog:disable");
 
   private static final String ARCHIVE_OPTION = "-XX:SharedArchiveFile=";
+  private static final String JIT_OPTION = "-XX:TieredStopAtLevel=";
 
   private final Class<?> main;
   private final int heapMb;
@@ -55,11 +56,11 @@ public final class ConfinedJvm {
   public ConfinedJvm(Class<?> main, int heapMb) {
     this.main = main;
     this.heapMb = heapMb;
-    // Sharing this JVM's class data archive saves start-up time and memory.
+    // Inherit the class data archive, which saves start-up time and memory, and the JIT setting.
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (option.startsWith(ARCHIVE_OPTION)) {
         options(option).readable(Path.of(option.substring(ARCHIVE_OPTION.length())));
-      }
+      } else if (option.startsWith(JIT_OPTION)) { options(option); }
     }
   }
 

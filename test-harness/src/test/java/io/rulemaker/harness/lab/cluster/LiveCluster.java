@@ -1,4 +1,5 @@
 package io.rulemaker.harness.lab.cluster;
+import io.rulemaker.fixtures.ClassArchive;
 
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static org.junit.jupiter.api.Assertions.fail;

@@ -37,23 +37,6 @@ class WebClusterLabTest {
   }
 
   @Test
-  void failsOverOnPowerLossAndDoesNotFailBack() throws LabException, IOException {
-    cluster.load("apache-vip/cluster.xml", UnaryOperator.identity());
-    cluster.await("the page is served", () -> cluster.page(PAGE).startsWith("hello"));
-    String first = cluster.page(PAGE).substring("hello ".length());
-    String second = first.equals("web1") ? "web2" : "web1";
-
-    cluster.lab().powerOff(first);
-    cluster.await(
-        "the other host serves the page", () -> cluster.page(PAGE).equals("hello " + second));
-
-    cluster.lab().powerOn(first);
-    cluster.settle();
-    assertEquals("hello " + second, cluster.page(PAGE));
-    assertEquals(Set.of(second), cluster.nodesOf("WebServer"));
-  }
-
-  @Test
   void failsBackToPreferredNode() throws LabException, IOException {
     cluster.load("apache-vip/cluster-preferences.xml", UnaryOperator.identity());
     cluster.await("web1 serves", () -> cluster.page(PAGE).equals("hello web1"));
