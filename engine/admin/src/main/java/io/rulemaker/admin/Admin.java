@@ -69,7 +69,7 @@ public final class Admin {
     return new SchedulerQueries(connection, caller, analyzer);
   }
 
-  /** Returns the queries for the configuration. */
+  /** Returns the queries for the configuration. Requires the operator role. */
   public ConfigurationQueries configuration() {
     caller.requireOperator();
     return new ConfigurationQueries(connection);

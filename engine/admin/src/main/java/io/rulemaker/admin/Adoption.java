@@ -37,8 +37,8 @@ public final class Adoption {
       Map.of("maintenance-mode", "true", "stonith-enabled", "false");
 
   /**
-   * The prefix of the cluster properties that save the original values of {@link
-   * #FREEZE_PROPERTIES}.
+   * The name prefix of the cluster properties in which the original values of {@link
+   * #FREEZE_PROPERTIES} are saved during the handover.
    */
   private static final String FORMER = "before-adoption-";
 
@@ -90,8 +90,8 @@ public final class Adoption {
 
   /**
    * Returns the actions that the cluster would take if it were unfrozen; empty if nothing would
-   * change. Fence devices are ignored, because they have no process and each cluster manager
-   * registers them itself.
+   * change. Fence devices are ignored, because starting one only registers it with the cluster
+   * manager and affects no service.
    *
    * @param cib the CIB, including the status
    */

@@ -106,7 +106,10 @@ public final class ClusterQueries {
     return new ResourceLocation(id, nodes);
   }
 
-  /** Tests whether a resource runs on a node. A null node means the contacted member. */
+  /**
+   * Tests whether a resource runs on a node or, if {@code promoted} is true, is promoted there. A
+   * null node means the contacted member.
+   */
   public ResourcePresence runsOn(String id, String node, boolean promoted) {
     Reply.State state = connection.state();
     String name = Objects.requireNonNullElse(node, state.node());

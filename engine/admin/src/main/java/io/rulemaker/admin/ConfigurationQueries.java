@@ -31,7 +31,7 @@ public final class ConfigurationQueries {
    * A configured integration.
    *
    * @param parameters the parameters, with secrets redacted
-   * @param problem the current failure; empty if there is none
+   * @param problem why the integration is currently failing; empty if it works
    */
   public record IntegrationState(
       String id, String kind, boolean receives, Map<String, String> parameters, String problem) {}

@@ -30,8 +30,8 @@ public record ConfigurationView(Element cib, List<String> selectors) {
   private static final String RELATED = "related:";
 
   /**
-   * Creates a view from selectors. An argument {@code obscure:GLOB} masks each value whose name
-   * matches the glob.
+   * Creates a view from command arguments. The argument {@code obscure:GLOB} masks each value whose
+   * name matches the glob; all other arguments are selectors.
    */
   static ConfigurationView of(Element cib, List<String> words) {
     Element copy = cib.copy();

@@ -83,7 +83,10 @@ public final class DocumentChanges {
         });
   }
 
-  /** Applies the differences between two XML documents of the same scope. */
+  /**
+   * Applies the changes that turn {@code base} into {@code source}. Both XML documents must cover
+   * the same part of the configuration.
+   */
   public static Change applyDifference(ConfigurationSource base, ConfigurationSource source) {
     base.requireXml("--base", INVALID_ARGUMENT);
     source.requireXml("--base", INVALID_ARGUMENT);
@@ -204,7 +207,8 @@ public final class DocumentChanges {
 
   /**
    * Fails if the configuration has changed since {@code original} was read. Compares the write time
-   * as well as the version, because an isolated member can reuse a version number.
+   * as well as the version, because two partitions can assign the same version to different
+   * configurations.
    */
   static void requireUnchanged(Element original, Element current) {
     if (!CibVersion.of(original).configuration().equals(CibVersion.of(current).configuration())

@@ -33,7 +33,7 @@ public final class HistoryQueries {
   /**
    * A configuration change.
    *
-   * @param version the resulting version, {@code admin_epoch.term}
+   * @param version the resulting version, {@code ADMIN_EPOCH.EPOCH}
    * @param what the description of the change
    * @param origin the program and user that made the change
    */
@@ -91,8 +91,8 @@ public final class HistoryQueries {
   }
 
   /**
-   * Returns the controller steps recorded after the position given in the previous reply. Pass 0
-   * for both arguments in the first call.
+   * Returns the recorded controller steps that follow a position. Pass 0 for both arguments in the
+   * first call, and the position from the previous reply in each later call.
    */
   public Reply.Recorded recording(long term, long after) {
     caller.requireOperator();

@@ -106,7 +106,7 @@ public final class MemberChanges {
 
   /**
    * Requests the removal of a member, and returns true if the removal is complete. The caller must
-   * repeat the request until then, because the leader may change or may itself be removed.
+   * repeat the request until it is, because a leader change can drop the request.
    */
   private static boolean requestRemoval(ChangeContext context, String node, boolean first) {
     Reply reply = context.connection().ask(new Command.RemoveMember(node));

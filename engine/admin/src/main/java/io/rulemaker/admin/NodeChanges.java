@@ -96,8 +96,8 @@ public final class NodeChanges {
   }
 
   /**
-   * Fails if the node is a connected member, because the cluster would immediately add the deleted
-   * node again.
+   * Fails if the node is a connected member. Deleting such a node would have no effect, because the
+   * cluster would immediately add it again.
    */
   static void rejectMember(Reply.State state, String node) {
     if (state.members().contains(node)) {

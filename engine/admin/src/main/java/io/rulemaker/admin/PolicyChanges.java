@@ -52,7 +52,7 @@ public final class PolicyChanges {
     return context -> activate(context, policies);
   }
 
-  /** Stores the policies, and enables those that are disabled although their text is unchanged. */
+  /** Stores the policies. Loading a disabled policy with unchanged text enables it again. */
   private static void activate(ChangeContext context, List<PolicySource> policies)
       throws EditException {
     Element cib = context.state().cib();
@@ -69,7 +69,7 @@ public final class PolicyChanges {
     disabled.forEach(policy -> enable(context, policy.file()));
   }
 
-  /** Makes the leader evaluate the named disabled policies again, or all if the list is empty. */
+  /** Enables the named disabled policies, or all disabled policies if the list is empty. */
   public static Change enable(List<String> names) {
     return context -> {
       List<String> disabled =
@@ -146,7 +146,8 @@ public final class PolicyChanges {
 
   /**
    * Restores the policies of a configuration version, or reverts the last policy change if the
-   * version is null. Like a removal, a rollback is never refused because a policy would fail.
+   * version is null. Skips client-side validation, so that a failing policy cannot block the
+   * rollback.
    */
   public static Change rollback(String version) {
     return context -> {

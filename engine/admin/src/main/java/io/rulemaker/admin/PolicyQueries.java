@@ -37,7 +37,7 @@ public final class PolicyQueries {
   /**
    * A loaded policy.
    *
-   * @param rules the number of rules; 0 if the policy cannot be compiled here
+   * @param rules the number of rules; 0 if this process cannot compile the policy
    * @param changes a description of each built-in rule that the policy overrides
    * @param disabled why the policy is disabled and how to fix it; null if it is active
    */
@@ -46,7 +46,10 @@ public final class PolicyQueries {
   /** A configuration change that altered the policies, and the names of the resulting policies. */
   public record PolicyRevision(HistoryQueries.Revision revision, List<String> policies) {}
 
-  /** Returns the replicated policies, followed by the leader's local files that are disabled. */
+  /**
+   * Returns the policies in the configuration, followed by the disabled policies that the leader
+   * loaded from local files.
+   */
   public List<PolicySummary> list() {
     Element cib = connection.state().cib();
     PolicyRecord record = PolicyRecord.of(cib);

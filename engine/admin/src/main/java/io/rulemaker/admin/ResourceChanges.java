@@ -72,10 +72,11 @@ public final class ResourceChanges {
   }
 
   /**
-   * Sets a meta attribute.
+   * Sets a meta attribute of each resource.
    *
    * @param value the value; null to remove the attribute and restore the default
-   * @param explicit the value to use instead of null if {@code rsc_defaults} overrides the default
+   * @param explicit the value to set instead of removing the attribute, if {@code rsc_defaults}
+   *     also sets it
    */
   private static Change request(
       List<String> ids, String name, String value, String explicit, String verb) {
@@ -114,7 +115,7 @@ public final class ResourceChanges {
   /**
    * Stops and starts a resource and its dependents, and waits for both steps.
    *
-   * @param node if not null, the resource must run on this node only
+   * @param node if not null, the restart fails unless this is the only node that runs the resource
    */
   public static Change restart(String id, String node) {
     return context -> {
@@ -254,7 +255,7 @@ public final class ResourceChanges {
 
   /**
    * Removes the constraints that moves and bans created for a resource on a node, or on all nodes
-   * if {@code node} is null.
+   * if {@code node} is null. If {@code expiredOnly} is true, keeps those that have not expired.
    */
   public static Change clear(String id, String node, boolean expiredOnly) {
     String expiredAt = expiredOnly ? TIME.format(Instant.now()) : null;

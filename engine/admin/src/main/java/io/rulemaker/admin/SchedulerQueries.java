@@ -55,10 +55,10 @@ public final class SchedulerQueries {
       Map<String, List<String>> obstacles,
       List<Relation> relations) {}
 
-  /** A user policy. Its text is null for viewers, because rules may contain parameter values. */
+  /** A custom policy. Its text is null for viewers, because rules may contain parameter values. */
   public record Policy(String name, String text, List<Rule> rules) {}
 
-  /** A rule of a user policy, and the facts that it currently concludes. */
+  /** A rule of a custom policy, and the facts that it currently concludes. */
   public record Rule(String name, Set<String> conclusions) {}
 
   public Explanation explain(String id) {
@@ -97,7 +97,7 @@ public final class SchedulerQueries {
     return summary;
   }
 
-  /** Returns the user policies with their conclusions, sorted by name. */
+  /** Returns each active custom policy with the current conclusions of its rules. */
   public List<Policy> conclusions() {
     Reply.State state = connection.state();
     return state.policies().isEmpty()

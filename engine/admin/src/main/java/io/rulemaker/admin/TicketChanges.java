@@ -12,7 +12,9 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import java.util.List;
 
-/** Changes to tickets, which authorize this site to run the resources that depend on them. */
+/**
+ * Changes to tickets. A granted ticket allows this cluster to run the resources that depend on it.
+ */
 public final class TicketChanges {
   private TicketChanges() {}
 

@@ -78,7 +78,8 @@ public final class XmlObjectChanges {
   }
 
   /**
-   * Deletes the first element that matches either an XPath, or the tag and attributes of a sample.
+   * Deletes the first element that matches {@code xpath}, or that has the same tag and attributes
+   * as {@code sample}. Exactly one of the two must be given.
    *
    * @param all whether to delete every match; this requires the force option
    */

@@ -64,7 +64,7 @@ public final class FakeCluster implements LiveConnection {
   /** Replies to return for the next changes instead of applying them. */
   public final Deque<Reply> refusals = new ArrayDeque<>();
 
-  /** Called when a modifying command arrives, for example to simulate a concurrent change. */
+  /** Runs before each modifying command is handled, for example to simulate a concurrent change. */
   public Runnable meanwhile = () -> {};
 
   /**

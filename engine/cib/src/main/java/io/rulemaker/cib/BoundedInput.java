@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * An input stream that fails if a document is too large, either in total (a compression bomb) or in
- * a single tag or text node, which the parser would hold in memory in full.
+ * An input stream that limits the total size of a document, as protection against compression
+ * bombs. It also limits the size of a single tag or text node, because the parser buffers each one
+ * in memory.
  */
 final class BoundedInput extends FilterInputStream {
   /** Thrown if a limit is exceeded; the message names the limit. */

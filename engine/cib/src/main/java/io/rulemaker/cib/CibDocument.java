@@ -14,7 +14,7 @@ public final class CibDocument {
   /** The maximum length of a reference chain; a longer chain is assumed to be a cycle. */
   private static final int MAX_REFERENCE_DEPTH = 16;
 
-  /** The sections that may appear at any depth of a CIB, provided that they occur only once. */
+  /** The sections that {@link #section} finds at any depth of a CIB. */
   public static final Set<String> SECTIONS =
       Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 
@@ -34,7 +34,8 @@ public final class CibDocument {
   }
 
   /**
-   * Returns one of the {@link #SECTIONS}, or null unless it occurs exactly once (chapter 01 §1).
+   * Returns one of the {@link #SECTIONS}, or null if it is missing or occurs more than once
+   * (specification chapter 01 §1).
    */
   public Element section(String tag) {
     if (sections == null) {

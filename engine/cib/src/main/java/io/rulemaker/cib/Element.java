@@ -196,7 +196,8 @@ public final class Element {
   }
 
   /**
-   * Returns the children of the named child element, or an empty list if there is no such element.
+   * Returns the children of the named section, or an empty list if this element has no such
+   * section.
    */
   public List<Element> childrenOf(String section) {
     Element found = child(section);
@@ -204,8 +205,8 @@ public final class Element {
   }
 
   /**
-   * Returns the children of the named child element that have the given tag, or an empty list if
-   * there is no such element.
+   * Returns the children of the named section that have the given tag, or an empty list if this
+   * element has no such section.
    */
   public List<Element> childrenOf(String section, String tag) {
     Element found = child(section);

@@ -18,8 +18,8 @@ public final class ElementDecoder {
    * Applies a message and returns the document, which the caller must not modify if more messages
    * follow.
    *
-   * @throws CibException if the message is malformed; only the first message of a new encoder can
-   *     be decoded afterwards
+   * @throws CibException if the message is malformed; the sender must then start over with a new
+   *     encoder
    */
   public Element decode(byte[] bytes) throws CibException {
     Element previous = root;
@@ -45,7 +45,9 @@ public final class ElementDecoder {
       this.bytes = ByteBuffer.wrap(bytes);
     }
 
-    /** Reads an element into its previous version, or into a new element if that is null. */
+    /**
+     * Reads an element. Updates {@code previous} in place, or creates a new element if it is null.
+     */
     Element element(Element previous, int depth) {
       if (depth > CibReader.MAX_DEPTH) {
         throw new IllegalArgumentException("elements are nested too deeply");
@@ -88,7 +90,10 @@ public final class ElementDecoder {
       return text;
     }
 
-    /** Reads a number of items, each of which takes at least one byte of the message. */
+    /**
+     * Reads an item count. Each item takes at least one byte, so the count cannot exceed the
+     * remaining bytes.
+     */
     private int size() {
       int size = number();
       if (size < 0 || size > bytes.remaining()) {

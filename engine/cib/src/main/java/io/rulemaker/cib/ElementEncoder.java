@@ -40,8 +40,8 @@ public final class ElementEncoder {
   }
 
   /**
-   * Returns the message that turns the previously encoded document into this one. A document with
-   * another root is encoded completely.
+   * Returns the message that turns the previously encoded document into this one. If the root is
+   * not the same object as in the previous call, the whole document is encoded.
    */
   public byte[] encode(Element document) {
     Message message = new Message();
@@ -105,7 +105,10 @@ public final class ElementEncoder {
       return indexes;
     }
 
-    /** Counts the leading children that equal the previous children from an index on. */
+    /**
+     * Counts how many leading children are unchanged, comparing them with {@code previous} starting
+     * at index {@code from}.
+     */
     private static int unchanged(List<Element> children, Sent[] previous, int from) {
       int count = 0;
       while (count < Math.min(children.size(), previous.length - from)
@@ -117,8 +120,8 @@ public final class ElementEncoder {
     }
 
     /**
-     * Writes a string: 0 and the text on its first occurrence in the message, and only its number
-     * on later occurrences.
+     * Writes a string. Its first occurrence in a message is written as 0, its length and its bytes.
+     * Later occurrences are written as its 1-based index in the message's string table.
      */
     private void string(String text) {
       Integer known = strings.putIfAbsent(text, strings.size() + 1);
@@ -130,7 +133,10 @@ public final class ElementEncoder {
       }
     }
 
-    /** Writes seven bits per byte, lowest first; the high bit marks that more follow. */
+    /**
+     * Writes a variable-length integer: seven bits per byte, least significant first, with the high
+     * bit set on all but the last byte.
+     */
     private void number(int value) {
       int rest = value;
       for (; rest > 0x7f; rest >>>= 7) {

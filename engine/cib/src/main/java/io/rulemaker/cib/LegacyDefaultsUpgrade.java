@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * Converts legacy cluster options to resource and operation defaults (CF-15). This applies to every
- * schema version, because published configurations still use these options. Ignoring {@code
+ * schema version, because examples on the web still use these options. Ignoring {@code
  * default-resource-stickiness}, for example, would make resources fail back.
  */
 final class LegacyDefaultsUpgrade {

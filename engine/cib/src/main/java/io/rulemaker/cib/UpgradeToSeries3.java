@@ -125,7 +125,8 @@ final class UpgradeToSeries3 {
       }
     }
     if (isolated) {
-      // Isolation is no longer supported. Stop the resource rather than run it unisolated.
+      // Isolation wrappers are no longer supported. Stop the resource rather than run it without
+      // one.
       block.children().stream()
           .filter(pair -> "target-role".equals(pair.get("name")))
           .forEach(obsolete::add);

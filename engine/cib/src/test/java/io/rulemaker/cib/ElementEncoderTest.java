@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a decoder's copy of a document follows the original. */
+/**
+ * Tests that a decoder's copy of a document stays equal to the original as the original changes.
+ */
 class ElementEncoderTest {
   private final ElementEncoder encoder = new ElementEncoder();
   private final ElementDecoder decoder = new ElementDecoder();

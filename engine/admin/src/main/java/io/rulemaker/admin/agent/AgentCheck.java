@@ -99,7 +99,7 @@ public final class AgentCheck {
       }
     }
     if (use.template() || use.given().contains("pcmk_host_argument")) {
-      return; // Resources that use the template, or the cluster, may add the missing parameters.
+      return; // Missing parameters may come from the template's resources or from the cluster.
     }
     for (Parameter parameter : metadata.parameters()) {
       if (isMissing(parameter, use)

@@ -3,9 +3,10 @@ package io.rulemaker.admin.analysis;
 import io.rulemaker.admin.common.AdminException;
 
 /**
- * A computation that runs the scheduler or custom policies, and may therefore take any amount of
- * time or memory. An {@link Analyzer} may run it in another process, so an implementation is a
- * record that contains all of its input, and both it and its result can be converted to JSON.
+ * A computation that runs the scheduler or custom policies, and may therefore use unbounded time or
+ * memory. An {@link Analyzer} may run it in another process. An implementation must therefore be a
+ * record that contains all of its input, and the record and its result must be serializable as
+ * JSON.
  *
  * @param <R> the type of the result
  */

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 public record PolicyComparison(int decisions, List<Difference> differences) {
 
   /**
-   * The actions for one input that only the active policies schedule ({@code removed}) or only the
-   * other policies schedule ({@code added}).
+   * The difference between the two decisions for one input. Only the active policies schedule the
+   * {@code removed} actions, and only the other policies schedule the {@code added} ones.
    */
   public record Difference(String input, List<String> removed, List<String> added) {
     /** Returns the name of the input, followed by the actions in diff notation. */

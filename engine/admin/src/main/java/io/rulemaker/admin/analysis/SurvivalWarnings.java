@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the failures that a cluster no longer survives after a change. The result has a warning for
- * the failures whose impact is worse than before, most severe first.
+ * Finds the failures that a cluster no longer survives after a change. The result lists the first
+ * few failures whose impact is worse than before, and counts the rest.
  *
  * @param state the cluster state before the change
  * @param configuration the new {@code configuration} element

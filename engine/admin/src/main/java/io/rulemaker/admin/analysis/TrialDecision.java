@@ -12,9 +12,10 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 
 /**
- * Validates and schedules a proposed configuration with the built-in policies, before the leader
- * sees it. Run with limits on time and memory, it proves that every member can afford to read the
- * configuration. The result is the rejection of the change, or null if it may proceed.
+ * Validates and schedules a proposed configuration with the built-in policies before it is sent to
+ * the leader. The trial runs with time and memory limits, so that a configuration that is too
+ * expensive to process never reaches the other members. The result is the reply that rejects the
+ * change, or null if the change may proceed.
  *
  * @param cib the current CIB
  * @param requester the user whose ACLs apply; null if none do
@@ -23,8 +24,8 @@ public record TrialDecision(Element cib, Element configuration, Command.OnBehalf
     implements Analysis<Reply> {
 
   /**
-   * Returns whether a trial is necessary. It is not if only the policies change, so that a failing
-   * policy can always be removed.
+   * Returns whether anything other than the policies changes. Policy changes skip the trial, so
+   * that a failing policy can always be removed.
    */
   public boolean isNeeded() {
     Element current = cib.child("configuration");
@@ -47,12 +48,12 @@ public record TrialDecision(Element cib, Element configuration, Command.OnBehalf
     } catch (Access.CommandDeniedException e) {
       return e.reply();
     }
-    CibValidator.problem(proposed); // Only the cost matters here; the leader reports the problem.
+    CibValidator.problem(proposed); // Run only to test its cost; the leader reports errors.
     try {
       new Scheduler(PolicySet.builtIn())
           .schedule(new ClusterSnapshot(Cibs.upgraded(proposed), now));
     } catch (RuntimeException | StackOverflowError e) {
-      return null; // The trial ended within the limits, and a scheduler bug must not block repairs.
+      return null; // Accept the change: a scheduler bug must not block a configuration fix.
     }
     return null;
   }

@@ -5,8 +5,8 @@ import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import io.rulemaker.admin.common.AdminException;
 
 /**
- * The user of the admin API. The role is checked by the API; access control lists are enforced by
- * the cluster, which authenticates the connection.
+ * The user of the admin API. The API checks the role. The cluster, which authenticates the
+ * connection, enforces access control lists.
  *
  * @param name the name that is recorded as the author of changes
  */

@@ -89,7 +89,10 @@ public final class ChangeContext {
         options.dryRun() ? null : undo);
   }
 
-  /** Runs an analysis. Changes must not evaluate custom policies in any other way. */
+  /**
+   * Runs an analysis with the caller's analyzer. Changes must evaluate custom policies through this
+   * method, so that a faulty policy cannot block the node service.
+   */
   public <R> R analyze(Analysis<R> analysis) {
     return analyzer.run(analysis);
   }
@@ -99,8 +102,8 @@ public final class ChangeContext {
   }
 
   /**
-   * Returns the connection. Use it for queries, and for commands whose rejection the change handles
-   * itself.
+   * Returns the connection, for queries and for commands whose rejection needs special handling.
+   * Use {@link #submit} for all other commands.
    */
   public LiveConnection connection() {
     return connection;
@@ -184,8 +187,7 @@ public final class ChangeContext {
   }
 
   /**
-   * Records a command sent over {@link #connection} as a completed step, or fails if the reply is a
-   * rejection.
+   * Records a completed step if the reply reports success; otherwise throws {@link AdminException}.
    */
   public void accept(Reply reply, String description) {
     if (!(reply instanceof Reply.Done done)) {
@@ -202,8 +204,8 @@ public final class ChangeContext {
   }
 
   /**
-   * Records how to revert the change. Only the first call takes effect, because only the first step
-   * sees the original state.
+   * Records how to revert the change. Later calls are ignored, because only the first step of a
+   * change knows the original state.
    */
   public void undoWith(ChangeResult.Undo step) {
     undo = undo == null ? step : undo;

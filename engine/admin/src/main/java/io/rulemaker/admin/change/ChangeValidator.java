@@ -80,7 +80,8 @@ record ChangeValidator(
       if (known.contains(problem)) {
         continue;
       }
-      // Only warn about unchanged properties, whose errors can surface with the first resource.
+      // Adding the first resource can expose an error in unchanged cluster properties, such as
+      // fencing without a device. Report that error as a warning.
       boolean exposed = sameProperties && String.valueOf(problem.where()).startsWith("<crm_config");
       if (problem.severity() == Severity.ERROR && !force && !exposed) {
         errors.add(problem);

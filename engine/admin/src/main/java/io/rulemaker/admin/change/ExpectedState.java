@@ -31,9 +31,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The state that a change is expected to produce, checked by {@code --wait}: named or changed
- * resources are running, or stopped if so requested; moved resources are on their new node; standby
- * nodes have no active resources.
+ * The state that {@code --wait} expects after a change. Named or changed resources must be running,
+ * or stopped if they are disabled. Moved resources must be on their new node, and standby nodes
+ * must have no active resources.
  */
 public record ExpectedState(Set<String> resources, List<Element> locations, Set<String> nodes) {
   /** Creates the expectation that the given resources are in their configured state. */

@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /**
  * Predicts whether a configuration change would make the leader disable a policy file. The result
- * is the failure that the change would cause, or null. A change that keeps the policies is not
- * blamed for a failure that also occurs without it. A new policy that does not compile causes an
+ * is the failure that the change would cause, or null. If the policies are unchanged, a failure
+ * that already occurs before the change is ignored. A new policy that does not compile causes an
  * {@link AdminException}.
  *
  * @param changed the CIB after the change, upgraded to the newest schema

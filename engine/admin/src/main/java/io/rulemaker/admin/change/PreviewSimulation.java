@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param state the cluster state before the first event
  * @param now the time of all decisions, in epoch seconds
- * @param complete whether these are all events; only then is the fault tolerance analyzed
+ * @param complete true if no more events will follow; fault tolerance is analyzed only in that case
  */
 record PreviewSimulation(Reply.State state, long now, List<Event> events, boolean complete)
     implements Analysis<PreviewSimulation.Result> {

@@ -47,8 +47,9 @@ public final class ActiveNodes {
   }
 
   /**
-   * Returns whether a resource is fully active on a node: all members of a group, or any instance
-   * of a clone. Failed resources do not count, because they may not be providing service.
+   * Returns whether a resource is fully active on a node: a group needs all of its members there,
+   * and a clone needs one instance. Failed resources do not count, because they may not be
+   * providing service.
    *
    * @param promoted whether only the promoted role counts
    */

@@ -75,7 +75,8 @@ public record ConfigurationSource(String name, String text) {
   }
 
   /**
-   * Returns the configuration in the XML, upgraded to the latest schema.
+   * Returns the XML as a configuration. A section or top-level object is wrapped in one, and a
+   * complete CIB is first upgraded to the latest schema.
    *
    * @return a new {@code <configuration>} element; null if the text is not XML
    */

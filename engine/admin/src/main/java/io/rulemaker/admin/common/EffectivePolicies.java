@@ -62,7 +62,10 @@ public final class EffectivePolicies {
     }
   }
 
-  /** Rejects policies that risk split brain without {@code EndangersData}, or else returns them. */
+  /**
+   * Returns the policies unchanged. Fails if a rule can cause split brain and lacks the {@code
+   * EndangersData} annotation.
+   */
   public static PolicySet requireAnnotations(PolicySet policies) {
     List<String> problems = policies.user().map(UserPolicies::missingAnnotations).orElse(List.of());
     if (!problems.isEmpty()) {

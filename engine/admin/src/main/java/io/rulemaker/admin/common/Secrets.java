@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Redacts passwords, keys and private agent parameters from text that will be shared. A secret
- * found in one input is redacted from all text.
+ * Redacts passwords, keys and private agent parameters from text that will be shared. Once a secret
+ * has been collected from any input, it is redacted wherever else it appears.
  */
 public final class Secrets {
   private static final String HIDDEN = "******";
 
-  /** The minimum length of a tracked secret; shorter values could occur in text by coincidence. */
+  /** The minimum length of a secret to collect. Shorter values could match unrelated text. */
   private static final int MIN_SECRET_LENGTH = 4;
 
   private static final String NAMES =
@@ -39,7 +39,7 @@ public final class Secrets {
       Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)");
 
   /**
-   * The digest attributes to remove, because an attacker could use them to verify a guessed
+   * The parameter digests to remove from a CIB. An attacker could use a digest to verify a guessed
    * password.
    */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");

@@ -9,8 +9,8 @@ import io.rulemaker.membership.Reply;
 import java.util.List;
 
 /**
- * A cluster backed only by a CIB. It answers queries and accepts configuration changes, so that the
- * commands for a running cluster also work on a file or on uncommitted changes.
+ * A connection that operates on a CIB instead of a running cluster. It answers queries and accepts
+ * configuration changes, so that the same commands also work on a file or on uncommitted changes.
  */
 public abstract class CibBackedCluster implements LiveConnection {
   private final String name;

@@ -6,7 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 
-/** A connection to a member of the running cluster, or to a CIB that acts as a cluster. */
+/** A connection to a member of the running cluster, or to a {@link CibBackedCluster}. */
 public interface LiveConnection extends AutoCloseable {
 
   /**
@@ -44,7 +44,7 @@ public interface LiveConnection extends AutoCloseable {
     return false;
   }
 
-  /** Returns whether changes are collected now, and validated only when they are committed. */
+  /** Returns whether this connection is a draft, whose changes are validated only on commit. */
   default boolean isDraft() {
     return false;
   }

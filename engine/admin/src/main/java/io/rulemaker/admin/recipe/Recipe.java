@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * parameter. A token {@code K={NAME}} is omitted if the parameter has no value.
  *
  * @param title a one-line title
- * @param prepare the prerequisites on every node; null if there are none
+ * @param prepare what the operator must set up on every node beforehand; null if there are none
  * @param parameters the parameters by name, in display order
  * @param configuration statements in crmsh syntax
  */
@@ -52,10 +52,7 @@ public record Recipe(
           "address",
           "ping");
 
-  /**
-   * The name of the parameter from which resource names are derived. Every recipe has this
-   * parameter.
-   */
+  /** The parameter that every recipe must declare. Resource IDs are derived from its value. */
   public static final String NAME = "name";
 
   /** The placeholder for the names of all cluster nodes. */

@@ -25,7 +25,7 @@ public final class FenceVerificationHistory {
 
   private FenceVerificationHistory() {}
 
-  /** The time of a device check or fencing operation, and whether it verified fencing. */
+  /** The time of a device check or fencing operation, and whether it showed that fencing works. */
   private record Evidence(long atSeconds, boolean proves) {}
 
   /** Returns the value of {@link #ATTRIBUTE} that records the result of a check. */

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  * The position of the last event delivered to an integration. Controller steps have the same
  * numbers on every member, so a new leader can resume where the previous one stopped.
  *
- * @param term the term of the leader whose step was last delivered; 0 for none
- * @param line the number of that step
+ * @param term the leader term of the step that produced the event; 0 if no event has been delivered
+ * @param line the number of the step within that term
  * @param index the index of the event within the step
  * @param incident the ID of the last delivered {@link Incident}; empty for none
  */

@@ -127,7 +127,10 @@ public record StatusText(
             .formatted(missing, powerCheckHint(), advice));
   }
 
-  /** Returns a hint on how to check the power state of hosts; empty without a fence device. */
+  /**
+   * Returns a hint on how to check the power state of hosts, or an empty string if no fence device
+   * is configured.
+   */
   private String powerCheckHint() {
     boolean device =
         cluster.resources.stream()
@@ -136,7 +139,7 @@ public record StatusText(
     return device ? " ('rulemaker fence check' shows their power state)" : "";
   }
 
-  /** Returns a hint for each failed node whose last fencing attempt failed. */
+  /** Returns a hint for each lost node whose last fencing attempt failed. */
   private List<String> unfenced() {
     Map<String, String> outcomes = new HashMap<>();
     state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));

@@ -14,8 +14,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The state reported by a member, and the scheduler's view of it. No output format includes
- * resource parameters, which may be passwords.
+ * The cluster status: the state that a member reports, and the cluster model built from it. No
+ * output format includes resource parameters, because they may contain passwords.
  */
 public record StatusView(Reply.State state, Cluster cluster) {
 

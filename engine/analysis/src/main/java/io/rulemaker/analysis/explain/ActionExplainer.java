@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
   private static final int MAX_LISTED = 12;
 
-  /** Explains the required actions of the resource itself, in creation order. */
+  /**
+   * Explains the required actions of a resource, but not those of its children, in creation order.
+   */
   List<ActionExplanation> of(Resource resource) {
     return cluster.actions.stream()
         .filter(action -> action.resource == resource && action.required())
@@ -110,7 +112,10 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
     };
   }
 
-  /** Returns the reason for the start that follows a stop, prefixed with ": "; empty if unknown. */
+  /**
+   * Returns ": " and the reason for the start that follows a stop, or an empty string if the reason
+   * is unknown.
+   */
   private static String cause(Action stop) {
     for (Link output : stop.outputs) {
       Action start = output.other;

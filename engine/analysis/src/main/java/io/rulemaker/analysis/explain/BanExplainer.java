@@ -54,8 +54,8 @@ record BanExplainer(Cluster cluster) {
   }
 
   /**
-   * Explains a ban caused by failures of the resource or of another primitive in its group or
-   * clone.
+   * Explains a ban caused by reaching {@code migration-threshold}. The failures may belong to
+   * another primitive in the same group or clone.
    */
   private String failures(Resource resource, Node node, String remedy) {
     Resource failed = resource;

@@ -3,8 +3,8 @@ package io.rulemaker.analysis.explain;
 /**
  * A condition that affects a resource independently of scores, such as maintenance mode.
  *
- * @param ofCluster true if the text is a sentence about the cluster or a parent; false if it
- *     completes "the resource is …"
+ * @param ofCluster true if the text is a full sentence about the cluster or a parent resource;
+ *     false if it is a phrase that follows "the resource is"
  * @param remedy how to let the resource run; empty if the condition does not prevent it from
  *     running
  */

@@ -57,18 +57,15 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
     }
   }
 
-  /**
-   * Returns whether {@code reason} names {@code action} as the unrunnable action that caused a
-   * block.
-   */
+  /** Returns whether {@code reason} is the text "unrunnable RESOURCE OPERATION" for this action. */
   private static boolean isNamed(Action action, String reason) {
     return action.resource != null
         && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
   }
 
   /**
-   * Returns why the awaited action {@code other} does not run, or null if the cause lies with one
-   * of its predecessors.
+   * Returns why {@code other}, an action that the resource {@code waiting} waits for, does not run.
+   * Returns null if the cause must be sought among the predecessors of {@code other}.
    */
   private String cause(Resource waiting, Action other) {
     if (outcome.isUnreachableFencing(other)) {

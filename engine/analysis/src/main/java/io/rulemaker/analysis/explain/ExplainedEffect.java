@@ -49,7 +49,7 @@ public record ExplainedEffect(String subject, String what, String because) {
     return list;
   }
 
-  /** Adds the rules that the reasons do not name yet. */
+  /** Appends "required by RULE" for each rule that no reason mentions yet. */
   private static void addRules(List<String> rules, List<String> reasons) {
     for (String rule : rules) {
       if (reasons.stream().noneMatch(reason -> reason.contains(ScoreSources.name(rule)))) {

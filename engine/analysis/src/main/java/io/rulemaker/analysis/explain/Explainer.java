@@ -89,11 +89,11 @@ public final class Explainer {
   }
 
   /**
-   * Returns the obstacle that prevents a resource from running anywhere. Returns an empty string if
-   * the resource will run or only its node scores prevent it.
+   * Returns the obstacle that prevents a resource from running on any node. Returns an empty string
+   * if the resource will run, or if only its node scores keep it stopped.
    *
-   * @param asked true if the user asked about this resource; false for its children, whose text
-   *     omits the advice
+   * @param asked true if the user asked about this resource; false for a child of the requested
+   *     resource, in which case the remedy is omitted
    */
   private String obstacle(Resource resource, Reason.Choice choice, boolean asked) {
     boolean nowhere = choice == null ? resource.isCollective() : choice.node() == null;
@@ -136,8 +136,8 @@ public final class Explainer {
   }
 
   /**
-   * Describes the largest contribution to the chosen node's lead over the runner-up. Returns an
-   * empty string if scores did not decide the choice.
+   * Describes the score contribution that did most to put the chosen node ahead of the runner-up.
+   * Returns an empty string if scores did not decide the choice.
    */
   private String describeMainContribution(Resource resource, Reason.Choice choice) {
     if (choice == null || choice.by() != Criterion.SCORE || !choice.runnerUp().available()) {
@@ -200,8 +200,8 @@ public final class Explainer {
    * Returns the notes about a resource: the conditions that affect it and, if it should run but
    * cannot, the obstacles.
    *
-   * @param asked true if the user asked about this resource; false for its children, which do not
-   *     repeat the parent's notes
+   * @param asked true if the user asked about this resource; false for a child of the requested
+   *     resource, in which case the parent's notes are not repeated
    */
   private List<String> notes(Resource resource, boolean asked) {
     List<String> notes = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the built-in or user-defined rules that produced scores, bans and vetoes. */
+/** Finds the built-in or custom rules that produced scores, bans and vetoes. */
 record FiredRules(Cluster cluster) {
 
   /**
@@ -83,7 +83,8 @@ record FiredRules(Cluster cluster) {
 
   /**
    * Returns whether the score source recorded during placement matches {@code given}, the source
-   * named in a conclusion. The recorded source of a user policy has the rule name as a prefix.
+   * named in a conclusion. For a custom policy, the recorded source is {@code given} prefixed with
+   * the rule name.
    */
   private static boolean matchesSource(String source, String given) {
     return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);

@@ -147,7 +147,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
 
   private void addBan(
       Resource resource, Node node, int score, String source, Set<String> obstacles) {
-    // Skip target-role and bans caused by another obstacle: both are reported separately.
+    // Skip bans that come from target-role or from another obstacle; those are reported separately.
     if (score <= -Score.INFINITY
         && !source.equals("target-role")
         && !ScoreSources.isConsequence(source)) {

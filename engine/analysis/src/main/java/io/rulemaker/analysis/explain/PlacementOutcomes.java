@@ -65,7 +65,7 @@ final class PlacementOutcomes {
 
   /**
    * Explains why a resource runs nowhere or, for a promotable clone, is promoted nowhere. Returns
-   * the reasons common to all candidate nodes, or every reason if none is common.
+   * the reasons that apply to all candidate nodes or, if there are none, the reasons for each node.
    */
   List<String> everywhere(Resource resource, Iterable<Node> nodes) {
     Map<Node, Role> then = outcome.of(resource);

@@ -23,7 +23,10 @@ public final class PlacementReasons implements PlacementRecorder {
   private final List<Entry> journal = new ArrayList<>();
   private final List<Integer> tentativeStartIndexes = new ArrayList<>();
 
-  /** The scores of promotable clones and their parts before promotion changed them. */
+  /**
+   * The node scores of each promotable clone and its descendants, saved before the promotion step
+   * modifies them.
+   */
   private final Map<Resource, Map<Node, Integer>> scoresBeforePromotion = new HashMap<>();
 
   private final Set<Resource> beingPromoted = new HashSet<>();

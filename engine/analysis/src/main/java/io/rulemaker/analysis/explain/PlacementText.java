@@ -47,7 +47,7 @@ final class PlacementText {
           .forEach((node, role) -> all.merge(node, role, (a, b) -> a.above(b) ? a : b));
     }
     if (resource instanceof Bundle bundle) {
-      // Attribute the role of the containerized resource to the container's host.
+      // Show each container's host with the role of the resource inside the container.
       for (Bundle.Replica replica : bundle.replicas) {
         Role inside = all.get(replica.node());
         for (Node host : places.apply(replica.container()).keySet()) {
@@ -65,8 +65,8 @@ final class PlacementText {
   }
 
   /**
-   * Formats the nodes of a resource as a phrase, highest role first, omitting a bundle's own guest
-   * nodes.
+   * Formats the nodes of a resource as a phrase such as "promoted on n1; unpromoted on n2". A
+   * bundle's own guest nodes are omitted.
    */
   static String text(Resource resource, Map<Node, Role> everywhere) {
     Map<Node, Role> places = new LinkedHashMap<>(everywhere);

@@ -10,9 +10,10 @@ import java.util.List;
  * @param then its nodes and roles after the transition, as a phrase
  * @param decision the deciding factor, as a sentence
  * @param prevented whether the deciding factor is an obstacle that keeps the resource from running
- * @param conditions other conditions, such as unmanaged, target role, failed or blocked
- * @param nodes every node in its score table, the chosen one first
- * @param parts the explanations of its children, for collectives
+ * @param conditions notes on other conditions, for example that the resource is unmanaged or has
+ *     failed
+ * @param nodes the score of each eligible node, starting with the chosen node
+ * @param parts the explanations of its children; empty for a primitive
  */
 public record ResourceExplanation(
     String resource,

@@ -36,7 +36,10 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
     return rules(each -> each instanceof FencingDemand demand && demand.node().equals(node.name));
   }
 
-  /** Returns the rules that lower the scores of a node that the resource, or its role, leaves. */
+  /**
+   * Returns the rules that gave a negative score to a node that the resource leaves or is demoted
+   * on.
+   */
   private Stream<String> evictions(Resource resource) {
     List<String> sources = new ArrayList<>();
     for (Reason reason : recording.of(resource)) {
@@ -80,7 +83,10 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
         || FiredRules.concerns(id, resource);
   }
 
-  /** Returns the custom rules, including overrides of built-in ones, with such a conclusion. */
+  /**
+   * Returns the custom rules, including overrides of built-in rules, that produced a conclusion
+   * matching the predicate.
+   */
   private List<String> rules(Predicate<Object> conclusions) {
     List<String> rules = new ArrayList<>();
     BiConsumer<Object, Derivation> collect =

@@ -3,7 +3,10 @@ package io.rulemaker.analysis.explain;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Translates the names of score sources into descriptions and remedies for operators. */
+/**
+ * Provides descriptions and remedies for score sources. A score source is the name that the
+ * scheduler records with each score: a constraint ID, a rule, or an internal name.
+ */
 final class ScoreSources {
   /** The score source for an instance whose agent has not set a promotion score. */
   static final String NO_PROMOTION_SCORE = "no promotion score";
@@ -21,7 +24,7 @@ final class ScoreSources {
   private static final String CLEAN_UP = "fix the cause, then clean up its failures on this node";
   private static final String RESET_HEALTH = "fix the node, then reset its health attribute";
 
-  /** Descriptions of internal sources, which are neither constraints nor user policies. */
+  /** The descriptions of score sources that are built into the scheduler, by source name. */
   private static final Map<String, String> SOURCE_DESCRIPTIONS =
       Map.ofEntries(
           Map.entry(NO_PROMOTION_SCORE, "its agent has not set a promotion score on this node"),
@@ -79,7 +82,7 @@ final class ScoreSources {
 
   private ScoreSources() {}
 
-  /** Returns whether a source is internal, i.e. neither a constraint nor a user policy. */
+  /** Returns whether a source is built into the scheduler, not a constraint or a custom policy. */
   static boolean isInternal(String source) {
     return SOURCE_DESCRIPTIONS.containsKey(source);
   }
@@ -89,9 +92,7 @@ final class ScoreSources {
     return CONSEQUENCE.matcher(source).matches();
   }
 
-  /**
-   * Returns the name of a score source, without the reason text that a user-defined rule appends.
-   */
+  /** Returns the name of a score source, without the reason text that a custom rule appends. */
   static String name(String source) {
     int text = ruleTextIndex(source);
     return text > 0 ? source.substring(0, text - 2) : source;

@@ -69,7 +69,7 @@ final class TransitionOutcome {
     return executed.stream().anyMatch(action -> isFencing(action) && action.node() == node);
   }
 
-  /** Returns whether an action fences a node that no device can reach. */
+  /** Returns whether an action is the fencing of a node that no device can fence. */
   boolean isUnreachableFencing(Action action) {
     return isFencing(action) && coverage.isUnfenceable(action.node());
   }

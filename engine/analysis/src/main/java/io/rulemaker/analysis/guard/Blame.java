@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Attributes a harmful decision to one policy file and rule. Other files may have harmless rules
- * about the same resources, and the leader disables the blamed file, so the file is identified by
- * repeating the decision with subsets of the policies.
+ * Finds the policy file and rule that caused a harmful decision, so that the leader disables only
+ * that file. Several files may have rules about the same resources, so the file is identified by
+ * repeating the decision with subsets of the files.
  */
 final class Blame {
   private Blame() {}
@@ -36,7 +36,7 @@ final class Blame {
    *
    * @param resources the affected resources
    * @param harmful tests whether a subset of the policies also causes the harm
-   * @param problem the text after the rule name
+   * @param problem the description of the harm, which follows the rule name in the error message
    */
   static PolicyFailure failure(
       Cluster cluster, Collection<String> resources, Predicate<PolicySet> harmful, String problem) {
@@ -45,7 +45,10 @@ final class Blame {
     return new PolicyFailure(rule.policy(), user.line(rule), rule.rule(), problem, null);
   }
 
-  /** Returns the last file without which there is no harm, or else one that is harmful alone. */
+  /**
+   * Returns the last file whose removal prevents the harm. If there is none, returns a file that
+   * causes the harm on its own or, failing that, the last file.
+   */
   private static String file(List<PolicySource> sources, Predicate<PolicySet> harmful) {
     List<PolicySource> lastFirst = new ArrayList<>(sources);
     Collections.reverse(lastFirst);
@@ -62,11 +65,14 @@ final class Blame {
     try {
       return !sources.isEmpty() && harmful.test(PolicySet.of(sources));
     } catch (PolicyException | PolicyFailure e) {
-      return true; // These files are no alternative.
+      return true; // Count a subset that fails to compile or run as harmful.
     }
   }
 
-  /** Returns the first rule of a file that places one of the resources, or else its first rule. */
+  /**
+   * Returns the file's first rule that affects the placement of one of the resources. If there is
+   * none, returns the file's first rule.
+   */
   private static Derivation rule(Cluster cluster, String file, Collection<String> resources) {
     Set<String> names = new HashSet<>();
     for (String id : resources) {

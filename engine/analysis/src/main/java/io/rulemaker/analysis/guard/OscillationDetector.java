@@ -27,9 +27,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Detects user policies that move services back and forth without any external event. It simulates
- * successive decisions on a copy of the cluster, with the clock stopped, until no service moves. If
- * an earlier placement recurs, the services would move forever.
+ * Detects custom policies that move services back and forth without any external event. It
+ * simulates successive decisions on a copy of the cluster, with the clock stopped, until no service
+ * moves. If an earlier placement recurs, the services would move forever.
  */
 public final class OscillationDetector {
   /**
@@ -41,7 +41,7 @@ public final class OscillationDetector {
   private OscillationDetector() {}
 
   /**
-   * Checks a decision before it is executed. The check is expensive only if user policies are
+   * Checks a decision before it is executed. The check is expensive only if custom policies are
    * active and a running service is about to move.
    *
    * @param snapshot the input of the decision; it is not modified
@@ -59,7 +59,7 @@ public final class OscillationDetector {
     if (oscillating.isEmpty()
         || !findOscillating(placements(snapshot, PolicySet.builtIn()), PolicySet.builtIn())
             .isEmpty()) {
-      return; // The cluster converges, or user policies are not the cause.
+      return; // The cluster converges, or custom policies are not the cause.
     }
     String moved = oscillating.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
@@ -135,10 +135,10 @@ public final class OscillationDetector {
   }
 
   /**
-   * Returns the oscillating services. If the last decision restored an earlier placement, these are
-   * the services that it moved. Once the run limit is reached, services that moved in at least half
-   * of the runs also count. Only the latter applies to policies that match events, because an
-   * earlier placement with a longer history is a different state.
+   * Returns the oscillating services. A service oscillates if the last decision moved it and
+   * thereby restored an earlier placement, or if it moved in at least half of {@link
+   * #MAX_SCHEDULER_RUNS} runs. The first test is skipped for policies that match past events,
+   * because they may decide differently when a placement recurs.
    */
   private static Set<String> findOscillating(
       List<Map<String, Set<String>>> placements, PolicySet policies) {

@@ -13,8 +13,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Prevents a faulty user policy from stopping most services. Policies may stop more than a set
- * percentage of services only if the operator raises {@code policy-stop-limit}.
+ * Prevents a faulty custom policy from stopping most services. The cluster property {@code
+ * policy-stop-limit} sets the percentage of running services that policies may stop in one
+ * decision.
  */
 final class StopLimit {
   private static final String OPTION = "policy-stop-limit";
@@ -32,7 +33,7 @@ final class StopLimit {
   /**
    * Checks a decision before it is executed.
    *
-   * @throws PolicyFailure if user policies would stop too many services; names one of the rules
+   * @throws PolicyFailure if custom policies would stop too many services; names one of the rules
    */
   static void check(ClusterSnapshot snapshot, Decision decision) {
     PolicySet policies = decision.cluster().policies;
@@ -53,7 +54,7 @@ final class StopLimit {
     Set<String> anyway = stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot));
     stopped.removeAll(anyway);
     if (stopped.size() <= limit) {
-      return; // The stops caused by user policies are within the limit.
+      return; // The stops caused by custom policies are within the limit.
     }
     String problem =
         ": %s of %s services would stop; correct the rule, or allow this with"

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the incidents in a timeline. An incident starts with a failure or an outage, and lasts
- * until the services that went down are running again. Further cluster activity during that time
- * belongs to the same incident, unless it causes a new outage.
+ * until the services that went down are running again. Further failures and decisions during that
+ * time belong to the same incident, unless they cause a new outage.
  */
 public final class IncidentFinder {
   private final Timeline timeline;
@@ -123,7 +123,7 @@ public final class IncidentFinder {
     if (!failures.isEmpty()) {
       return new Draft(failures.get(0), outagesSince(failures.get(0).atMs(), busy.toMs()), busy);
     }
-    // Ignore outages caused by moves, which end before the cluster becomes idle.
+    // Nothing failed, so count only outages that outlast the busy period. Shorter ones are moves.
     List<OutagePeriod> lost =
         outagesSince(busy.fromMs(), busy.toMs()).stream()
             .filter(

@@ -32,7 +32,7 @@ import java.util.Set;
 
 /** Builds a timeline from controller messages. Not thread-safe. */
 public final class TimelineBuilder {
-  /** The suffix of the event text that announces a new leader, whose node name precedes it. */
+  /** The text that follows the node name in the event that announces a new leader. */
   public static final String BECAME_LEADER = " became the leader";
 
   static final String NO_QUORUM = "no quorum";
@@ -50,7 +50,7 @@ public final class TimelineBuilder {
 
   /**
    * The services that should be running. Null until a configuration is known; until then, every
-   * service is assumed to be needed.
+   * stop counts as an outage.
    */
   private Set<String> wanted;
 

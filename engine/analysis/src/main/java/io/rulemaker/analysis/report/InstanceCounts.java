@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * Counts of resource instances (SO-5, ST-58).
  *
- * @param total the number of primitives at any nesting level; removed ones count only while they
- *     are running
- * @param disabled the number disabled by their target role
- * @param blocked the number blocked by a failure
+ * @param total the number of primitives at any nesting level; a primitive that was removed from the
+ *     configuration counts only while it is running
+ * @param disabled the number of primitives disabled by their target role
+ * @param blocked the number of primitives blocked by a failure
  */
 public record InstanceCounts(int total, int disabled, int blocked) {
 

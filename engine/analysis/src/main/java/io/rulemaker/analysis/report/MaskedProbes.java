@@ -16,8 +16,8 @@ import java.util.Map;
 
 /**
  * Tracks masked probes: failed probes that only indicate that a resource cannot run on a node, for
- * example because its agent is not installed there. They are shown next to the state Stopped rather
- * than as failures (SO-14).
+ * example because its agent is not installed there. The status shows such a probe as "Stopped
+ * (REASON)" rather than as a failure (SO-14).
  */
 final class MaskedProbes {
   private static final int INVALID_PARAMETER = 2;

@@ -15,7 +15,7 @@ public final class ScoreFormatter implements ScoreListener {
   private final Consumer<String> lines;
 
   /**
-   * Creates a listener for one assignment pass.
+   * Creates a formatter for one scheduler run.
    *
    * @param scores whether to output allocation and promotion scores
    * @param utilization whether to output capacities and utilization

@@ -23,8 +23,8 @@ public final class StatusReport {
    * Creates a report.
    *
    * @param cluster an observed cluster, before or after scheduling
-   * @param showPending whether to show pending operations instead of roles; only for the current
-   *     status
+   * @param showPending whether to show pending operations instead of roles; pass false for a
+   *     predicted status
    */
   public StatusReport(Cluster cluster, boolean showPending, Set<Section> sections) {
     this.cluster = cluster;

@@ -1,2 +1,5 @@
-/** Text and XML reports for operators: status, transition summary and scores (chapter 09). */
+/**
+ * Text and XML reports for operators: status, transition summary and scores (specification chapter
+ * 09).
+ */
 package io.rulemaker.analysis.report;

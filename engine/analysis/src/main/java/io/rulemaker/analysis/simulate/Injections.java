@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 
 /**
  * What-if changes that a user requests before scheduling, such as a node failure or a revoked
- * ticket (SO-35 to SO-37). They are applied in a fixed order, not in the order requested. The lists
- * are mutable.
+ * ticket (SO-35 to SO-37). They are applied in a fixed order, not in the order requested. Callers
+ * request a change by adding to the corresponding list.
  *
  * @param quorum the value for {@code have-quorum}; null to leave it unchanged. The value is applied
  *     only if another change is also requested (SO-37).

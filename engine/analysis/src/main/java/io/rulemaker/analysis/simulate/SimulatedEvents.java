@@ -8,9 +8,9 @@ import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Optional;
 
 /**
- * Adds the events of a simulation to the event history, as a leader would, so that user policies
- * see them in the following decision. Without user policies, the CIB is left as {@code
- * crm_simulate} would leave it.
+ * Adds the events of a simulation to the event history, as a leader would, so that custom policies
+ * see them in the next decision. Without custom policies nothing is recorded, so that the resulting
+ * CIB matches that of {@code crm_simulate}.
  */
 final class SimulatedEvents {
   private final EventRecorder recorder;
@@ -20,7 +20,10 @@ final class SimulatedEvents {
     recorder.setTime(nowSeconds * 1000);
   }
 
-  /** Opens the history of a CIB at the time of a cluster; empty if it has no user policies. */
+  /**
+   * Creates a recorder that adds events to the CIB at the cluster's current time. Returns empty if
+   * the cluster has no custom policies.
+   */
   static Optional<SimulatedEvents> of(Element cib, Cluster cluster) {
     return cluster.policies.user().map(user -> new SimulatedEvents(cib, cluster.now));
   }
@@ -38,7 +41,7 @@ final class SimulatedEvents {
     try {
       spec = FailedOperationSpec.parse(operation);
     } catch (IllegalArgumentException e) {
-      return; // Injections reports the error.
+      return; // Injections.apply reports the error.
     }
     if (spec.exitCode() != ExitCode.OK) {
       recorder.operationFailed(spec.resource(), spec.node(), spec.task());

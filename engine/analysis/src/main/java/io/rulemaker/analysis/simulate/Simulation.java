@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /**
  * One simulator run (SO-1): observe the cluster, apply changes, schedule, execute the transition
- * against the CIB, and observe again. Events go to a listener; this class performs no output
- * itself.
+ * against the CIB, and observe again. Progress is reported to a {@link SimulationListener}; this
+ * class prints nothing.
  */
 public final class Simulation {
   private final SchedulerSession session;
@@ -36,8 +36,8 @@ public final class Simulation {
   /**
    * Creates a simulation.
    *
-   * @param clockSeconds the wall clock time in epoch seconds. It is the time of simulated events,
-   *     and also the scheduling time unless the request or the CIB specifies another.
+   * @param clockSeconds the wall clock time in epoch seconds. Simulated events get this timestamp.
+   *     The scheduler also uses it, unless the request or the CIB specifies a time.
    */
   public Simulation(
       Scheduler scheduler,
@@ -66,7 +66,7 @@ public final class Simulation {
    * The result of a run.
    *
    * @param cib the final CIB, including the simulated changes
-   * @param valid false if the transition could not be completed although no action failed
+   * @param valid false if the transition deadlocked
    */
   public record Result(Element cib, boolean valid) {}
 

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param name a description for operators, such as {@code node s1 loses power}
  * @param nodes the nodes that lose power
  * @param failed the services that fail
- * @param broken the failed services that can no longer run, so that they are expected to stop
+ * @param broken the services that fail permanently; their stop does not count as an outage
  * @param hanging the actions that hang until their timeout, such as {@code web stop}
  * @param affectedNodes other nodes whose services are affected, or {@link #EVERYWHERE}
  */

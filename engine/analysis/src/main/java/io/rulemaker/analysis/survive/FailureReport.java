@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  */
 public final class FailureReport {
   /**
-   * The maximum number of forecasts in a summary. Limited because the summary is sent to every
-   * member.
+   * The maximum number of forecasts in a summary. The summary is sent to every member, so it must
+   * stay small.
    */
   private static final int MAX_FORECASTS = 200;
 
@@ -138,8 +138,8 @@ public final class FailureReport {
   }
 
   /**
-   * Returns whether the resources that a failure affects are identical before and after a
-   * configuration change. Changes to fencing are detected through the node failure scenarios.
+   * Returns whether a configuration change cannot alter the forecast for a failure, because the
+   * affected part of the CIB is identical before and after the change.
    */
   private boolean isUnaffectedByChange(FailureCase failure, FailureReport before) {
     Set<String> affected = parts.partsAffectedBy(failure);
@@ -164,8 +164,8 @@ public final class FailureReport {
   }
 
   /**
-   * Returns the forecast for two simultaneous failures, which are simulated together only if they
-   * interact.
+   * Returns the forecast for two simultaneous failures. Independent failures are not simulated
+   * again; their separate forecasts are combined.
    */
   FailureForecast both(SimulatedFailure first, SimulatedFailure second) {
     return first.isIndependentOf(second)
@@ -246,8 +246,8 @@ public final class FailureReport {
   }
 
   /**
-   * Simulates a failure on only the {@link IndependentParts} that it affects. Repeats with more
-   * parts if a node that runs other services gets fenced.
+   * Simulates a failure on a CIB reduced to the affected {@link IndependentParts}. If the
+   * simulation fences a node that runs other parts, repeats it with those parts included.
    */
   private SimulatedFailure simulateAffectedParts(FailureCase failure) {
     if (failure.nodes().isEmpty()

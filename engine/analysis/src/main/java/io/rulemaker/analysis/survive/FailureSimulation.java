@@ -35,7 +35,8 @@ final class FailureSimulation implements SimulationListener {
   private final long now;
   private final EstimatedDurations durations;
 
-  // When each service stopped, recovered and stopped again, in seconds since the failure.
+  // The times at which each service stopped, recovered and stopped again, in seconds since the
+  // failure.
   private final Map<String, Double> stopped = new HashMap<>();
   private final Map<String, Double> recovered = new HashMap<>();
   private final Map<String, Double> stoppedAgain = new HashMap<>();

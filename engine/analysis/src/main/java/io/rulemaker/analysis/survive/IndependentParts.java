@@ -37,10 +37,12 @@ final class IndependentParts {
   private final Set<String> devices = new HashSet<>();
   private final Set<String> all = new TreeSet<>();
 
-  /** Maps the resources and constraints sections to their child elements, grouped by part. */
+  /**
+   * The children of the {@code <resources>} and {@code <constraints>} elements, grouped by part.
+   */
   private final Map<Element, Members> members = new HashMap<>();
 
-  /** The resource histories by node state element and part. */
+  /** The {@code <lrm_resource>} elements of each {@code <node_state>}, grouped by part. */
   private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
 
   /**
@@ -185,7 +187,7 @@ final class IndependentParts {
   /** Returns the parts that a failure affects directly. */
   Set<String> partsAffectedBy(FailureCase failure) {
     if (singlePart || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
-      return all; // Even a moved fence device may displace any service.
+      return all; // Any service may be affected, even if only a fence device has to move.
     }
     Set<String> affected = on(failure.nodes());
     affected.addAll(on(failure.affectedNodes()));

@@ -20,7 +20,8 @@ import java.util.function.BiConsumer;
  * confirms the improvement.
  *
  * @param command the command for the operator to run
- * @param service the only service whose failures it affects; null if it may help with any failure
+ * @param service the service whose failures this remedy addresses; null if it may help with any
+ *     failure
  * @param change the configuration change; a change shared by several remedies is simulated only
  *     once
  */
@@ -44,8 +45,8 @@ record Remedy(String command, String service, Change change) {
   /**
    * Returns all candidate remedies for a cluster.
    *
-   * @param unmonitored maps each service without a monitor to the name to use when creating one,
-   *     such as {@code db:Promoted}
+   * @param unmonitored maps each service without a monitor to its argument for {@code configure
+   *     monitor}, such as {@code db:Promoted}
    */
   static List<Remedy> of(Cluster cluster, Map<String, String> unmonitored) {
     List<Remedy> remedies = new ArrayList<>();
@@ -103,7 +104,8 @@ record Remedy(String command, String service, Change change) {
             .toList();
     for (Resource resource : cluster.resources) {
       String hosts = hosts(cluster, resource);
-      // Skip devices that list only one host: they are assumed to be unable to fence any other.
+      // A device that lists a single host is assumed to be dedicated to it, so never extend its
+      // list.
       if (!uncovered.isEmpty() && hosts.contains(",")) {
         String all = hosts + "," + String.join(",", uncovered);
         add.accept(

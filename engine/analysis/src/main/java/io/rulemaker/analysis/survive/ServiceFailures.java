@@ -20,14 +20,14 @@ import java.util.TreeMap;
 /** Enumerates the failure scenarios of services, and finds those that no monitor detects. */
 final class ServiceFailures {
   /**
-   * The text between the resource and the node in the specification of an injected monitor failure.
-   * The interval is arbitrary.
+   * The middle part of an injected monitor failure, as in {@code web_monitor_10000@n1=7}. The
+   * interval is arbitrary.
    */
   private static final String MONITOR = "_monitor_10000@";
 
   /**
-   * The maximum number of other nodes on which a failing start is simulated for a permanently
-   * failed resource.
+   * The maximum number of nodes on which the simulation tries to start a permanently failed
+   * resource, not counting the nodes where it was running.
    */
   private static final int MAX_START_ATTEMPTS = 4;
 
@@ -90,8 +90,8 @@ final class ServiceFailures {
   }
 
   /**
-   * Returns the services without a monitor, whose failures would go undetected. Each maps to the
-   * name to use when creating a monitor, such as {@code db:Promoted}.
+   * Returns the services without a monitor, whose failures would go undetected. Each service maps
+   * to its argument for {@code configure monitor}, such as {@code db:Promoted}.
    */
   Map<String, String> unmonitored() {
     return unmonitored;

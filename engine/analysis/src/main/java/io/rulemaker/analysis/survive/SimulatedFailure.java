@@ -9,7 +9,7 @@ import java.util.Set;
  *
  * @param parts the affected parts of the cluster; see {@link IndependentParts}
  * @param gone the nodes that were lost, fenced or put in standby
- * @param needed the nodes that ran actions
+ * @param needed the nodes that recovery depends on, because they ran actions other than stops
  */
 record SimulatedFailure(
     FailureCase failure,

@@ -84,8 +84,9 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns the scenario that the lost nodes experience if they are only disconnected: all other
-   * nodes appear lost. Returns empty if fencing is enabled or the lost nodes cannot continue alone.
+   * Returns the same failure as seen by the lost nodes if they are only disconnected: to them, all
+   * other nodes appear lost. Returns empty if fencing is enabled or the lost nodes cannot continue
+   * alone.
    */
   Optional<FailureCase> fromOtherPartition(FailureCase failure) {
     Set<String> others = allExcept(failure.nodes());

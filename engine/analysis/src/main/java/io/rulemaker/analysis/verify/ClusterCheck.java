@@ -87,8 +87,8 @@ record ClusterCheck(Cluster cluster) {
   }
 
   /**
-   * Checks the CIB version fields. A non-numeric version counts as 0, so any other copy of the CIB
-   * would be considered newer.
+   * Reports CIB version fields that are not numbers. Such a field counts as 0, so an older copy of
+   * the CIB could take precedence.
    */
   private void checkVersion() {
     for (String name : List.of("admin_epoch", "epoch", "num_updates")) {

@@ -8,7 +8,10 @@ import java.util.Set;
 
 /** Checks that required ids are present and that ids are unique within the configuration. */
 final class IdCheck {
-  /** Elements whose id refers to another element or, for nodes, belongs to a separate namespace. */
+  /**
+   * Elements whose ID need not be unique: references, which carry the ID of their target, and
+   * nodes, which have their own namespace.
+   */
   private static final Set<String> NON_UNIQUE_ID_ELEMENTS =
       Set.of("resource_ref", "obj_ref", "role", "node");
 

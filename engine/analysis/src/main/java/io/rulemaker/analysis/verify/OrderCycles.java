@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds cycles of mandatory ordering constraints, in which no resource could ever start. Only start
- * and promote orderings are considered; symmetrical stop and demote orderings are converted to
- * their inverse.
+ * and promote orderings are considered; a symmetrical stop or demote ordering counts as the start
+ * or promote ordering that it implies.
  */
 final class OrderCycles {
   /** The beginning or end of a resource's start or promotion. */
@@ -92,7 +92,8 @@ final class OrderCycles {
     if (Booleans.isTrue(set.get("sequential")) && !thens.isEmpty()) {
       thens = thens.subList(0, 1);
     }
-    // An intermediate event keeps the number of edges linear in the sizes of the sets.
+    // Connect the sets through one extra event, so that sets of m and n members need m + n edges
+    // rather than m * n.
     Event between = new Event(order.id() + "/" + previous.id(), "", false);
     for (Resource first : firsts) {
       addEdge(order, event(first, previous.get("action", "start"), true), between);

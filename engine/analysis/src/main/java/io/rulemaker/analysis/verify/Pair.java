@@ -10,9 +10,9 @@ import java.util.List;
  * sets.
  *
  * @param left the resource in {@code first} or {@code rsc}
- * @param leftRole its configured action or role; empty if there is none
+ * @param leftRole the action or role of {@code left}; empty if there is none
  * @param right the resource in {@code then} or {@code with-rsc}
- * @param rightRole its configured action or role; empty if there is none
+ * @param rightRole the action or role of {@code right}; empty if there is none
  */
 record Pair(Element constraint, Resource left, String leftRole, Resource right, String rightRole) {
   /** A resource, template or tag that a constraint names, with its action or role. */

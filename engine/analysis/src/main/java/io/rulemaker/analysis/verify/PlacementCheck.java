@@ -76,7 +76,7 @@ final class PlacementCheck {
     List<Resource> resources = new ArrayList<>(names.resources(location.get("rsc", "")));
     names.sets(location).forEach(set -> resources.addAll(names.members(set)));
     if (location.has("rsc-pattern")) {
-      // An invalid pattern, already reported by ConstraintCheck, matches everything here.
+      // ConstraintCheck reports an invalid pattern. Here it is treated as matching every resource.
       ResourcePattern pattern = ResourcePattern.compile(location.get("rsc-pattern"));
       cluster.resources.stream()
           .filter(resource -> pattern == null || pattern.match(resource.id) != null)

@@ -58,7 +58,10 @@ final class RelationCheck {
     return cluster.options().score(constraint.get("score", "INFINITY")).orElse(0) > 0;
   }
 
-  /** Returns the one resource that represents all resources colocated with the given resource. */
+  /**
+   * Returns the union-find root of a resource. Two resources have the same root if they are
+   * colocated, directly or indirectly.
+   */
   private Resource representative(Resource resource) {
     Resource top = resource.rootIncludingBundle();
     while (together.containsKey(top) && together.get(top) != top) {
@@ -115,8 +118,8 @@ final class RelationCheck {
   }
 
   /**
-   * Warns if an ordering of two stops is listed before the equivalent ordering of their starts.
-   * Only the first constraint takes effect, and it does not restart the dependent resource.
+   * Warns if "stop B, then stop A" is listed before "start A, then start B". Only the first of the
+   * two constraints takes effect, so B is not restarted when A restarts.
    */
   private void checkStopOrderedFirst(List<Pair> orders) {
     for (int i = 0; i < orders.size(); i++) {

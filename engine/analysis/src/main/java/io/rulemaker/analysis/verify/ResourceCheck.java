@@ -186,7 +186,7 @@ final class ResourceCheck {
     }
   }
 
-  /** Warns about a resource without a monitor, which would be shown as "Started" forever. */
+  /** Warns about a resource without a recurring monitor, whose failures would go undetected. */
   private void checkMonitor(Primitive primitive) {
     boolean monitored =
         primitive.operations.stream()

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that user policies can make the same decisions as built-in rules, and that explanations
+ * Tests that custom policies can make the same decisions as built-in rules, and that explanations
  * name the user's rule.
  */
 class UserPolicyTest {

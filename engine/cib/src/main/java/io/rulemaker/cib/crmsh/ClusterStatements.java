@@ -62,7 +62,8 @@ record ClusterStatements(Sections sections, StatementCursor words) {
     if (id != null || named != null && !hasRule && named.child("rule") == null) {
       return named;
     }
-    // Any set of defaults may be reused. Other cluster property sets belong to agents.
+    // Reuse any unconditional defaults set, but not another cluster property set, which may belong
+    // to an agent.
     return hasRule || tag.equals("cluster_property_set")
         ? null
         : NameValueBlocks.firstUnconditionalBlock(owner, tag);

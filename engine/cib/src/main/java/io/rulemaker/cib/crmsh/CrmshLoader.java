@@ -85,8 +85,8 @@ public final class CrmshLoader {
   }
 
   /**
-   * Applies the statements, with constraints last. Defining a clone redirects existing constraints
-   * to the clone, and constraints from the same text must not be redirected.
+   * Applies the statements, with constraints last. Defining a clone redirects its child's existing
+   * constraints to the clone, which must not happen to constraints defined in the same text.
    */
   private void applyStatements(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Indexes the elements that a list of crmsh statements defines. Rejects duplicate definitions,
- * because the later one would silently replace the earlier one, and lets a statement refer to
- * members that are defined later.
+ * Indexes the elements that a list of crmsh statements defines, so that a statement can refer to
+ * resources that are defined later. Rejects duplicate definitions, because the later one would
+ * silently replace the earlier one.
  */
 final class Definitions {
   private static final Set<String> RESOURCES =

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 /**
  * Splits text into statements, one per line. A trailing backslash continues a line, lines that
  * start with {@code #} are comments, and quotes group words. Strips the prompt and command that
- * often precede a published statement, as in {@code crm(live)configure# primitive …} and {@code crm
- * configure primitive …}.
+ * often precede a statement copied from documentation, as in {@code crm(live)configure# primitive
+ * …} and {@code crm configure primitive …}.
  */
 public final class Lexer {
   private static final Pattern PROMPT =

@@ -5,7 +5,7 @@ import io.rulemaker.cib.edit.ConfigurationTree;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Generates unused IDs. */
+/** Generates IDs that are unique within a configuration. */
 final class UniqueIdGenerator {
   private final Set<String> taken = new HashSet<>();
 

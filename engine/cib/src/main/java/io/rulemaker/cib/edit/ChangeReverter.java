@@ -6,8 +6,9 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Reverts one configuration change while keeping later changes. An attribute or element is restored
- * only if no later change has modified it.
+ * Reverts one configuration change while keeping later changes. An attribute is restored only if no
+ * later change has modified it. Elements that the change added are removed, and elements that it
+ * deleted are inserted again.
  */
 public final class ChangeReverter {
   private ChangeReverter() {}

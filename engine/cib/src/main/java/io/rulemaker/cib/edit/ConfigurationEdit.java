@@ -80,8 +80,8 @@ public final class ConfigurationEdit {
    * Removes moves and bans.
    *
    * @param node null for all nodes
-   * @param expiredAt removes only constraints that expired before this time, {@code YYYY-MM-DD
-   *     hh:mm:ssZ}; null for all
+   * @param expiredAt a time in the form {@code YYYY-MM-DD hh:mm:ssZ}, to remove only the
+   *     constraints that expired before it; null to remove all
    * @return the IDs of the removed constraints
    */
   public List<String> clear(String resource, String node, String expiredAt) throws EditException {
@@ -146,8 +146,9 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the options in {@code printed} from their option set before the user's edited copy is
-   * merged back. Merging alone would keep the options that the user deleted.
+   * Removes the options that were shown to the user for editing ({@code printed}) from their option
+   * set. Call this before merging the edited copy, because a merge keeps options that the user
+   * deleted.
    */
   public void removePrintedOptions(Element printed) {
     Element set = tree.find(printed.id());

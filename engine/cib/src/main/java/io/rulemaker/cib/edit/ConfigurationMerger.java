@@ -125,8 +125,8 @@ public final class ConfigurationMerger {
   }
 
   /**
-   * Copies the nodes that are missing from {@code target} from the previous configuration, because
-   * they are still cluster members.
+   * Copies the nodes of {@code before} that {@code target} lacks. A new configuration must not drop
+   * them, because they are still cluster members.
    */
   public static void keepNodes(Element target, Element before) {
     Element known = before.child("nodes");

@@ -34,8 +34,8 @@ public final class NameValueBlocks {
   }
 
   /**
-   * Sets a value in the block that already contains the name. If there is none, uses the first
-   * unconditional block or creates a block.
+   * Sets a value in the block that already contains the name. If no block does, uses the first
+   * block without a rule, creating one if necessary.
    *
    * @param blockId the ID to use if a block must be created
    * @param value the new value; null removes the name

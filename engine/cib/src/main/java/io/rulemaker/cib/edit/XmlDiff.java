@@ -53,7 +53,8 @@ public final class XmlDiff {
       return;
     }
     compareAttributes(source, target, path);
-    // Track the children as patched so far, because patch positions are indexes into that list.
+    // Each position in a patch refers to the children after all earlier changes, so track that
+    // list.
     List<Element> current = new ArrayList<>();
     for (Element child : source.children()) {
       Element counterpart = counterpart(child, target.children());

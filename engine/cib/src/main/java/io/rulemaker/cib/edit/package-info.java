@@ -1,2 +1,2 @@
-/** Configuration edits made by administration tools (chapter 10 §10). */
+/** Configuration edits made by administration tools (specification chapter 10 §10). */
 package io.rulemaker.cib.edit;

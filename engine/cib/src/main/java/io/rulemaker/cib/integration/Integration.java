@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * An external system that receives events from the cluster or sends messages to it. Integrations
- * are stored in the replicated configuration: {@code <integrations><integration id="pager"
- * kind="webhook"><nvpair name="url" value="…"/></integration></integrations>}.
+ * An external system that exchanges messages with the cluster. Integrations are stored in the
+ * replicated configuration: {@code <integrations><integration id="pager" kind="webhook"><nvpair
+ * name="url" value="…"/></integration></integrations>}.
  *
  * @param receives true if the cluster receives messages from the system, false if it sends events
  *     to the system
@@ -162,7 +162,8 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
 
   /**
    * Removes an integration from a configuration. Returns true if it existed. An empty section is
-   * kept, because omitting the section means "keep the existing integrations".
+   * kept, because the cluster keeps its existing integrations if a new configuration has no such
+   * section.
    */
   public static boolean remove(Element configuration, String id) {
     Element section = configuration.child(SECTION);

@@ -56,7 +56,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     return plain().replaceFirst("^[^:]*:\\s*", "");
   }
 
-  /** Returns the text after the first colon. */
+  /** Returns the text after the first colon, or an empty string if there is no colon. */
   String rest() {
     String[] parts = text.split(":", 2);
     return parts.length < 2 ? "" : parts[1].strip();

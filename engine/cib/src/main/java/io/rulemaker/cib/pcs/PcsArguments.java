@@ -34,7 +34,7 @@ final class PcsArguments {
     }
   }
 
-  /** Returns the value of an option: empty for a flag, and null if it was not given. */
+  /** Returns the value of an option, an empty string for a flag, or null if it was not given. */
   String option(String name) {
     return options.get(name);
   }
@@ -79,7 +79,10 @@ final class PcsArguments {
     return pairs;
   }
 
-  /** Like {@link #pairs}, but maps an empty value, which removes a setting, to null. */
+  /**
+   * Like {@link #pairs}, but returns null for each empty value. In pcs, {@code NAME=} removes a
+   * setting.
+   */
   Map<String, String> updates() {
     Map<String, String> updates = pairs();
     updates.replaceAll((name, value) -> value.isEmpty() ? null : value);

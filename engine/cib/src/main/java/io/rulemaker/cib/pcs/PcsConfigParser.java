@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Parses pcs configurations: complete or partial output of {@code pcs config} in the formats of pcs
- * 0.9 to 0.12, and scripts of pcs commands. Both are converted to commands for {@link PcsChange}.
+ * Parses scripts of pcs commands, and complete or partial output of {@code pcs config} from pcs 0.9
+ * to 0.12. Both are converted to commands for {@link PcsChange}.
  */
 public final class PcsConfigParser {
   private static final Set<String> HEADINGS =

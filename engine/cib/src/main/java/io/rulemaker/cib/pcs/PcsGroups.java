@@ -10,7 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Adds resources to groups and removes them. */
+/** Adds resources to groups and removes resources from groups. */
 final class PcsGroups {
   private final ConfigurationEdit edit;
   private String before;

@@ -104,7 +104,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     if (bundle != null) {
       PcsBundles.addMember(edit, bundle, id);
     }
-    edit.tree().resource(id); // The lookup marks the resource as affected by this change.
+    edit.tree().resource(id); // Adds the ID to tree().named(), which --wait checks.
     return "created " + id;
   }
 

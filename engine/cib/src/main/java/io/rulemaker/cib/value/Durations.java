@@ -62,7 +62,9 @@ public final class Durations {
         : OptionalLong.empty();
   }
 
-  /** Converts ms to seconds, rounding half up, except that 1 to 999 ms become 1 s (CF-8). */
+  /**
+   * Converts milliseconds to the nearest second. Any positive value becomes at least 1 s (CF-8).
+   */
   public static long toSeconds(long ms) {
     if (ms > 0 && ms < 1000) {
       return 1;

@@ -9,11 +9,12 @@ import java.util.List;
  * Reproduces the iteration order of a GLib hash table with string keys ({@code g_str_hash}) into
  * which keys were only inserted.
  *
- * <p>Pacemaker's choice between nodes follows this order of the node IDs in two cases: nodes tie on
- * spare capacity (PL-49.3), or the comparison of their capacities is cyclic (PL-39, PL-48). The
- * regression corpus does not depend on this order. It is covered by three clusters from
- * differential testing against {@code crm_simulate}: {@code cyclic-spare-capacity}, {@code
- * no-node-has-room} and {@code no-node-has-room-for-a-group} in {@code RegressionDecisionsTest}.
+ * <p>Pacemaker considers nodes in this order of their IDs, which decides its choice in two cases:
+ * when nodes tie on spare capacity (PL-49.3), and when the comparison of their capacities is cyclic
+ * (PL-39, PL-48). No case in the conformance corpus depends on the order, so it is tested with
+ * three clusters from differential testing against {@code crm_simulate}: {@code
+ * cyclic-spare-capacity}, {@code no-node-has-room} and {@code no-node-has-room-for-a-group} in
+ * {@code RegressionDecisionsTest}.
  *
  * <p>The order was checked against the GLib 2.74.6 shared library, called through its public API,
  * on 1,000 random sets of up to 600 keys. GLib does not guarantee an iteration order, so Pacemaker

@@ -63,7 +63,7 @@ public final class Require {
     return value == null ? null : name(value, field);
   }
 
-  /** Requires null or a string that fits into the environment of a process. */
+  /** Requires null or a string that is short enough to be passed in an environment variable. */
   public static String textOrNull(String value, String field) {
     if (value != null && !fitsProcessLimit(value)) {
       throw new InvalidFieldException(

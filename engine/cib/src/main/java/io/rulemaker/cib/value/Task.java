@@ -58,7 +58,10 @@ public enum Task {
     return BY_TEXT.getOrDefault(text, OTHER);
   }
 
-  /** Returns whether the task can cause split brain if another node still runs the resource. */
+  /**
+   * Returns whether the task starts, promotes or migrates a resource. Such a task can cause split
+   * brain if another node still runs the resource.
+   */
   public boolean isActivating() {
     return this == START || this == PROMOTE || this == MIGRATE_TO || this == MIGRATE_FROM;
   }

@@ -1,8 +1,8 @@
 package io.rulemaker.cib.value;
 
 /**
- * Identifies an action in a transition (L-14). The history uses it to link an operation to the
- * action that requested it (ST-23, ST-25).
+ * Identifies an action in a transition (L-14). Each entry of the operation history records the key
+ * of the action that requested it (ST-23, ST-25).
  *
  * @param action the number of the action in its graph
  * @param transition the transition number; -1 for an operation that no transition requested
@@ -38,7 +38,9 @@ public record TransitionKey(int action, long transition, int targetRc, String co
     }
   }
 
-  /** Parses only the expected return code of a key; returns -1 if the text is malformed. */
+  /**
+   * Parses the {@code TARGET_RC} field of a key's text form; returns -1 if the text is malformed.
+   */
   public static int targetRc(String text) {
     if (text == null) {
       return UNREADABLE;

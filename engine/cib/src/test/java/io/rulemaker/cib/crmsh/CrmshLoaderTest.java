@@ -411,7 +411,7 @@ monitor a:Promoted 7s:30s
     assertTrue(xml("rsc_defaults").contains("<nvpair id-ref=\"shared\"/>"), xml("rsc_defaults"));
   }
 
-  /** Statement order must not matter, because published examples use arbitrary order. */
+  /** Statement order must not matter, because real scripts list statements in any order. */
   @Test
   void acceptsStatementsInAnyOrder() throws EditException {
     load(
