@@ -40,7 +40,7 @@ public final class Adoption {
    * The name prefix of the cluster properties in which the original values of {@link
    * #FREEZE_PROPERTIES} are saved during the handover.
    */
-  private static final String FORMER = "before-adoption-";
+  private static final String SAVED_PREFIX = "before-adoption-";
 
   private Adoption() {}
 
@@ -55,8 +55,8 @@ public final class Adoption {
     Map<String, String> options = options(edit.result());
     FREEZE_PROPERTIES.forEach(
         (name, value) -> {
-          if (!options.containsKey(FORMER + name)) {
-            edit.property(FORMER + name, options.getOrDefault(name, ""));
+          if (!options.containsKey(SAVED_PREFIX + name)) {
+            edit.property(SAVED_PREFIX + name, options.getOrDefault(name, ""));
             edit.property(name, value);
           }
         });
@@ -65,10 +65,10 @@ public final class Adoption {
   private static void unfreeze(ConfigurationEdit edit) {
     Map<String, String> options = options(edit.result());
     for (String name : FREEZE_PROPERTIES.keySet()) {
-      String former = options.get(FORMER + name);
+      String former = options.get(SAVED_PREFIX + name);
       if (former != null) {
         edit.property(name, former.isEmpty() ? null : former);
-        edit.property(FORMER + name, null);
+        edit.property(SAVED_PREFIX + name, null);
       }
     }
   }

@@ -139,7 +139,7 @@ class AdminTest {
   }
 
   @Test
-  void dryRunPredictsEffects() {
+  void dryRunOfFencingPredictsAffectedServices() {
     ChangeResult result = operator.apply(FencingChanges.fence("n1", null), DRY_RUN);
     assertEquals(List.of("n1"), result.prediction().fenced());
     assertTrue(
@@ -156,7 +156,7 @@ class AdminTest {
   }
 
   @Test
-  void viewerReadsStatusButNoParameters() throws IOException {
+  void viewerCanReadStatusButNotResourceParameters() throws IOException {
     for (Object result : List.of(viewer.status(), viewer.cluster().resources())) {
       String json = new ObjectMapper().writeValueAsString(result);
       assertTrue(json.contains("vip") && !json.contains("10.0.0.1"), json);
@@ -168,7 +168,7 @@ class AdminTest {
   }
 
   @Test
-  void recordsCallerAndDescriptionWithoutParameterValues() {
+  void recordsAuthorOfParameterChangeButNotTheValue() {
     operator.apply(
         ValueSet.PARAMETERS.set("vip", Map.of("password", "s3cret")), ChangeOptions.DEFAULT);
     Command.ChangeConfiguration sent =
@@ -196,7 +196,7 @@ class AdminTest {
   }
 
   @Test
-  void obscuresValuesInEveryFormat() throws IOException {
+  void obscureSelectorMasksValuesInEveryFormat() throws IOException {
     ConfigurationView view = operator.configuration().select(List.of("obscure:i*", "vip"));
     for (String shown :
         List.of(

@@ -63,7 +63,7 @@ class ElementEncoderTest {
   }
 
   @Test
-  void sendsOnlyChangedElementsAndKeepsTheOthers() throws CibException {
+  void sendsOnlyChangedElements() throws CibException {
     Element cib = document(64, 1_000);
     Element copy = decoder.decode(encoder.encode(cib));
     Element untouched = copy.children().get(5);
@@ -82,7 +82,7 @@ class ElementEncoderTest {
   }
 
   @Test
-  void rejectsTruncatedMessageAndUpdateWithoutBase() {
+  void rejectsTruncatedMessageAndAnyUpdateAfterIt() {
     Element cib = document(2, 2);
     byte[] whole = encoder.encode(cib);
     for (int length = 0; length < whole.length; length++) {

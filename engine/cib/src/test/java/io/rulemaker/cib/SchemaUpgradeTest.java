@@ -115,7 +115,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesNodeTypesIsolationAndFencingParametersFromSchema2() throws CibException {
+  void convertsObsoleteSettingsFromSchema2() throws CibException {
     assertUpgrade(
         "pacemaker-2.0",
         "<nodes><node id='1' type='normal'/></nodes>"
@@ -155,7 +155,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void dropsIneffectiveNvpairsAndInlinesRenamingReferences() throws CibException {
+  void normalizesNvpairsFromSchema3() throws CibException {
     assertUpgrade(
         "pacemaker-3.5",
         "<resources><primitive id='p'><instance_attributes id='i'>"
@@ -231,7 +231,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesPropertiesOperationsAndFencingLevelsFromSchema3() throws CibException {
+  void convertsOrDropsObsoleteSettingsFromSchema3() throws CibException {
     assertUpgrade(
         "pacemaker-3.10",
         options(property("stonith-action", "poweroff"), property("remove-after-stop", "true"))

@@ -40,20 +40,20 @@ public final class FenceVerificationHistory {
    * disabled or unavailable.
    */
   public static Map<String, Long> of(Reply.State state, Cluster cluster) {
-    Map<String, Long> proofs = new TreeMap<>();
+    Map<String, Long> verifiedAt = new TreeMap<>();
     if (cluster.options().fencingEnabled && cluster.fencingAvailable()) {
       String digest = FencingDigest.of(state.cib());
-      FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
+      FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
       for (Node node : cluster.nodes) {
         if (!node.isGuest()) {
           Evidence last = lastEvidence(state, node.name, digest);
-          proofs.put(node.name, last.proves() && !reach.isUnfenceable(node) ? last.atSeconds() : 0);
+          verifiedAt.put(node.name, last.proves() && !coverage.isUnfenceable(node) ? last.atSeconds() : 0);
         }
       }
     }
     // Earlier verifications do not count while an SBD problem prevents fencing the node.
-    SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> proofs.replace(node, 0L));
-    return proofs;
+    SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> verifiedAt.replace(node, 0L));
+    return verifiedAt;
   }
 
   private static Evidence lastEvidence(Reply.State state, String node, String digest) {

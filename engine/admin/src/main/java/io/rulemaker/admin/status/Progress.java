@@ -21,7 +21,7 @@ public record Progress(long term, long line, int index, String incident) {
       Comparator.comparingLong(Progress::term)
           .thenComparingLong(Progress::line)
           .thenComparingInt(Progress::index);
-  private static final Pattern WRITTEN =
+  private static final Pattern TEXT_FORM =
       Pattern.compile("(\\d{1,18})-(\\d{1,18})-(\\d{1,9})/([0-9TZ:.-]{0,40})");
 
   /** Creates a position for the event at {@code index} within a controller step. */
@@ -48,7 +48,7 @@ public record Progress(long term, long line, int index, String incident) {
 
   /** Parses the text form; returns {@link #NONE} if it is invalid. */
   public static Progress parse(String text) {
-    Matcher parts = WRITTEN.matcher(text);
+    Matcher parts = TEXT_FORM.matcher(text);
     return parts.matches()
         ? new Progress(
             Long.parseLong(parts.group(1)),

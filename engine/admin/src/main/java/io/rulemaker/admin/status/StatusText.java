@@ -82,7 +82,7 @@ public record StatusText(
     List<String> hints = new ArrayList<>(OperatorHints.of(cluster));
     quorumHint().ifPresent(hints::add);
     hints.addAll(new VotingText(state).problems());
-    hints.addAll(unfenced());
+    hints.addAll(failedFencingHints());
     IntegrationStates.problems(state.cib())
         .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
     UnconfirmedChange.of(state.cib()).map(StatusText::revertHint).ifPresent(hints::add);
@@ -140,7 +140,7 @@ public record StatusText(
   }
 
   /** Returns a hint for each lost node whose last fencing attempt failed. */
-  private List<String> unfenced() {
+  private List<String> failedFencingHints() {
     Map<String, String> outcomes = new HashMap<>();
     state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));
     List<String> hints = new ArrayList<>();
@@ -181,10 +181,10 @@ public record StatusText(
     }
     out.item("Last updated", TIME.format(Instant.now()));
     out.item("Last change", lastChange(state.cib()));
-    Map<String, Long> proofs = FenceVerificationHistory.of(state, cluster);
-    if (!proofs.isEmpty()) {
+    Map<String, Long> verifiedAt = FenceVerificationHistory.of(state, cluster);
+    if (!verifiedAt.isEmpty()) {
       List<String> ages = new ArrayList<>();
-      proofs.forEach(
+      verifiedAt.forEach(
           (node, at) -> ages.add(node + " " + FenceVerificationHistory.age(at, cluster.now)));
       out.item("Fencing last verified", String.join(", ", ages));
     }

@@ -145,7 +145,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void queriesEachAgentOnceAndSkipsUnchangedResources() throws Exception {
+  void queriesAgentOnlyOnceForChangedResources() throws Exception {
     String before = primitive("p", "ocf:test:x", "wrong");
     assertEquals(List.of(), findingsFor(before, before));
     assertTrue(

@@ -40,7 +40,7 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
           action.runnable()
               ? input.inGraph()
               : !other.runnable()
-                  && ((input.kinds() & BLOCKING) != 0 || isNamed(other, action.reason()));
+                  && ((input.kinds() & BLOCKING) != 0 || isNamedAsUnrunnable(other, action.reason()));
       if (awaited && !outcome.has(other)) {
         String cause = cause(action.resource, other);
         if (cause == null) {
@@ -58,7 +58,7 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   }
 
   /** Returns whether {@code reason} is the text "unrunnable RESOURCE OPERATION" for this action. */
-  private static boolean isNamed(Action action, String reason) {
+  private static boolean isNamedAsUnrunnable(Action action, String reason) {
     return action.resource != null
         && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
   }

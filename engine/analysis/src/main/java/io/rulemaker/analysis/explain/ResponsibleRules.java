@@ -27,8 +27,8 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
 
   /** Returns the rules that stop, demote, move or recover a resource. */
   List<String> of(Resource resource) {
-    Stream<String> demands = rules(conclusion -> interrupts(conclusion, resource)).stream();
-    return Stream.concat(evictions(resource), demands).distinct().toList();
+    Stream<String> interrupting = rules(conclusion -> interrupts(conclusion, resource)).stream();
+    return Stream.concat(evictions(resource), interrupting).distinct().toList();
   }
 
   /** Returns the rules that request the fencing of a node. */

@@ -216,12 +216,12 @@ public final class TimelineBuilder {
     switch (request.type()) {
       case START, MIGRATE_FROM -> {
         if (failure.isEmpty()) {
-          recordRunningIfServing(atMs, request, service);
+          recordRunningUnlessFenceDevice(atMs, request, service);
         }
       }
       case PROMOTE -> {
         if (failure.isEmpty()) {
-          recordRunningIfServing(atMs, request, ServiceLocations.promoted(service));
+          recordRunningUnlessFenceDevice(atMs, request, ServiceLocations.promoted(service));
         }
       }
       case DEMOTE -> closePeriod(beganMs, ServiceLocations.promoted(service), node);
@@ -248,9 +248,9 @@ public final class TimelineBuilder {
     boolean promoted = exitCode == ExitCode.PROMOTED || exitCode == ExitCode.DEGRADED_PROMOTED;
     boolean active = promoted || exitCode == ExitCode.OK || exitCode == ExitCode.DEGRADED;
     if (active && end.result().status() == ExecutionStatus.DONE) {
-      recordRunningIfServing(atMs, request, service);
+      recordRunningUnlessFenceDevice(atMs, request, service);
       if (promoted) {
-        recordRunningIfServing(atMs, request, ServiceLocations.promoted(service));
+        recordRunningUnlessFenceDevice(atMs, request, ServiceLocations.promoted(service));
       }
     } else if (running.containsKey(key(service, request.node()))) {
       addEvent(
@@ -294,7 +294,7 @@ public final class TimelineBuilder {
     events.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
   }
 
-  private void recordRunningIfServing(long atMs, OperationRequest request, String service) {
+  private void recordRunningUnlessFenceDevice(long atMs, OperationRequest request, String service) {
     if (!"stonith".equals(request.agent().standard())) {
       runs(atMs, service, request.node());
     }

@@ -247,7 +247,7 @@ final class IndependentParts {
           resourceId(element) == null && !element.is("template")
               ? named(element)
               : List.of(element.id());
-      String part = names.isEmpty() ? Members.OF_ALL : part(names.get(0));
+      String part = names.isEmpty() ? Members.EVERY_PART : part(names.get(0));
       members.byPart().computeIfAbsent(part, key -> new ArrayList<>()).add(element);
       members.places().put(element, members.places().size());
     }
@@ -260,11 +260,11 @@ final class IndependentParts {
    * @param places the position of each element in the section
    */
   private record Members(Map<String, List<Element>> byPart, Map<Element, Integer> places) {
-    static final String OF_ALL = "*";
+    static final String EVERY_PART = "*";
 
     /** Returns the elements of the given parts in their original order. */
     List<Element> of(Set<String> parts) {
-      return Stream.concat(Stream.of(OF_ALL), parts.stream())
+      return Stream.concat(Stream.of(EVERY_PART), parts.stream())
           .flatMap(part -> byPart.getOrDefault(part, List.of()).stream())
           .sorted(Comparator.comparing(places::get))
           .toList();

@@ -102,7 +102,7 @@ class ExplainerTest {
   }
 
   @Test
-  void reportsScoreSourcesAndWhyChosenNodeWon() {
+  void explainsWhichScoreDecidedChosenNode() {
     List<String> why = resource("A");
     assertMentions(why, "will be restarted");
     assertMentions(why, "chose n1: its score 100 is higher than ");

@@ -132,14 +132,14 @@ class OscillationDetectorTest {
   }
 
   @Test
-  void blamesFileThatOscillatesRatherThanOthersAboutSameService() throws Exception {
+  void blamesOnlyOscillatingFileWhenSeveralPlaceSameService() throws Exception {
     String harmless = RULE.formatted("ClusterNode( $node : name )", "1").replace("moves", "keeps");
-    String restless = RULE.formatted("Running( resource == \"web\", $node : node )", "-5");
+    String oscillating = RULE.formatted("Running( resource == \"web\", $node : node )", "-5");
     PolicySet policies =
         PolicySet.of(
             List.of(
                 new PolicySource("a.drl", harmless),
-                new PolicySource("b.drl", restless),
+                new PolicySource("b.drl", oscillating),
                 new PolicySource("c.drl", harmless.replace("keeps", "holds"))));
     ClusterSnapshot snapshot = cluster(WEB.formatted(""));
     Decision decision = new Scheduler(policies).schedule(snapshot);
@@ -235,6 +235,7 @@ class OscillationDetectorTest {
     assertTrue(stops.getMessage().contains("between nowhere and n"), stops.getMessage());
   }
 
+  /** These rules depend on configuration or time and move the service only once. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -243,7 +244,6 @@ class OscillationDetectorTest {
             + " )",
         "DecisionTime( hour >= 0 ) ClusterNode( $node : name, name == \"n2\" )"
       })
-  /** These rules depend on configuration or time and move the service only once. */
   void acceptsPolicyThatConverges(String condition) {
     assertDoesNotThrow(() -> check(condition, "5"));
   }

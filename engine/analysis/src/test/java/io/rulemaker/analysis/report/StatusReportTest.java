@@ -28,7 +28,7 @@ class StatusReportTest {
       "<node_state id='1' uname='n1' " + UP + "/><node_state id='2' uname='n2' " + UP + "/>";
 
   @Test
-  void reportsNoResourcesForEmptyCluster() throws CibException {
+  void showsPlaceholderWhenClusterHasNoResources() throws CibException {
     assertEquals(
         """
         * Node List:
@@ -99,7 +99,7 @@ class StatusReportTest {
   }
 
   @Test
-  void doesNotShowNotInstalledProbeResultAsFailure() throws CibException {
+  void showsProbeOfMissingAgentAsStoppedInsteadOfFailed() throws CibException {
     resources = "<clone id='c'>" + primitive("a", "") + "</clone>";
     status =
         state("1", "n1", operation("n1", "monitor", 0, 5, 3))

@@ -98,7 +98,7 @@ class FailureReportTest {
   }
 
   @Test
-  void forecastsOutageAndSuggestsMonitorForUnmonitoredService() throws CibException {
+  void suggestsMonitorWhenFailureWouldGoUndetected() throws CibException {
     String text =
         FENCED
             + """
@@ -142,7 +142,7 @@ class FailureReportTest {
   }
 
   @Test
-  void twoNodeClusterNeedsWitnessToSurviveNodeFailure() throws CibException {
+  void twoNodeClusterWithWitnessSurvivesNodeFailureOnlyIfWitnessIsUp() throws CibException {
     String text = FENCED.replace("node n3\n", "") + "property witness=w:7820\n";
     FailureReport report = report(text);
     assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
@@ -214,7 +214,7 @@ class FailureReportTest {
   }
 
   @Test
-  void assumesClonesArePromotedAndTicketsGrantedIfClusterHasNoHistory() throws CibException {
+  void assumesFullyStartedClusterIfCibHasNoHistory() throws CibException {
     String text =
         FENCED
             + """
@@ -283,7 +283,7 @@ class FailureReportTest {
   }
 
   @Test
-  void movesServiceToNodeWithConnectivity() throws CibException {
+  void forecastsEffectOfUnreachablePingTargets() throws CibException {
     String text =
         FENCED
             + """

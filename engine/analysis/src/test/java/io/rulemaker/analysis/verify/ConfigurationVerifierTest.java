@@ -132,7 +132,7 @@ class ConfigurationVerifierTest {
   }
 
   @Test
-  void reportsUnsafeFencingSettingsAndMisspelledOptions() {
+  void reportsUnsafeOrMisspelledFencingOptions() {
     assertOnly("without any fence device", problems(OPTIONS, dummy("a"), ""));
     assertOnly("fencing is disabled", problems(options("fencing-enabled", "no"), dummy("a"), ""));
     assertOnly(
@@ -345,7 +345,7 @@ class ConfigurationVerifierTest {
   }
 
   @Test
-  void checksEveryExpressionInRule() {
+  void reportsInvalidExpressionThatFollowsValidOne() {
     assertOnly(
         "E <expression id=\"e2\"> unknown type 'colour'",
         ofConstraints(

@@ -51,7 +51,7 @@ class RelationTest {
   }
 
   @Test
-  void reportsRelationsFromBothSides() throws CibException {
+  void reportsRelationsOfResourceThatOthersDependOn() throws CibException {
     assertEquals(
         List.of(
             new Relation(Kind.WITH, "site", "near"), new Relation(Kind.BEFORE, "site", "first")),

@@ -102,7 +102,7 @@ class IncidentTest {
   }
 
   @Test
-  void reportsOngoingOutage() {
+  void marksOutageAsOngoingWhileServiceIsDown() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     decision(62_000, "fencing of s1 failed");

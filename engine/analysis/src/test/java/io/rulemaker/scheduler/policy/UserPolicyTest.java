@@ -197,7 +197,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void saferValueWinsEachConflict() throws Exception {
+  void usesSaferValueWhenConclusionsConflict() throws Exception {
     String rules =
         rules(
             "new QuorumDemand( 'freeze' )",
@@ -232,7 +232,7 @@ class UserPolicyTest {
         "new OnFailDemand( 'a', 'demote'.trim(), 'ignore' )",
         "new LocationScore( 'a', Map.of( 'n1', 0 ), RoleFilter.ANY, ProbeMode.NEVER, '', 0 )"
       })
-  void computedConclusionThatCanCauseSplitBrainNeedsAnnotation(String conclusion) {
+  void rejectsUnsafeConclusionComputedAtRunTimeWithoutAnnotation(String conclusion) {
     String rules = "import java.util.Map;\n" + rules(conclusion);
     PolicyFailure failure =
         assertThrows(PolicyFailure.class, () -> decide(CIB, rules, new PlacementReasons()));
@@ -241,7 +241,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void quorumDemandToFenceStopsResourcesIfFencingIsDisabled() throws Exception {
+  void noQuorumPolicyFenceFallsBackToStopIfFencingIsDisabled() throws Exception {
     Decision decision = decide(CIB, rules("new QuorumDemand( 'fence' )"), new PlacementReasons());
     assertEquals(QuorumPolicy.STOP, decision.cluster().noQuorumPolicy());
   }

@@ -239,7 +239,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void loadsTicketsTagsNodesFencingLevelsAndAlerts() throws EditException {
+  void loadsClusterLevelStatements() throws EditException {
     load(
         MEMBERS
             + """
@@ -450,7 +450,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void rejectsDuplicateDefinitionAndReportsBothLines() throws EditException {
+  void rejectsDuplicateDefinitionWithBothLineNumbers() throws EditException {
     String members = "primitive a lsb:a\nprimitive b lsb:b\n";
     String second = "line 4: 'x' is already defined on line 3";
     assertRejected(second, members + "colocation x inf: a b:Promoted\ncolocation x inf: a b");
@@ -469,7 +469,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void acceptsEmptyOptionSetsAndSetsWithRules() throws EditException {
+  void acceptsOptionSetThatIsEmptyOrHasRule() throws EditException {
     load(
         """
         property SAPHanaSR:

@@ -32,7 +32,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void moveRemovesEarlierMoveAndBanFromTargetNode() throws EditException {
+  void onlyLastMoveRemainsAfterBanAndTwoMoves() throws EditException {
     ConfigurationEdit edit = edit().ban("web", "s1").move("web", "s1").move("web", "s2");
     assertTrue(
         text(edit)
@@ -54,7 +54,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void setsChangesAndRemovesAttributes() throws EditException {
+  void editsAttributesUsingConventionalIds() throws EditException {
     ConfigurationEdit edit =
         edit()
             .nodeAttribute("s1", "standby", "on")
@@ -76,7 +76,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void rejectsUnknownNamesAndListsKnownOnes() {
+  void errorForUnknownNameListsConfiguredNames() {
     assertEquals(
         "resource 'wbe' is not configured; configured resources: [web, httpd]",
         assertThrows(EditException.class, () -> edit().move("wbe", "s1")).getMessage());

@@ -38,7 +38,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void writesExpiringBanAsRuleWithCliBanIds() throws EditException {
+  void writesBanWithLifetimeAsRuleOnNodeName() throws EditException {
     edit.ban("web", new MoveTarget("n2", "Promoted", "2026-11-21 13:49:42Z"));
     assertEquals(
         """
@@ -53,7 +53,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void moveRemovesBanFromTargetNodeAndKeepsOtherBans() throws EditException {
+  void moveRemovesOnlyBanFromTargetNode() throws EditException {
     edit.ban("web", "n1").ban("web", "n2").move("web", "n2");
     assertEquals(
         """

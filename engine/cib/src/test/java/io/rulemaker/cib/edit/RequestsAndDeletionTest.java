@@ -56,7 +56,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void deletesGroupWithItsLastMember() throws EditException {
+  void deletingLastMemberAlsoDeletesGroup() throws EditException {
     edit.ban("web", "n1").ban("vip", "n2");
     edit.delete("vip");
     assertNull(edit.tree().findResource("vip"));

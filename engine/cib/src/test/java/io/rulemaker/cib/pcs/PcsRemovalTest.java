@@ -70,7 +70,7 @@ class PcsRemovalTest {
   }
 
   @Test
-  void locationPreferenceKeepsConstraintOfNodeWithSameNamePrefix()
+  void preferringNodeKeepsPreferenceForSimilarlyNamedNode()
       throws CibException, EditException {
     String configuration = after("constraint location c prefers db=10");
     assertTrue(configuration.contains("c 10: db\n"), configuration);
@@ -85,7 +85,7 @@ class PcsRemovalTest {
   }
 
   @Test
-  void ungroupWithDuplicateMemberArgumentKeepsOtherMembers() throws CibException, EditException {
+  void ungroupingSameMemberTwiceKeepsOtherMembers() throws CibException, EditException {
     assertTrue(after("resource ungroup g a a").contains("group g b"));
   }
 }

@@ -44,7 +44,7 @@ class ValueSyntaxTest {
   }
 
   @Test
-  void countReturnsZeroForInvalidTextAndDefaultForNull() {
+  void countUsesDefaultOnlyForMissingValue() {
     assertEquals(7, Integers.count(null, 7));
     assertEquals(0, Integers.count("x", 7));
     assertEquals(0, Integers.count("-1", 7));
@@ -154,7 +154,7 @@ class ValueSyntaxTest {
   }
 
   @Test
-  void usesLocalZoneForTimeWithoutOffsetAndUtcForPlainDate() {
+  void appliesLocalZoneOnlyIfDateIncludesTime() {
     ZoneId zone = ZoneOffset.ofHours(2);
     long day = Instant.parse("2014-05-07T00:00:00Z").getEpochSecond();
     assertEquals(OptionalLong.of(day), Dates.parse("2014-05-07", 0, zone));
