@@ -149,7 +149,7 @@ public final class MemberChanges {
             witness(context.state()).map(PeerLink::obstacle).orElse("no member has contacted it"));
       }
       context.note(
-          "The witness has a vote: if the members are partitioned, one of them continues.");
+          "The witness has a vote: after a network partition, one side keeps quorum.");
     };
   }
 

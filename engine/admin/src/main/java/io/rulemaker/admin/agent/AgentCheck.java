@@ -75,7 +75,7 @@ public final class AgentCheck {
   private Optional<AgentMetadata> readMetadata(AgentId agent) {
     try {
       if (System.nanoTime() > deadlineNanos) {
-        throw new MetadataException("querying the other agents used up the time limit");
+        throw new MetadataException("the time limit for checking agents was reached");
       }
       return Optional.of(agents.metadata(agent));
     } catch (MetadataException e) {
@@ -107,7 +107,7 @@ public final class AgentCheck {
         warn(
             "resource '%s' is missing parameter '%s', which agent '%s' requires"
                 .formatted(use.resource(), parameter.name(), use.agent()),
-            "add it after 'params'");
+            "add it to the parameters of the resource");
       }
     }
   }

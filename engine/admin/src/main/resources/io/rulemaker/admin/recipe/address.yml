@@ -1,6 +1,6 @@
 title: A virtual address
 parameters:
-  ip: {about: the address, is: address}
+  ip: {about: virtual IP address, is: address}
   prefix: {about: network prefix length, is: number, default: 24}
   name: {about: resource id, is: name, default: vip}
 configuration: |

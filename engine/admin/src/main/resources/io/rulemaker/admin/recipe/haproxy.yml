@@ -3,7 +3,7 @@ prepare: HAProxy, with the same configuration on every node, disabled at boot
 parameters:
   ip: {about: address that clients use, is: address}
   prefix: {about: network prefix length, is: number, default: 24}
-  service: {about: the system service, is: agent, default: "systemd:haproxy"}
+  service: {about: agent of the HAProxy service, is: agent, default: "systemd:haproxy"}
   name: {about: prefix of the resource ids, is: name, default: proxy}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \

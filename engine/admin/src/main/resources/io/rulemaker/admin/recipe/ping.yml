@@ -1,6 +1,6 @@
 title: A virtual address that follows network connectivity
 parameters:
-  ip: {about: the address, is: address}
+  ip: {about: virtual IP address, is: address}
   hosts: {about: "hosts to ping, such as the gateway, separated by spaces"}
   prefix: {about: network prefix length, is: number, default: 24}
   name: {about: prefix of the resource ids, is: name, default: vip}

@@ -7,8 +7,8 @@ parameters:
   prefix: {about: network prefix length, is: number, default: 24}
   type: {about: file system type, is: name, default: ext4}
   options: {about: mount options, default: ""}
-  names: {about: the NetBIOS name service, is: agent, default: "systemd:nmbd"}
-  service: {about: the file service, is: agent, default: "systemd:smbd"}
+  names: {about: agent of the NetBIOS name service, is: agent, default: "systemd:nmbd"}
+  service: {about: agent of the SMB file service, is: agent, default: "systemd:smbd"}
   name: {about: group id, is: name, default: share}
 configuration: |
   primitive {name}-data ocf:heartbeat:Filesystem \

@@ -164,7 +164,7 @@ public final class ConfigurationTree {
 
   static EditException unknownId(String id) {
     return EditException.notFound(
-        "id '" + id + "' not found in the configuration; run 'configure show' to list it");
+        "id '" + id + "' not found in the configuration; run 'configure show' to list the ids");
   }
 
   private static EditException notConfigured(String kind, String name, List<String> known) {

@@ -29,7 +29,7 @@ public final class XmlDiff {
       throws EditException {
     if (!source.is(target.name()) || !isPatchable(source, target)) {
       throw new EditException(
-          "Cannot compare the documents: expected the same root element, with distinct children.");
+          "Cannot compare the documents: their root elements differ or have duplicate children.");
     }
     XmlDiff result = new XmlDiff();
     Element wanted = target.copy();

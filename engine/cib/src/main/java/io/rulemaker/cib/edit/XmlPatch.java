@@ -66,7 +66,7 @@ public final class XmlPatch {
   private static void create(Element change, String path, Element parent) throws EditException {
     if (change.children().size() != 1) {
       throw new EditException(
-          "invalid patch: the create operation at '" + path + "' contains no element");
+          "invalid patch: the create operation at '" + path + "' must contain one element");
     }
     Element created = change.children().get(0).copy();
     if (parent.child(created.name(), "id", created.id()) != null) {

@@ -249,7 +249,7 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
       }
     }
     if (constraints.children().size() == before) {
-      throw EditException.notFound("no such constraint exists between " + named);
+      throw EditException.notFound("no " + tag + " constraint matches " + named);
     }
     return "deleted the constraints between " + String.join(" and ", named);
   }

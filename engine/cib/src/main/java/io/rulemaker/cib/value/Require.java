@@ -93,7 +93,7 @@ public final class Require {
    */
   public static long term(long value, String field) {
     if (value > MAX_VALID_TERM) {
-      throw new InvalidFieldException(field + " '" + value + "' is outside the valid range");
+      throw new InvalidFieldException(field + " '" + value + "' exceeds " + MAX_VALID_TERM);
     }
     return nonNegative(value, field);
   }
