@@ -66,7 +66,7 @@ public final class DeviceActions {
    * Runs {@code off}, {@code on}, {@code reboot}, {@code monitor}, {@code status} or {@code list}.
    *
    * @param target the node name; null for actions on the device itself
-   * @param timeoutMs the timeout in ms, unless the device configures its own
+   * @param timeoutMs the timeout in ms, unless the device sets {@code pcmk_ACTION_timeout}
    */
   public CompletableFuture<Result> perform(
       FenceDevice device, String action, String target, long timeoutMs) {

@@ -36,7 +36,8 @@ public final class DeviceCheck {
    * none.
    *
    * @param online whether the node is known to be running
-   * @param nodes all nodes that are fenced by devices
+   * @param nodes all nodes that need a fence device; used to detect two nodes that map to the same
+   *     plug
    */
   public List<Answer> ask(
       FencingConfiguration configured, String node, boolean online, List<String> nodes) {

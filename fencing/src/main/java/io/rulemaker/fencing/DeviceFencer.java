@@ -200,8 +200,8 @@ public final class DeviceFencer {
   }
 
   /**
-   * Returns {@code result}. If it is a failure, adds the devices that the earlier attempt ({@code
-   * before}) left for the target node to run.
+   * Returns {@code result}. If it is a failure and the earlier attempt ({@code before}) listed
+   * devices that must run on the target, the returned result lists those devices.
    */
   private static FencingResult carryOverRemaining(FencingResult before, FencingResult result) {
     return result.succeeded() || before.remaining().isEmpty()

@@ -143,7 +143,7 @@ public final class FenceDevice {
     return settings.getOrDefault("pcmk_" + action + "_action", action);
   }
 
-  /** Returns the timeout of an action in ms, covering all its attempts. */
+  /** Returns the timeout for all attempts of an action, in ms; {@code absentMs} if none is set. */
   public long timeoutMs(String action, long absentMs) {
     String text = settings.get("pcmk_" + action + "_timeout");
     return Durations.interval(text).orElse(absentMs);

@@ -23,7 +23,10 @@ final class ActionRequestFactory {
         action.metaNumber("start_delay", 0));
   }
 
-  /** Returns the request for a fencing action, given the {@code fencing-timeout} option (L-18). */
+  /**
+   * Returns the request for a fencing action, whose timeout is the {@code fencing-timeout} option
+   * plus the priority delay and the watchdog wait (L-18).
+   */
   static FencingRequest fencing(GraphAction action, long fencingTimeoutMs, long watchdogMs) {
     long delayMs = 1000 * action.metaNumber("priority_fencing_delay", 0);
     return new FencingRequest(

@@ -36,7 +36,8 @@ final class ActionStarter {
       if (isObsolete(action)) {
         controller.transition().confirm(action.id());
       } else if (action.is(Task.NOTIFY) && !cib.isMember(action.executor())) {
-        // An aborted transition still sends its notifications, but a lost node would never respond.
+        // Fail the notification at once, because a lost node would never respond. This case arises
+        // because an aborted transition still sends its notifications.
         controller.transition().fail(action.id());
       } else {
         perform(action, step);

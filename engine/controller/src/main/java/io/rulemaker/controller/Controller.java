@@ -131,8 +131,8 @@ public final class Controller {
   }
 
   /**
-   * Returns the state of this controller, for {@link #resume}. May be called only while no
-   * transition is in progress, or from within {@link Decider#decide}.
+   * Returns a checkpoint of this controller's state, for {@link #resume}. May be called only while
+   * no transition is in progress, or from within {@link Decider#decide}.
    *
    * @param nowMs the time, in ms since the Unix epoch
    */
@@ -163,7 +163,9 @@ public final class Controller {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
-  /** Returns whether watchdog fencing was inactive in the last decision; false before the first. */
+  /**
+   * Returns whether watchdog fencing was inactive in the last decision; false if there was none.
+   */
   public boolean ignoresWatchdogs() {
     return decision != null && !settings.watchdog().isActive();
   }
@@ -240,7 +242,7 @@ public final class Controller {
     return cib.status().drainAccessedStates();
   }
 
-  /** Returns the nodes whose states were removed since the last call. */
+  /** Returns the names of the nodes whose states were removed since the last call. */
   public List<String> drainRemovedStates() {
     return cib.status().drainRemovedNodes();
   }
@@ -410,10 +412,10 @@ public final class Controller {
   }
 
   /**
-   * Releases the leaving nodes whose actions are complete. A node must stay while a probe is in
-   * flight on it or has found an active resource; otherwise its resources could be started
-   * elsewhere while still running there. The leader's own node leaves last, because it must execute
-   * the rest of the transition.
+   * Releases the leaving nodes whose actions are complete. A node is held back while a probe is in
+   * flight on it, or if a probe has found an active resource there; otherwise its resources could
+   * be started elsewhere while still running there. The leader's own node leaves last, because it
+   * must execute the rest of the transition.
    */
   private void releaseLeavingNodes(boolean atEnd, Step step) {
     for (String node : List.copyOf(leaving)) {

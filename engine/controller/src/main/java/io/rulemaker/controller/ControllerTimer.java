@@ -23,7 +23,7 @@ public record ControllerTimer(Kind kind, long term, long number, int action) {
     DECIDE,
     /** Time-based rules or timeouts must be re-evaluated (L-2, cluster-recheck-interval). */
     RECHECK,
-    /** A time condition of a user policy changes. */
+    /** A time condition of a custom policy is due to change its value. */
     WAKE_UP
   }
 }

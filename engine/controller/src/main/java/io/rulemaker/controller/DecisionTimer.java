@@ -95,7 +95,8 @@ final class DecisionTimer {
     if (last != null && last.timeDependent()) {
       delayMs = Math.min(delayMs, WakeUp.HORIZON_SECONDS * 1000);
     }
-    // After a failed decision, the wake-up of the previous decision would defeat the backoff.
+    // Ignore the previous decision's wake-up time when retrying a failed decision, because an early
+    // wake-up would defeat the backoff.
     boolean wakes = last != null && last.wakeUpAt() > 0 && maxDelayMs == Long.MAX_VALUE;
     long wakeUpMs = wakes ? Math.max(1, last.wakeUpAt() * 1000 - step.nowMs()) : Long.MAX_VALUE;
     if (wakes && wakeUpMs <= delayMs) {

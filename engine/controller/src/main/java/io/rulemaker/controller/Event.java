@@ -180,8 +180,9 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An executor is unreachable: its connection cannot be started anywhere, and its actions get no
-   * response. The connection's monitor will soon report the failure, which triggers a decision.
+   * An executor is unreachable: its connection resource cannot be started anywhere, and its actions
+   * get no response. This event triggers no decision; the monitor of the connection resource soon
+   * fails and triggers one.
    *
    * @param unknown true if the executor has not been probed since it joined, and so may be running
    *     unknown resources

@@ -73,7 +73,7 @@ final class EventHandler {
   }
 
   private void changeMembership(Event.MembershipChanged event, Step step) {
-    // The history marks each event with whether it was recorded with quorum.
+    // Update the quorum flag first, because each entry of the event history records it.
     boolean quorumChanged = cib.setQuorate(event.quorate());
     for (String node : event.lost()) {
       results.abandon(node);
@@ -101,10 +101,10 @@ final class EventHandler {
     }
   }
 
-  /** Adds a member, and returns whether it has newly joined rather than followed a new leader. */
+  /** Adds a member. Returns false if it was already a member under the previous leader. */
   private boolean join(String node, Element retained, Step step) {
     if (retained == null && history.isPresent(node)) {
-      history.nodeLost(node); // It restarted before a leader noticed its absence.
+      history.nodeLost(node); // The node restarted before a leader noticed its absence.
     }
     boolean joined = cib.join(node, retained, step.nowSeconds());
     if (joined || history.isAbsent(node)) {

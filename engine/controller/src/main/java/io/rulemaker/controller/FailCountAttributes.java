@@ -37,7 +37,7 @@ public final class FailCountAttributes {
     return Score.text(Score.INFINITY).equals(count);
   }
 
-  /** Records a failure in the fail count, as determined by the policies. */
+  /** Records a failed operation; the policies determine how much the fail count increases. */
   void count(
       Element nodeState, OperationRequest request, boolean startFailureIsFatal, long nowSeconds) {
     boolean ignored = "ignore".equals(request.meta().get("on_fail"));

@@ -3,8 +3,9 @@ package io.rulemaker.controller;
 import java.util.List;
 
 /**
- * Determines whether a completed transition needs another decision. Policies that depend on
- * placement, time or events have not seen its results, and their next wake-up is not known yet.
+ * Determines whether a completed transition must be followed by another decision. This is needed if
+ * policies depend on placement, time or events, because the transition's actions may have changed
+ * what those policies conclude, or when they must next be evaluated.
  */
 final class FollowUp {
   static final String CAUSE = "policies depend on the completed actions";
@@ -19,8 +20,9 @@ final class FollowUp {
   }
 
   /**
-   * Returns whether to decide again. Actions that cause no event trigger only one follow-up
-   * decision, so that an action that recurs in every transition cannot cause an endless loop.
+   * Returns whether to decide again. A follow-up decision triggers another one only if its
+   * transition recorded new events. Otherwise an action that recurs in every transition would cause
+   * an endless loop.
    */
   boolean isDue(TransitionPlan plan, int actions, long events) {
     return (plan.timeDependent() || plan.placementDependent())

@@ -138,7 +138,8 @@ final class HistoryCleaner {
   }
 
   private boolean failed(Element state, String resource) {
-    // Check for a failed stop too, because its failure record may have expired before recovery.
+    // Check for a failed stop too, because the fail count and the last-failure entry may have
+    // expired while the resource was still not stopped.
     return FailCountAttributes.any(state, resource)
         || FailCountAttributes.any(state, stripInstanceNumber(resource))
         || status.operations(state, resource).stream()

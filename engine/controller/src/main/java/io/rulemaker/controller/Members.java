@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The member list. Once the list has been changed, it is stored as an attribute of the CIB root, so
- * that it is replicated and the newest copy takes precedence. Until then, each node reads the
- * members from its own configuration file.
+ * The member list. Initially, each node reads the members from its own configuration file. After
+ * the first membership change, the list is stored as an attribute of the CIB root, so that it is
+ * replicated and the newest copy takes precedence.
  *
  * <p>A member may send messages and follow a leader. The set of members whose votes are expected
  * ({@link Voters}) is stored and changed separately.
@@ -38,6 +38,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   private static final String TWO_NODE = "two_node";
   private static final Pattern ENTRY = Pattern.compile("([^#\\s]+)#(\\d{1,9})([+-]?)=(\\S*)");
 
+  /** The stage of a member between being added and being removed. */
   public enum State {
     /** The member was added and does not have a vote yet. */
     NEW("+"),
@@ -242,8 +243,8 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   }
 
   /**
-   * Returns whether two-node quorum applies, in which a single vote is a quorum. A third member
-   * disables it from the time that member becomes a voter until it is deleted from the list.
+   * Returns whether two-node quorum applies, in which a single vote is a quorum. Two-node quorum is
+   * suspended from the moment a third member becomes a voter until the list is back to two members.
    */
   public boolean isTwoNodeQuorum() {
     return twoNode && all.size() - names(State.NEW).size() <= 2;

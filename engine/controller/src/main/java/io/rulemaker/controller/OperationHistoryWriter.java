@@ -27,9 +27,9 @@ final class OperationHistoryWriter {
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
 
   /**
-   * The tasks that use the parameters from the resource's start, even if the configuration has
-   * since changed. The history must keep the old parameters, so that the scheduler still restarts
-   * the resource.
+   * The tasks that run with the parameters with which the resource was started, even if the
+   * configuration has since changed. The history must keep the old parameters, so that the
+   * scheduler still restarts the resource.
    */
   private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
 
@@ -116,12 +116,14 @@ final class OperationHistoryWriter {
   }
 
   /**
-   * Handles an operation that was rejected without being attempted. It is not recorded as a
-   * failure; otherwise a node could be fenced because of a stop that an earlier leader dispatched.
+   * Handles an operation that was rejected without being attempted. The rejection is not recorded
+   * as a failure; otherwise a node could be fenced because of a stop that an earlier leader
+   * dispatched.
    *
    * <p>If the action was never delivered, the previous history is restored, because the node may be
-   * unreachable for a probe. Otherwise the history is cleared, so that the resource is probed. A
-   * resource that is no longer configured is never probed: it is treated as running and stopped.
+   * unreachable and then cannot be probed. Otherwise the history is cleared, so that the resource
+   * is probed. A resource that is no longer configured is never probed: it is treated as running
+   * and stopped.
    */
   static void recordRejected(WorkingCib cib, OperationFinished event, long nowSeconds) {
     TransitionKey key = event.key();
@@ -143,9 +145,9 @@ final class OperationHistoryWriter {
   }
 
   /**
-   * Restores the history entry that a pending entry replaced. Other entries are not restored, so
-   * that failures cleared in the meantime do not reappear. Results recorded in the meantime are
-   * renumbered so that they sort after the restored entry.
+   * Restores the history entry that a pending entry replaced. Only that entry is restored, so that
+   * failures that were cleared in the meantime do not reappear. Results recorded in the meantime
+   * are renumbered so that they sort after the restored entry.
    */
   private static void restoreReplacedEntry(Element record, Element pending, Element before) {
     int index = record.children().indexOf(pending);
@@ -180,7 +182,8 @@ final class OperationHistoryWriter {
     if (stop == null) {
       recordForeign(cib, event, expected, nowSeconds);
     } else {
-      // The saved history is outdated. If the stop is never delivered, the resource is probed.
+      // Discard the history that was saved for the stop, because it lacks this result. If the stop
+      // is never delivered, the resource is probed instead.
       cib.takeSavedHistory(stop);
     }
   }
@@ -235,9 +238,9 @@ final class OperationHistoryWriter {
   }
 
   /**
-   * Returns the digest of an operation's parameters. A recurring operation keeps the digest
-   * recorded when it began, because its request may come from an earlier leader or from a
-   * recording.
+   * Returns the digest of an operation's parameters. A recurring operation keeps the digest that
+   * was recorded when it began, because the request in the event may come from an earlier leader or
+   * from a replayed recording.
    */
   private static ParameterDigest digest(WorkingCib cib, Element state, OperationFinished event) {
     OperationRequest request = event.request();

@@ -93,7 +93,7 @@ public final class QuorumCounter {
     this.voters = new Voters(settings.members(), null);
   }
 
-  /** Returns the member list of this node's current configuration. */
+  /** Returns the member list that was last passed to {@link #expect}, or the initial list. */
   public Members members() {
     return members;
   }
@@ -200,8 +200,9 @@ public final class QuorumCounter {
 
   /**
    * Returns the members whose votes a quorate partition should expect from now on. Returning and
-   * new members are included once they have caught up; lost and leaving members may be excluded.
-   * Witnesses are not included.
+   * new members are included once they have caught up. Lost members are excluded under {@code
+   * last_man_standing}, and leaving members under {@code allow_downscale}. Witnesses are not
+   * included.
    *
    * @param present the members in this partition
    * @param leaving the present members that were asked to leave

@@ -14,8 +14,8 @@ import java.util.Map;
 public sealed interface Recording extends Message {
 
   /**
-   * Marks the start of a recording, or its continuation under a new leader. A segment always begins
-   * between transitions.
+   * A checkpoint that begins a segment of a recording, for example under a new leader. A segment
+   * always begins between transitions.
    *
    * @param atMs the time, in ms since the Unix epoch
    * @param controller the controller whose steps follow
@@ -25,7 +25,7 @@ public sealed interface Recording extends Message {
    * @param failedFencings the number of consecutive failed fencing attempts, by node
    * @param causes the causes of a decision that is due in the next step regardless of its events;
    *     empty if none is due
-   * @param ownPolicies the number of active user rules, in addition to the built-in ones
+   * @param ownPolicies the number of active custom rules, in addition to the built-in ones
    */
   record SegmentBegun(
       long atMs,

@@ -68,7 +68,10 @@ final class ResultProcessor {
     controller.requestDecision(DecisionCauses.of(request, result));
   }
 
-  /** Adds an operation's result to the event history. Finding a resource active is no failure. */
+  /**
+   * Adds an operation's result to the event history. A probe that finds a resource active is not
+   * recorded as a failure.
+   */
   private void recordEvent(OperationFinished event) {
     OperationRequest request = event.request();
     OperationResult result = event.result();
@@ -210,7 +213,7 @@ final class ResultProcessor {
     }
   }
 
-  /** Returns whether a name is that of a remote node. None is known before the first decision. */
+  /** Returns whether the named node is a remote node; always false before the first decision. */
   private boolean isRemoteNode(String name) {
     var node = controller.decision() == null ? null : controller.decision().node(name);
     return node != null && node.remoteNode();

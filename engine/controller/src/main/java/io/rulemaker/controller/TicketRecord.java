@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
  * it like a configuration change, and it overrides the tickets in any copy of the status.
  *
  * <p>A grant must not survive a restart of the whole cluster, because the ticket may have been
- * granted to another site during the downtime. The record therefore lists the service instances
- * that hold the grants. The grants expire if a leader is elected without any of these instances.
+ * granted to another site during the downtime. The record therefore lists the holders: the service
+ * instances that have been running while the grants were valid. The grants expire if no holder
+ * takes part in the election of a new leader.
  *
  * @param tickets the attributes of each {@code ticket_state}, by ticket name
  * @param holders the instance that holds the grants on each member, by node name

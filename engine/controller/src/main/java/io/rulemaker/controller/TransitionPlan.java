@@ -28,9 +28,9 @@ import java.util.Set;
  * @param summary the lines of the transition summary
  * @param properties the configured cluster properties, by name
  * @param recheckAt the latest time for the next decision, in epoch seconds; 0 if there is none
- * @param timeDependent whether user policies depend on time or events
- * @param placementDependent whether user policies depend on where resources run
- * @param wakeUpAt when a time condition of a user policy requires a decision, in epoch seconds; 0
+ * @param timeDependent whether custom policies depend on time or events
+ * @param placementDependent whether custom policies depend on where resources run
+ * @param wakeUpAt when a time condition of a custom policy requires a decision, in epoch seconds; 0
  *     if none does within {@link WakeUp#HORIZON_SECONDS}
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
@@ -71,7 +71,7 @@ public record TransitionPlan(
   }
 
   /**
-   * Extracts the plan from a decision. This can evaluate user policies, so it must directly follow
+   * Extracts the plan from a decision. This may evaluate custom policies, so call it directly after
    * the decision, on the same thread.
    */
   public static TransitionPlan of(Decision decision) {

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A member's promise to fence itself (L-32). The configuration alone proves nothing: a node is only
- * assumed to be reset if it has reported an armed watchdog.
+ * A member's promise to fence itself (L-32). Enabling watchdog fencing in the configuration is not
+ * sufficient: a node is assumed to be reset only if it has reported an armed watchdog.
  *
  * @param deviceMs the timeout that the member's watchdog device confirmed
  * @param leaseMs the longest failure timeout that the member may still be using. If the configured

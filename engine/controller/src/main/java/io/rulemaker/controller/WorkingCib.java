@@ -19,9 +19,7 @@ import java.util.Set;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  /**
-   * The maximum number of histories saved for undoing rejected actions. Not reached in practice.
-   */
+  /** The maximum number of histories that are saved for rolling back undelivered actions. */
   private static final int MAX_SAVED_HISTORIES = 20_000;
 
   private final Map<TransitionKey, Element> savedHistories =
@@ -52,7 +50,9 @@ final class WorkingCib {
     return status;
   }
 
-  /** Saves a copy of a history before an action changes it. */
+  /**
+   * Saves a copy of a resource's history, so that it can be restored if the action is undelivered.
+   */
   void saveHistory(TransitionKey key, Element history) {
     savedHistories.put(key, history.copy());
   }
@@ -87,7 +87,8 @@ final class WorkingCib {
           status.nodeStates().stream()
               .noneMatch(s -> node.equals(s.get("uname")) && "member".equals(s.get("join")));
       if (isDown) {
-        // A leftover state would keep the node in the status output and cause repeated fencing.
+        // Drop the removed node's state, or the node would stay in the status output and be fenced
+        // repeatedly.
         status.drop(node);
       }
     }

@@ -39,7 +39,7 @@ public sealed interface Command extends Message {
   record Query() implements Command {}
 
   /**
-   * Replaces the configuration. The response is sent once a quorum has persisted it.
+   * Replaces the configuration. The response is sent once a quorum has persisted the change.
    *
    * @param expected the version that the change is based on, {@code A.E} ({@code admin_epoch} and
    *     {@code epoch}); the change is rejected if the current version differs. Null to replace any
@@ -51,8 +51,8 @@ public sealed interface Command extends Message {
    *     ConfirmChange} arrives first; 0 for a permanent change; {@link #REVERTS_UNCONFIRMED} to
    *     revert the unconfirmed change
    * @param written when the expected version was written, as recorded in its root element; null if
-   *     unknown. Needed because an isolated member may have written a different configuration with
-   *     the same version number.
+   *     unknown. The leader compares this time too, because an isolated member may have written a
+   *     different configuration with the same version number.
    */
   record ChangeConfiguration(
       String expected,
@@ -273,8 +273,8 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Requests the steps of the leader's controller; the response is {@link Reply.Recorded}. A client
-   * builds a recording by polling with the position from the previous response.
+   * Requests the recorded steps of the leader's controller; the response is {@link Reply.Recorded}.
+   * A client builds a recording by polling with the position from the previous response.
    *
    * @param term the term from the previous response; initially 0
    * @param after the number of the last line in the previous response; initially 0

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 /** The inputs of a member. */
 public sealed interface MemberInput {
 
+  /** The set of connected nodes has changed. */
   record ViewChanged(ClusterView view) implements MemberInput {}
 
   /** The bus rejects this leader's messages because its term has been superseded. */
@@ -45,7 +46,8 @@ public sealed interface MemberInput {
    *
    * @param reason a one-line message for the operator with the problem and its remedy
    * @param file the policy file that caused the failure; null if it is unknown, as after a crash
-   * @param compilerUnavailable whether the policy compiler failed, for which no file is at fault
+   * @param compilerUnavailable whether the policy compiler itself failed, so that the file is not
+   *     at fault
    */
   record DecisionFailed(long requestId, String reason, String file, boolean compilerUnavailable)
       implements MemberInput {
@@ -56,7 +58,8 @@ public sealed interface MemberInput {
   }
 
   /**
-   * The policy files on this node's disk, which it uses in addition to the configured policies.
+   * The policy files on this node's disk were read. They apply in addition to the policies in the
+   * CIB.
    *
    * @param unreadable the files and directories that cannot be read safely, each with the reason
    * @param rules the number of rules in the configured and local policies
@@ -80,7 +83,7 @@ public sealed interface MemberInput {
   record PoliciesChecked(long requestId, String problem) implements MemberInput {}
 
   /**
-   * Policies in shadow mode were evaluated on the input of a {@link MemberOutput.SaveInput}.
+   * Policies in shadow mode were evaluated on the CIB of a {@link MemberOutput.SaveInput}.
    *
    * @param policies the content-derived name of the policy set
    * @param decision the decision number
@@ -100,8 +103,8 @@ public sealed interface MemberInput {
   record ClientRequest(long request, Command command) implements MemberInput {}
 
   /**
-   * The wall clock was stepped. The offset is the new difference between wall-clock and monotonic
-   * time.
+   * The wall clock was stepped. The offset is the new wall-clock time minus the monotonic time, in
+   * ms.
    */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
@@ -110,5 +113,6 @@ public sealed interface MemberInput {
    */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
+  /** A timer set by {@link MemberOutput.SetTimer} has expired. */
   record TimerFired(String timer) implements MemberInput {}
 }

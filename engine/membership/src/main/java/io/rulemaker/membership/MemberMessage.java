@@ -15,7 +15,10 @@ import java.util.List;
  */
 public sealed interface MemberMessage extends Message {
 
-  /** Returns whether members accept a message from an executor, which has no member key. */
+  /**
+   * Returns whether an executor may send this type of message. Executors are less trusted than
+   * members.
+   */
   static boolean isAllowedFromExecutor(Message message) {
     return message instanceof Report
         || message instanceof RegisterExecutor
@@ -27,7 +30,7 @@ public sealed interface MemberMessage extends Message {
    * leader is silent.
    *
    * @param instance distinguishes this run of the service from earlier ones
-   * @param votedTerm the highest term that the sender has promised
+   * @param votedTerm the highest term in which the sender has voted
    * @param version the version of the newest configuration that the sender has seen; null if sent
    *     by an older release
    * @param members the member list of that configuration, as written by {@link
@@ -58,7 +61,7 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Grants a vote. The sender has already persisted its promise for the term.
+   * Grants a vote. The sender has already persisted the vote.
    *
    * @param allMembersSeen whether the sender, or a leader it followed, has seen all members
    *     connected at once
@@ -109,7 +112,7 @@ public sealed interface MemberMessage extends Message {
   /**
    * Rejects a vote request.
    *
-   * @param votedTerm the highest term that the sender has promised or campaigned for
+   * @param votedTerm the highest term in which the sender has voted, possibly for itself
    * @param leader the leader that the sender follows; null if none
    */
   record VoteRejection(long term, long votedTerm, String leader, String reason)
@@ -194,7 +197,8 @@ public sealed interface MemberMessage extends Message {
    * Restores the vote of a recovering member.
    *
    * @param term the sender's term
-   * @param instance the receiver's instance; a later instance may have lost its disk again
+   * @param instance the service instance to readmit. Any other instance ignores the message,
+   *     because the disk may have been lost again.
    * @param version the minimum configuration version that the receiver must have persisted
    */
   record Readmit(long term, String instance, ConfigurationVersion version)
@@ -474,7 +478,7 @@ public sealed interface MemberMessage extends Message {
    * The changes to the event history.
    *
    * @param added the new {@code event} elements
-   * @param removed the times of the removed entries, in ms since 1970
+   * @param removed the times of the removed entries, in ms since the Unix epoch
    */
   record EventChanges(List<Element> added, List<Long> removed) {
     public EventChanges {

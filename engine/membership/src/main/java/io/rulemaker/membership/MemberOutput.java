@@ -46,10 +46,10 @@ public sealed interface MemberOutput {
 
   /**
    * Requests a decision for a snapshot. The response is a {@link MemberInput.Decided} or {@link
-   * MemberInput.DecisionFailed} with the same number, within a deadline set by the service. The
-   * member does not modify the snapshot until then. A later request supersedes an earlier one.
+   * MemberInput.DecisionFailed} with the same ID, within a deadline set by the service. The member
+   * does not modify the snapshot until then. A later request supersedes an earlier one.
    *
-   * @param policies the user policy files to use; empty for only the built-in policies
+   * @param policies the custom policy files to use; empty for only the built-in policies
    */
   record Decide(long requestId, ClusterSnapshot snapshot, List<PolicySource> policies)
       implements MemberOutput {
@@ -61,7 +61,7 @@ public sealed interface MemberOutput {
 
   /**
    * Checks whether this node can use the given policies; the response is a {@link
-   * MemberInput.PoliciesChecked} with the same number.
+   * MemberInput.PoliciesChecked} with the same ID.
    *
    * @param policies the policies element from a configuration
    */
@@ -72,7 +72,7 @@ public sealed interface MemberOutput {
     }
   }
 
-  /** Makes the local executor reject actions from any term lower than the newly promised term. */
+  /** Makes the local executor reject actions from all terms lower than the given term. */
   record AdvanceTerm(long term) implements MemberOutput {}
 
   /** Dispatches an action to the local executor, which also checks the term. */
@@ -105,11 +105,13 @@ public sealed interface MemberOutput {
    */
   record EndWatchdogWait(String node) implements MemberOutput {}
 
+  /** Answers the {@link MemberInput.ClientRequest} with the same number. */
   record ClientResponse(long request, Reply reply) implements MemberOutput {}
 
   /** Sets a timer, replacing any with the same name; see {@link MemberInput.TimerFired}. */
   record SetTimer(String timer, long delayMs) implements MemberOutput {}
 
+  /** Cancels the named timer if it is set. */
   record CancelTimer(String timer) implements MemberOutput {}
 
   /**
@@ -139,7 +141,9 @@ public sealed interface MemberOutput {
   /** Runs the local alert agents that are configured for this kind of event (L-36). */
   record Alert(AlertEvent event) implements MemberOutput {}
 
-  /** Writes a decision, a transition's end or a note to the log and to {@code --watch}. */
+  /**
+   * Reports a decision, the end of a transition or a note in the log and in {@code --watch} output.
+   */
   record Publish(Effect effect) implements MemberOutput {}
 
   /**

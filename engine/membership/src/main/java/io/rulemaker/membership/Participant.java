@@ -3,7 +3,7 @@ package io.rulemaker.membership;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 
-/** A member or an executor, as a pure state machine. Not thread-safe: one step at a time. */
+/** A member or an executor, as a pure state machine. Not thread-safe. */
 public interface Participant {
 
   /**
@@ -16,8 +16,8 @@ public interface Participant {
   List<MemberOutput> step(MemberInput input, long nowMs);
 
   /**
-   * Returns the self-fencing state that the cluster expects of this node at the given monotonic
-   * time.
+   * Returns the state that determines whether this node feeds its watchdog, at the given monotonic
+   * time in ms.
    */
   default SelfFencing selfFencing(long nowMs) {
     return SelfFencing.NEVER;

@@ -62,15 +62,15 @@ public sealed interface Reply extends Message {
    * @param leader the leader; null if unknown
    * @param term the leader's term
    * @param quorate whether the connected members have quorum
-   * @param members the connected members, in order of seniority
+   * @param members the connected members, longest connected first
    * @param settled whether the leader has no pending actions or decisions
    * @param cib the whole CIB, including status
    * @param notes the leader's most recent notes, oldest first
    * @param fencings the most recent fencings, oldest first
    * @param links the links from this member to the others, if members have several addresses each
-   * @param policies the user policies that are active on this member
+   * @param policies the custom policies that are active on this member
    * @param findings the results of background analysis
-   * @param voting the recovering members and the witness's expected vote
+   * @param voting the members that are recovering, and how the witness would vote
    */
   record State(
       String node,
@@ -124,7 +124,7 @@ public sealed interface Reply extends Message {
           Voting.NONE);
     }
 
-    /** Returns the runtime facts about the cluster that are not in the CIB. */
+    /** Returns the cluster's number of networks, failure detection time and fencing duration. */
     public RuntimeFacts surroundings() {
       ResilienceSummary survival = findings.survival();
       RuntimeFacts facts = survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
@@ -163,7 +163,7 @@ public sealed interface Reply extends Message {
           voting);
     }
 
-    /** Returns a copy with the given links and user policies. */
+    /** Returns a copy with the given links and custom policies. */
     public State with(List<PeerLink> known, List<PolicySource> active) {
       return new State(
           node, leader, term, quorate, members, settled, cib, notes, fencings, known, active,
@@ -187,7 +187,7 @@ public sealed interface Reply extends Message {
    * @param term the leader's term; 0 if recording cannot start yet because actions are in progress
    * @param last the number of the last line
    * @param lines the lines in order; the first line of each term is {@code SegmentBegun}
-   * @param settled whether no lines remain and the leader has no actions in progress
+   * @param settled whether these are the newest lines and the leader has no actions in progress
    */
   record Recorded(String leader, long term, long last, List<Recording> lines, boolean settled)
       implements Reply {
@@ -200,8 +200,8 @@ public sealed interface Reply extends Message {
    * The human-readable history of the cluster.
    *
    * @param incidents the incidents, ongoing ones first, then newest first
-   * @param sinceMs when the member began following the cluster, in ms; events shortly before that
-   *     may be missing. 0 if not relevant.
+   * @param sinceMs when this member began recording the history, in ms since the Unix epoch; events
+   *     shortly before that time may be missing. 0 if the history is complete.
    */
   record Incidents(Timeline timeline, List<Incident> incidents, long sinceMs) implements Reply {
     public Incidents {
@@ -215,7 +215,10 @@ public sealed interface Reply extends Message {
     }
   }
 
-  /** One chunk of an archive; {@code last} is true for the final chunk. */
+  /**
+   * One chunk of the archive that {@link Command.GetDiagnostics} requests; {@code last} is true for
+   * the final chunk.
+   */
   record Chunk(String base64, boolean last) implements Reply {
     public Chunk {
       Require.present(base64, "base64");

@@ -3,7 +3,7 @@ package io.rulemaker.membership;
 import io.rulemaker.scheduler.config.FailureTimeout;
 
 /**
- * A node's current view of what the cluster expects of its watchdog (L-32).
+ * The state that determines whether a node may keep feeding its watchdog (L-32).
  *
  * @param mode whether other nodes may rely on a watchdog reset
  * @param standing whether a leader with quorum considers this node active

@@ -4,9 +4,9 @@ import io.rulemaker.controller.port.Message;
 
 /**
  * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
- * longer than the lease period, and electing a new leader would not help. After the step, the
- * heartbeat responses show whether the members still follow this leader. Heartbeats stop if the
- * step hangs.
+ * longer than the lease period, and electing a new leader would not help. The responses are
+ * processed after the step, and show whether the members still follow this leader. Heartbeats stop
+ * if the step hangs.
  *
  * <p>The caller must pass every output of the {@code Member} to {@link #saw}. During a step, it
  * polls {@link #due} and broadcasts the returned heartbeats. Thread-safe, because steps run on

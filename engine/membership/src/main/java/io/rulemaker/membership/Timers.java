@@ -1,6 +1,8 @@
 package io.rulemaker.membership;
 
-/** The names of a member's timers. The controller's timers are named separately. */
+/**
+ * The names of a member's timers. The leader's components define additional timers of their own.
+ */
 public final class Timers {
   /** Triggers the leader's next heartbeat. */
   public static final String HEARTBEAT = "heartbeat";
@@ -23,7 +25,7 @@ public final class Timers {
   /** The timeout for the leader to acknowledge a {@code LeaveRequest}. */
   public static final String LEAVE_REQUEST = "leave request";
 
-  /** Triggers a recovering member's next announcement of its state. */
+  /** Triggers the next {@code Recovering} message of a recovering member. */
   public static final String RECOVERY = "recovery";
 
   private Timers() {}

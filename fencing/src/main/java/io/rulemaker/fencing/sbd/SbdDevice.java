@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An SBD fence device as it applies to one target node.
+ * The settings with which an SBD fence device fences one target node.
  *
  * @param id the id of the fence resource
  * @param configuredDisks the paths of the shared disks; empty to use {@code SBD_DEVICE}

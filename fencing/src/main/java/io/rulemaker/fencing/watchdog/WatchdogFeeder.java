@@ -138,7 +138,7 @@ public final class WatchdogFeeder {
                   ? "This node is being fenced"
                   : "This node runs resources without a quorate leader")
               + ": the watchdog will reset the machine");
-      release(); // Close the device now. If a later crash closed it, that would feed the watchdog.
+      release(); // Closing feeds the watchdog, so close now rather than in a later crash.
     }
   }
 
@@ -158,7 +158,8 @@ public final class WatchdogFeeder {
 
   /**
    * Records that the cluster considers this node fenced. If self-fencing is required, the watchdog
-   * stays armed on exit even if the node is idle, because the node would otherwise never rejoin.
+   * stays armed on exit even if no resources are running, because a fenced service is not restarted
+   * automatically and the reset lets the node rejoin.
    */
   public synchronized void fenced() {
     fenced = required;

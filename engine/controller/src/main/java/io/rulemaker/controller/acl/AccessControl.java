@@ -130,7 +130,7 @@ public final class AccessControl {
   }
 
   /**
-   * Restores the hidden parts in a CIB that was changed by a user who could not see all of it.
+   * Restores the hidden parts of a CIB that was edited by a user who could see only some of it.
    *
    * @param before the complete CIB
    * @param after the changed CIB, to which the hidden parts are added

@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * Finds unauthorized changes between two versions of the CIB. A change must be permitted in both
- * versions, so that it cannot grant itself the permission it needs.
+ * versions, so that a user cannot gain a permission through the very change that requires it.
  */
 final class AclChanges {
   private final Map<Element, Kind> grantedBefore;

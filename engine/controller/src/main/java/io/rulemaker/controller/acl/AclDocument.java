@@ -17,8 +17,8 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
 /**
- * A CIB that ACL permissions are evaluated against. It is converted to a DOM for XPath at most
- * once.
+ * A CIB against which ACL permissions are evaluated. The DOM that XPath needs is built on first
+ * use.
  */
 final class AclDocument {
   private static final String ORIGIN = "origin";

@@ -32,7 +32,7 @@ final class AclEscalationCheck {
     this.granted = granted;
   }
 
-  /** Returns the path of the first element whose effect exceeds the permissions, or null. */
+  /** Returns the path of the first element that would escalate the user's privileges, or null. */
   String findEscalation() {
     if (!same(aclSections(before), aclSections(after))) {
       return "/cib/configuration/acls";
@@ -93,7 +93,7 @@ final class AclEscalationCheck {
     return same;
   }
 
-  /** Returns whether an element refers to another element or to the value of a setting. */
+  /** Returns whether an element refers to another element or to the value of an {@code nvpair}. */
   private static boolean hasReference(Element element) {
     return element.has("id-ref") || comparesWithSetting(element);
   }

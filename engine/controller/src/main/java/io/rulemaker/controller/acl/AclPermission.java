@@ -56,7 +56,8 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     String type = permission.get("object-type");
     String attribute = permission.get("attribute");
     if (permission.has("xpath")) {
-      // An invalid XPath expression must not widen access.
+      // An invalid XPath expression must not widen access: it selects the root in a deny
+      // permission, and nothing in any other permission.
       boolean denies = kind.get() == Kind.DENY;
       String xpath = permission.get("xpath");
       Selection selection =

@@ -14,7 +14,7 @@ import java.util.Objects;
 final class ElementMatcher {
   private final Map<Element, Map<String, Element>> children = new IdentityHashMap<>();
 
-  /** The positions that identify elements without an id among their siblings. */
+  /** For each element without an ID, its tag and its position among siblings with that tag. */
   private final Map<Element, String> positions = new IdentityHashMap<>();
 
   /** Returns the child of {@code among} that corresponds to {@code child}, or null. */

@@ -8,11 +8,12 @@ import java.util.Map;
 /**
  * An event for alert agents (L-36).
  *
- * @param atMs when this node learned of it, in ms since the Unix epoch
+ * @param atMs when this node learned of the event, in ms since the Unix epoch
  * @param variables the agent's environment variables, without the {@code CRM_alert_} prefix
  */
 public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
 
+  /** The kinds of events that an alert can select. */
   public enum Kind {
     NODE,
     FENCING,

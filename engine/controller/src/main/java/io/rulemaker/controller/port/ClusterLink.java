@@ -21,7 +21,7 @@ public interface ClusterLink extends AutoCloseable {
     /** Called when the bus rejects this leader's messages because it is no longer the leader. */
     default void outranked(String why) {}
 
-    /** Called with the state of the links, if members have several addresses each. */
+    /** Reports the state of the network links to the other members; see {@link PeerLink}. */
     default void linked(List<PeerLink> links) {}
   }
 
@@ -51,7 +51,9 @@ public interface ClusterLink extends AutoCloseable {
   /** Sets how long an unresponsive node stays in the view, in ms. Does not block. */
   default void setFailureTimeout(int ms) {}
 
-  /** Sets whether this member is the leader; some buses then reject earlier leaders. */
+  /**
+   * Sets whether this member is the leader. A bus may then reject the messages of earlier leaders.
+   */
   default void lead(boolean leads) {}
 
   /**

@@ -7,7 +7,7 @@ import java.util.List;
  * A request to fence or unfence a node (L-18).
  *
  * @param action {@code off}, {@code reboot} or {@code on}
- * @param timeoutMs the timeout for the whole request, excluding delays, in ms
+ * @param timeoutMs the timeout of each device action, in ms, unless the device configures its own
  * @param delayMs the initial delay in ms; -1 also disables the delays of the devices (L-30)
  * @param watchdogMs the time after which the target is guaranteed to have been reset by its own
  *     watchdog, in ms; 0 if the watchdog cannot be relied on (L-32)

@@ -10,7 +10,7 @@ import java.util.List;
  * @param reason a one-line, human-readable explanation; empty if there is none
  * @param device the device that succeeded or was tried last; null if there was none
  * @param remaining after a failure, the devices that another node has to run. For {@code off} and
- *     {@code reboot}, these are devices whose action runs only on the target
+ *     {@code reboot}, these are the devices whose agent must run on the target node itself
  */
 public record FencingResult(Outcome outcome, String reason, String device, List<String> remaining) {
   /** The name of the pseudo-device for the target's own watchdog (L-32). */

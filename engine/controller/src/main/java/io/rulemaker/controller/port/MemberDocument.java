@@ -5,10 +5,10 @@ import io.rulemaker.cib.Element;
 /**
  * The state that a member persists on disk.
  *
- * @param promised the highest term that this member has ever promised; it rejects lower terms, even
- *     after a restart
+ * @param promised the highest term that this member has voted in or accepted; the member rejects
+ *     lower terms, even after a restart
  * @param writtenIn the term of the leader that wrote the configuration; 0 before the first leader
- * @param cib the configuration with its version triple, without status; null if there is none yet
+ * @param cib the CIB without its status section; null if there is none yet
  * @param recovering whether the member may have lost persisted promises or changes; if true, its
  *     vote does not count until it has caught up
  */

@@ -9,7 +9,7 @@ import java.util.Map;
  * A request to execute one agent operation.
  *
  * @param resource the instance id, with {@code :n} for an instance of a unique clone
- * @param task {@code start}, {@code stop}, {@code monitor} …
+ * @param task the agent action, such as {@code start}, {@code stop} or {@code monitor}
  * @param intervalMs the repeat interval in ms; 0 for a non-recurring operation
  * @param parameters the agent's parameters and those of the operation, such as {@code
  *     OCF_CHECK_LEVEL}

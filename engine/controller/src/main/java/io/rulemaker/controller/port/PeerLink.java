@@ -32,7 +32,7 @@ public record PeerLink(
     return obstacle != null;
   }
 
-  /** Returns whether this link is down while the member is connected over another one. */
+  /** Returns whether this link is down while the member is connected over another link. */
   public boolean down() {
     return !up && !awaited();
   }

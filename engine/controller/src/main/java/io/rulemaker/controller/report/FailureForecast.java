@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * @param restarted the services in {@link #downtimeSeconds} that did not fail themselves but are
  *     restarted in place
  * @param degraded the services that run on fewer nodes afterwards
- * @param multipleActive the services that may be multiple active if the failed nodes only lost
- *     network connectivity
+ * @param multipleActive the services that may run on several nodes at once if the failed nodes are
+ *     in fact only isolated
  * @param unfenceable the nodes that must be fenced but that no device can fence
  * @param remedy a command that reduces the impact; null if none was found
  * @param advice a remedy that is not a command; null if none is known
@@ -40,7 +40,7 @@ public record FailureForecast(
           .thenComparingInt(each -> each.restarted.size())
           .thenComparingLong(FailureForecast::totalDowntimeSeconds);
 
-  /** Returns whether no service stays down and none can be multiple active. */
+  /** Returns whether every service recovers and none can be active on several nodes at once. */
   public boolean survived() {
     return stopped.isEmpty() && multipleActive.isEmpty();
   }

@@ -7,11 +7,11 @@ import java.util.List;
  * A summary of the failures that a cluster survives.
  *
  * @param version the version of the analyzed configuration, as {@code A.E}
- * @param runtimeFacts the runtime facts about the cluster
+ * @param runtimeFacts the network and timing properties that the analysis assumed
  * @param simulatedFailures the number of simulated single failures
  * @param unsurvivedFailures the number of those failures that stop a service or may leave it
  *     multiple active
- * @param idle the services that were not running and were excluded
+ * @param idle the services that were excluded from the analysis because they were not running
  * @param forecasts the consequences of the most severe failures, worst first
  */
 public record ResilienceSummary(
@@ -30,7 +30,7 @@ public record ResilienceSummary(
     forecasts = Require.all(forecasts, "forecasts");
   }
 
-  /** Returns a short verdict, such as {@code no, 2 exceptions}. */
+  /** Returns whether all failures are survived, as text such as {@code no, 2 exceptions}. */
   public String answer() {
     return unsurvivedFailures == 0
         ? "yes"

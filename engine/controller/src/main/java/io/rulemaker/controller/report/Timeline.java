@@ -43,6 +43,7 @@ public record Timeline(
     return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods);
   }
 
+  /** The category of a {@link TimelineEvent}. */
   public enum Kind {
     /** A node was lost, a resource failed, or a fencing failed. */
     FAILURE,
@@ -67,11 +68,11 @@ public record Timeline(
   }
 
   /**
-   * An executed action.
+   * A completed resource operation or fencing.
    *
    * @param node the node it ran on, or the target of a fencing
    * @param resource the resource; empty for a fencing
-   * @param task the task, such as {@code start} or {@code fence}
+   * @param task the operation, such as {@code start} or {@code fence}
    * @param failure why it failed; empty if it succeeded
    */
   public record ExecutedAction(

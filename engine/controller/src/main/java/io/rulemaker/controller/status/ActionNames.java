@@ -25,7 +25,10 @@ public final class ActionNames {
     return names;
   }
 
-  /** Returns the name of an action's resource: its id if that is known, otherwise its long id. */
+  /**
+   * Returns the name of an action's resource: its ID if the scheduler knows a resource by that
+   * name, otherwise its {@code long-id}, which includes the clone instance number.
+   */
   public String resource(GraphAction action) {
     GraphAction.Instance primitive = action.primitive();
     return known.contains(primitive.id()) || primitive.longId() == null

@@ -16,15 +16,18 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Write access to the event history of a working CIB, which keeps the history bounded.
+ * Appends to the event history of a working CIB, and limits the size of that history.
  *
  * <p>The latest entry of each type for each resource or node is always kept, because it records
- * where a resource last ran. Earlier entries are limited by age and, for each type, by number. The
- * resource or node with the most entries loses its oldest one first, so a flood of events does not
- * evict those of another type, resource or node.
+ * where a resource last ran. Earlier entries expire after a time, and their number is limited per
+ * type. At that limit, the resource or node with the most entries loses its oldest entry. A flood
+ * of events therefore does not evict the entries of another type, resource or node.
  */
 final class EventHistory {
-  /** The maximum number of entries of one type, not counting the latest one of each subject. */
+  /**
+   * The maximum number of entries of one type, not counting the latest entry of each resource or
+   * node.
+   */
   static final int MAX_EARLIER_ENTRIES = 1_000;
 
   private static final Comparator<Deque<RecordedEvent>> EVICTION_PRIORITY =
@@ -49,9 +52,9 @@ final class EventHistory {
   }
 
   /**
-   * Moves all entries back by the same amount if the newest one is in the future, because the clock
-   * was set back or the previous leader's clock was ahead. Otherwise events would stay in time
-   * windows until the clock had caught up.
+   * Shifts all entries back in time if the newest entry is in the future. That happens if the clock
+   * was set back or the previous leader's clock was ahead. Without the shift, policies would treat
+   * the events as recent until the clock had caught up.
    */
   void alignWithClock(long nowMs) {
     if (!elements.isEmpty() && elements.lastKey() > nowMs + RecordedEvent.MAX_AHEAD_MS) {
@@ -106,7 +109,7 @@ final class EventHistory {
     sizes.merge(oldest.type(), -1, Integer::sum);
   }
 
-  /** Returns the latest entry about a resource or node that has one of the types, or null. */
+  /** Returns the latest entry of any of the given types for a resource or node, or null. */
   RecordedEvent latest(String subject, Type... types) {
     RecordedEvent latest = null;
     for (Type type : types) {

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 
 /**
  * Records cluster events in the event history of a working CIB, and recognizes moves and failovers.
- * Its whole state follows from the history, so a new leader continues where the previous one ended.
- * Call {@link #setTime} before recording.
+ * The recorder derives all of its state from that history, so a new leader continues where the
+ * previous leader stopped. Call {@link #setTime} before recording.
  */
 public final class EventRecorder {
   private final Element cib;
   private final long term;
   private final EventHistory history;
 
-  /** The nodes with a failed operation to which the cluster has not finished reacting. */
+  /** The nodes on which an operation has failed since the last completed transition. */
   private final Set<String> recovering = new HashSet<>();
 
   private long nowMs;
@@ -49,7 +49,7 @@ public final class EventRecorder {
     }
   }
 
-  /** Sets the time of the following events, in ms since 1970. */
+  /** Sets the timestamp of the events recorded from now on, in ms since the Unix epoch. */
   public void setTime(long timeMs) {
     nowMs = timeMs;
     history.alignWithClock(timeMs);
@@ -177,7 +177,8 @@ public final class EventRecorder {
     if (migratedFrom != null) {
       add(Type.MOVE, node, resource, migratedFrom, recovering.contains(migratedFrom));
     } else if (!anonymous && before != null && !before.node().equals(node)) {
-      // A resource that was never stopped on its previous node has disappeared with that node.
+      // If the last event is a start, the resource was never stopped on its previous node, so the
+      // move counts as a failover.
       boolean failover = before.failover() || before.type() == Type.START;
       add(Type.MOVE, node, resource, before.node(), failover);
     }
@@ -221,7 +222,7 @@ public final class EventRecorder {
   }
 
   /**
-   * Records that a transition completed, so that later stops no longer count as reactions to
+   * Records that a transition completed, so that later stops no longer count as failovers caused by
    * earlier failures. Also removes expired and obsolete entries.
    *
    * @param resources the ids of all resources, including clone instances

@@ -87,7 +87,7 @@ public final class HistoryWriter {
     try {
       return Long.parseLong(entry.get("call-id", "0").trim());
     } catch (NumberFormatException e) {
-      return 0; // The status reader also treats an invalid call id as missing.
+      return 0; // The scheduler also treats an invalid call ID as missing.
     }
   }
 

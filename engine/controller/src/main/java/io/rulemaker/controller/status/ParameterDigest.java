@@ -23,13 +23,13 @@ import java.util.TreeMap;
  */
 public record ParameterDigest(
     String all, String restarting, String restartDigest, String secret, String secureDigest) {
-  /** Returns digests for an operation for which only the digest of all parameters is known. */
+  /** Wraps an existing digest of all parameters; the other digests are null. */
   public static ParameterDigest known(String all) {
     return new ParameterDigest(all, null, null, null, null);
   }
 
   /**
-   * Computes the digests for an operation in the same way as the executor.
+   * Computes the digests of an operation from its parameters.
    *
    * @param given the parameters of the agent and the operation
    * @param recurring whether the operation is recurring, in which case its timeout is included

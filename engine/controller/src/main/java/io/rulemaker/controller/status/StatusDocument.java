@@ -231,7 +231,7 @@ public final class StatusDocument {
     return transientAttribute(nodeState, attributeBlockName(false), name);
   }
 
-  /** Returns an attribute from the block named by {@link #attributeBlockName}; null if unset. */
+  /** Returns an attribute's value, or null if unset; see {@link #attributeBlockName} for blocks. */
   public static String transientAttribute(Element nodeState, String block, String name) {
     Element found = findAttribute(nodeState, block, name);
     return found == null ? null : found.get("value");

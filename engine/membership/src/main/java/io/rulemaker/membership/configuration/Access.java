@@ -93,7 +93,7 @@ public final class Access {
     return configuration;
   }
 
-  /** Returns the part of the CIB that a command changes; empty if ACLs cannot grant the command. */
+  /** Returns the part of the CIB that a command changes; empty if no ACL can permit the command. */
   private Optional<Element> targetOf(Command command) {
     Element status = cib.getOrCreateChild("status");
     if (command instanceof Command.Dampen dampen) {

@@ -21,10 +21,10 @@ import java.util.Set;
  */
 public final class CibValidator {
   /**
-   * The maximum total size of a resource's parameters, in bytes. Linux allows a process 2 MiB for
-   * arguments and environment, and other variables use part of that.
+   * The maximum total length of a resource's parameters, in characters. Linux allows a process 2
+   * MiB for arguments and environment, and other variables use part of that.
    */
-  private static final long MAX_RESOURCE_BYTES = 1 << 20;
+  private static final long MAX_RESOURCE_CHARS = 1 << 20;
 
   /** The maximum length of a resource id; leaves room for instance and operation suffixes. */
   private static final int MAX_ID_LENGTH = 500;
@@ -86,8 +86,9 @@ public final class CibValidator {
   }
 
   /**
-   * Checks that each section appears at most once and in the right place. Readers find sections at
-   * any depth, so a section nested in a resource would change the options of the whole cluster.
+   * Checks that each section appears at most once and in the right place. The CIB parser finds
+   * sections at any depth, so a section nested in a resource would change the options of the whole
+   * cluster.
    */
   private static void checkSections(Element configuration) {
     Set<String> seen = new HashSet<>();
@@ -146,11 +147,11 @@ public final class CibValidator {
                         Require.MAX_PROCESS_STRING_BYTES));
           }
         });
-    if (element.is("primitive") && totalLength(element) > MAX_RESOURCE_BYTES) {
+    if (element.is("primitive") && totalLength(element) > MAX_RESOURCE_CHARS) {
       throw new InvalidFieldException(
           ("parameters of resource '%s' have more than %d characters, the limit for an agent;"
                   + " store them in a file instead")
-              .formatted(element.id(), MAX_RESOURCE_BYTES));
+              .formatted(element.id(), MAX_RESOURCE_CHARS));
     }
   }
 

@@ -20,9 +20,10 @@ public final class Disk {
   private List<Callback> writing = new ArrayList<>();
   private long writeCount;
 
-  /** Whether the highest promised term is a vote, which is withdrawn if it cannot be persisted. */
+  /** Whether {@link #vote} has been called, so that a failed write withdraws the promised term. */
   private boolean voting;
 
+  /** Receives the result of a write. */
   public interface Callback {
     /** Called when a write completes, with the failure reason or null on success. */
     void done(String problem);
@@ -43,7 +44,10 @@ public final class Disk {
     return durable;
   }
 
-  /** Returns the highest promised term. It is binding immediately, even before it is persisted. */
+  /**
+   * Returns the highest term passed to {@link #promise} or {@link #vote}. Lower terms must be
+   * rejected immediately, even before this term is persisted.
+   */
   public long promised() {
     return latest.promised();
   }

@@ -8,8 +8,8 @@ import java.util.Set;
 /** Detects requests that the message bus delivers more than once. Not thread-safe. */
 public final class DuplicateFilter {
   /**
-   * The number of requests to remember; more than a node can receive between a request and its
-   * duplicate.
+   * The number of requests to remember. It must exceed the number that can arrive between a request
+   * and its duplicate.
    */
   private static final int CAPACITY = 10_000;
 
@@ -21,8 +21,8 @@ public final class DuplicateFilter {
   }
 
   /**
-   * Records a command and returns whether to execute it: true if it is new, or if it has a negative
-   * id, which marks a deliberate repetition.
+   * Records a forwarded command, and returns whether it is new. A command with a negative ID always
+   * counts as new, because its sender repeats it deliberately.
    */
   public boolean isNew(String sender, MemberMessage.ForwardRequest command) {
     return command.id() < 0 || add(sender + " " + command.id());

@@ -1,8 +1,8 @@
 package io.rulemaker.membership.core;
 
 /**
- * Checks invariants that must hold after each step. A violation fails the step: a leader resigns,
- * and the actions from that step are not dispatched.
+ * Checks invariants that must hold after each step. A violation aborts the rest of the step, is
+ * logged as an internal error, and makes a leader step down.
  */
 public final class Invariant {
   private Invariant() {}

@@ -25,7 +25,7 @@ public final class Lease {
     return current;
   }
 
-  /** Sets the failure timeout. If it changed, tells the node service to reconfigure the bus. */
+  /** Sets the failure timeout. If the value has changed, requests that the bus be reconfigured. */
   public void use(FailureTimeout timeout, long nowMs) {
     if (!timeout.equals(current)) {
       previous = current;

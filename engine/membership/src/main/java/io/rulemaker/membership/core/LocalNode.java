@@ -78,9 +78,7 @@ public final class LocalNode {
         .orElse(new FailureTimeout(settings.leaseMs()));
   }
 
-  /**
-   * Returns the remaining time to wait for other nodes to start ({@code dc-deadtime}, L-2), in ms.
-   */
+  /** Returns the time left to wait for other nodes to start, in ms ({@code dc-deadtime}, L-2). */
   public long remainingDeadtimeMs(Element cib) {
     long deadtimeMs = options(cib).durationMs("dc-deadtime", DEFAULT_DEADTIME_MS);
     return Math.max(0, startedMs + deadtimeMs - nowMs);

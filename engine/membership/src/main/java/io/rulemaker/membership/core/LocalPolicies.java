@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Holds the user policies that this node has loaded, and tracks its pending checks of new policies.
+ * Holds the custom policies that this node has loaded, and tracks its pending checks of new
+ * policies.
  */
 public final class LocalPolicies {
   private final Outbox out;

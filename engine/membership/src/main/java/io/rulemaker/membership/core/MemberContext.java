@@ -9,7 +9,8 @@ import io.rulemaker.rules.PolicySet;
  * The components that a member has in every state. This is a parameter object for constructors: a
  * class keeps only the components that it uses, so its fields show its dependencies.
  *
- * @param forwarded the commands that this member has executed for other nodes, in any term
+ * @param forwarded detects duplicates of the commands that other nodes forward to this member,
+ *     across terms
  */
 public record MemberContext(
     LocalNode self,

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What this member knows about the other nodes: which are connected, which are members, their
- * instances, and the highest term. Members exchange this information in {@code Hello} messages.
+ * What this member knows about the other nodes: which are connected, which are members, which
+ * service instances they run, and the highest term that any of them has used. Members exchange this
+ * information in {@code Hello} messages.
  */
 public final class MemberView {
   private final LocalNode self;
@@ -39,7 +40,7 @@ public final class MemberView {
     executors = names.stream().filter(name -> !isMember(name)).toList();
   }
 
-  /** Returns the connected members, including this one, in order of seniority. */
+  /** Returns the connected members, including this one, longest connected first. */
   public List<String> members() {
     return members;
   }
@@ -53,7 +54,7 @@ public final class MemberView {
     return executors;
   }
 
-  /** Returns whether a node is a member rather than an executor, connected or not. */
+  /** Returns whether a node is a member rather than an executor, even if it is disconnected. */
   public boolean isMember(String name) {
     return name.equals(self.name()) || known.has(name);
   }
@@ -72,7 +73,7 @@ public final class MemberView {
     this.isolated = isolated;
   }
 
-  /** Returns the last known instance on a node, or null if none is known. */
+  /** Returns the last known service instance on a node, or null if none is known. */
   public String instanceOf(String node) {
     return instances.get(node);
   }

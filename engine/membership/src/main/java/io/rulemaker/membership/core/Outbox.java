@@ -36,7 +36,7 @@ public final class Outbox {
     add(new MemberOutput.Publish(new Effect.Note(text)));
   }
 
-  /** Returns a new number for a request to the node service. */
+  /** Returns a new ID for a request to the node service. */
   public long nextRequestId() {
     return ++requests;
   }

@@ -37,7 +37,7 @@ public final class Quorum {
     view.adopt(members, ConfigurationVersion.of(document));
   }
 
-  /** Returns the member list of a CIB, or that of this node's own file if the CIB has none. */
+  /** Returns the member list of a CIB, or the list from node.yaml if the CIB has none. */
   public Members membersOf(Element cib) {
     return Members.of(cib).orElseGet(self.settings()::members);
   }
@@ -77,7 +77,7 @@ public final class Quorum {
     return !view.isIsolated() && counter.enough(present);
   }
 
-  /** Returns whether these voters form a quorum, and records whether all members are present. */
+  /** Like {@link #isQuorum}, but also records whether all members are present. */
   public boolean count(Collection<String> present) {
     return !view.isIsolated() && counter.quorate(present);
   }

@@ -8,8 +8,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * This node's reports that have not been durably acknowledged yet. They are resent to each new
- * leader, because a failed leader may have been the only node that received them.
+ * This node's reports, such as operation results, that no leader has acknowledged yet. They are
+ * resent to each new leader, because a failed leader may have been the only node that received
+ * them.
  */
 public final class Reports {
   private final String node;
@@ -54,7 +55,7 @@ public final class Reports {
     return unacknowledged();
   }
 
-  /** Returns the number of the last durably acknowledged report. */
+  /** Returns the sequence number of the last acknowledged report; 0 if there is none. */
   public long acknowledged() {
     return number - unacknowledged.size();
   }

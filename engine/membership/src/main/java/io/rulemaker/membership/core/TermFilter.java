@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Rejects messages with implausibly high terms. Terms only increase and promises are persistent, so
- * a single such message could exhaust the range of terms and prevent all later elections.
+ * Rejects messages with implausibly high terms. Terms only increase and are persisted, so a single
+ * such message could exhaust the range of terms and prevent all later elections.
  */
 public final class TermFilter {
   /**
@@ -57,8 +57,8 @@ public final class TermFilter {
   }
 
   /**
-   * Returns the highest term in a message that its receiver may adopt. Terms that are only compared
-   * with the receiver's term are harmless and count as 0.
+   * Returns the highest term that a receiver could adopt from a message, or 0 if there is none.
+   * Terms that the receiver only compares with its own term are ignored.
    */
   public static long highestTermIn(Message message) {
     if (message instanceof MemberMessage.Hello hello) {

@@ -40,12 +40,13 @@ public final class Watchdogs {
   }
 
   /**
-   * Records whether the leader has released this node from its promise to self-fence. The CIB on
-   * the local disk cannot release the node, because that CIB may never be committed.
+   * Records whether the leader has released this node from its promise to self-fence. Disabling
+   * watchdog fencing in the locally stored CIB is not sufficient, because that CIB may never be
+   * committed.
    */
   public void released(boolean byLeader) {
-    // Keep an earlier leader's release, because a new leader cannot repeat the release until it has
-    // committed a CIB.
+    // A release by an earlier leader stays valid while watchdog fencing is disabled, because a new
+    // leader cannot release this node until it has committed a CIB.
     released = byLeader || (released && !isReliedUpon());
   }
 

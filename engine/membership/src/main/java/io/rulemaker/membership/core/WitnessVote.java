@@ -210,7 +210,9 @@ public final class WitnessVote {
         : response.sentMs() < other.sentMs();
   }
 
-  /** Requires a fresh confirmation of the vote: only requests sent from now on count. */
+  /**
+   * Makes {@link #isReconfirmed} false until the witness grants a request that is sent from now on.
+   */
   public void requireReconfirmation() {
     sinceMs = self.nowMs();
   }
@@ -298,8 +300,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns the voter name of the configured witness. Returns {@code before} until that witness has
-   * responded, and an empty set if no witness is configured.
+   * Returns a set with the voter name of the configured witness. Returns {@code before} until that
+   * witness has responded, and an empty set if no witness is configured.
    */
   public Set<String> voters(Set<String> before) {
     if (address() == null) {

@@ -26,7 +26,7 @@ public final class CampaignRules {
    */
   private boolean regrouped;
 
-  /** The nodes whose watchdog waits were restarted by this leader's last re-election. */
+  /** The nodes for which this leader's last re-election restarted the wait for a watchdog reset. */
   private List<String> interruptedWaits = List.of();
 
   public CampaignRules(MemberContext member) {
@@ -50,9 +50,10 @@ public final class CampaignRules {
 
   /**
    * Returns whether a leader without quorum should start a new election instead of admitting a
-   * member whose vote arrived late. Admitting several members one at a time would stop the
-   * resources of those admitted before quorum is reached, and fence those not yet admitted
-   * afterwards. Returns true only once until {@link #allowRegrouping} is called.
+   * member whose vote arrived late. If members were admitted one at a time, the first ones would
+   * stop their resources for lack of quorum, and the last ones would be fenced as soon as quorum is
+   * reached. After returning true, this method returns false until {@link #allowRegrouping} is
+   * called.
    */
   public boolean tryRegroup(Term term, String voter, VoteResponse vote) {
     boolean moreConnected =
@@ -78,8 +79,8 @@ public final class CampaignRules {
 
   /**
    * Returns whether a leader may campaign again to admit a member that has voted in a higher term.
-   * A new term restarts every watchdog wait, so each wait is interrupted at most once. Otherwise a
-   * flapping member could delay watchdog fencing forever.
+   * A new term restarts every wait for a watchdog reset. Each wait may therefore be interrupted
+   * only once, or a flapping member could delay watchdog fencing forever.
    *
    * @param waits the nodes whose watchdogs the leader is waiting for
    */

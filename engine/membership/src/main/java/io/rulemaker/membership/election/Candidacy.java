@@ -33,7 +33,7 @@ public final class Candidacy {
   private int retries;
   private int viewSize;
 
-  /** When a member last appeared in the view. */
+  /** The monotonic time at which the view last gained a member, in ms. */
   private long viewGrewMs = Long.MIN_VALUE;
 
   /** How long this member took to persist its last vote for itself, in ms. */
@@ -176,7 +176,8 @@ public final class Candidacy {
     if (waitMs > 0) {
       return new Outcome.Retry(waitMs);
     }
-    // Even after winning, retry once if a rival has a higher term, to avoid fencing that rival.
+    // Even with a quorum of votes, retry once if another member has voted in a higher term. That
+    // member would otherwise be left out and fenced.
     boolean rival = election.hasHigherVote() && !election.defendsQuorum() && retries == 0;
     if (contested && (!won || rival) && retries < MAX_RETRIES) {
       retries++;

@@ -128,7 +128,7 @@ public final class Election {
     return term;
   }
 
-  /** Returns when this election began, in ms. No vote in it can be older. */
+  /** Returns the monotonic time at which this election began, in ms. All its votes are newer. */
   public long startedMs() {
     return startedMs;
   }
@@ -144,7 +144,7 @@ public final class Election {
     return followers;
   }
 
-  /** Returns whether the votes form a quorum in the newest configuration among the voters. */
+  /** Returns whether the votes form a quorum according to {@link #newestDocument}. */
   boolean hasQuorum() {
     return hasQuorum(witness.with(followers(), term));
   }
@@ -160,9 +160,9 @@ public final class Election {
   }
 
   /**
-   * Returns whether a competing leader that is connected may also have quorum. With {@code
-   * two_node}, each member has quorum alone (L-33), so a member that rejoins while its peer is
-   * leading must follow that peer.
+   * Returns whether another connected leader may also have quorum. With {@code two_node}, each
+   * member has quorum alone (L-33), so a member that rejoins while its peer is leading must follow
+   * that peer.
    */
   boolean canRivalHaveQuorum() {
     Set<String> others = new HashSet<>(view.members());
@@ -314,7 +314,7 @@ public final class Election {
     return null;
   }
 
-  /** Returns whether a member or the witness has promised a higher term. */
+  /** Returns whether a member or the witness has voted in a higher term. */
   boolean hasHigherVote() {
     return witness.hasVotedInHigherTerm(term)
         || rejections.values().stream().anyMatch(rejection -> rejection.votedTerm() > term);

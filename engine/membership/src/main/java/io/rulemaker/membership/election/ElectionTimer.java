@@ -8,10 +8,10 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 
 /**
- * Determines when a member without a leader starts an election. The most senior member starts
- * immediately, and each other member starts half a lease period after the next more senior member.
- * After startup, members wait for each other for up to {@code dc-deadtime} (L-2), because a member
- * that is missing at the first decision may be fenced.
+ * Determines when a member without a leader starts an election. The members take turns in the order
+ * in which they connected: the first starts immediately, and each further member waits half a lease
+ * period longer. After startup, members wait for each other for up to {@code dc-deadtime} (L-2),
+ * because a member that is missing at the first decision may be fenced.
  */
 public final class ElectionTimer {
 
@@ -68,7 +68,7 @@ public final class ElectionTimer {
       }
     }
     if (localPolicies.loaded().problem() != null) {
-      // Wait longer, so that a member that can use the policies becomes leader.
+      // This member cannot use the custom policies, so let all other members campaign first.
       predecessors += view.members().size();
     }
     long waitMs = predecessors * self.leaseMs() / 2;

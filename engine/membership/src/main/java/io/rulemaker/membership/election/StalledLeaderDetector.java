@@ -9,17 +9,17 @@ import io.rulemaker.membership.core.Quorum;
 import java.util.List;
 
 /**
- * Detects a leader that makes no progress although this member can reach a quorum that could. Such
- * a leader either has no quorum or cannot commit because its disk is failing. Without this check,
- * its followers would never elect another leader.
+ * Detects a leader that cannot make progress while this member could form a quorum of its own. Such
+ * a leader either has no quorum, or cannot commit changes because its disk is failing. Without this
+ * check, its followers would never elect another leader.
  */
 public final class StalledLeaderDetector {
   /** How long the leader may be stalled before this member campaigns, in lease periods. */
   private static final long WAIT_LEASES = 3;
 
   /**
-   * The maximum number of times the wait doubles. It doubles with each attempt, because connected
-   * members may be unable to vote.
+   * The limit of the exponential backoff between attempts. The backoff is needed because connected
+   * members may be unable to vote, so that every attempt fails.
    */
   private static final int MAX_DOUBLINGS = 5;
 

@@ -118,10 +118,10 @@ public final class Takeover {
   }
 
   /**
-   * Returns whether a leader with quorum may ignore what an inquorate partition recorded about an
-   * absent member. A member can only have started resources if the newest CIB lists it as possibly
-   * active. An unlisted member that has rebooted into a minority therefore need not be fenced
-   * again.
+   * Returns whether a leader with quorum may ignore what a partition without quorum recorded about
+   * an absent member. A member can have started resources only if the newest CIB lists it as
+   * possibly active. If an unlisted member rebooted and then joined a minority, it therefore need
+   * not be fenced again.
    */
   public static boolean isIrrelevant(
       Quorum quorum, Element cib, StatusSnapshot source, String member) {
@@ -172,7 +172,8 @@ public final class Takeover {
     if (view.isMember(copy.name())) {
       return source == executorStatusCopy || !(isQuorate(executorStatusCopy) && irrelevant);
     }
-    // A removed member may have joined a minority that did not know of its removal.
+    // The node is an executor or a removed member. A removed member can appear in the status of a
+    // minority that did not know of the removal.
     boolean removedMember = !Booleans.isTrue(copy.head().get("remote_node"));
     return source == executorStatusCopy && !(removedMember && irrelevant);
   }
@@ -259,7 +260,9 @@ public final class Takeover {
     return document;
   }
 
-  /** Returns the last known status, with entries for the nodes that are not followers. */
+  /**
+   * Returns the last known status. It has node entries only for the nodes that are not followers.
+   */
   public StatusSnapshot before() {
     return new StatusSnapshot(
         newest.term(),

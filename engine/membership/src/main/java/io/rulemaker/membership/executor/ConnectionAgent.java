@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Implements {@code ocf:pacemaker:remote}, a member's connection to an executor (L-38). No real
- * connection is opened, because all nodes share one bus. A start succeeds as soon as the executor
- * is connected to the bus, and a monitor fails as soon as the executor is disconnected.
- * Thread-safe.
+ * Implements {@code ocf:pacemaker:remote}, which represents a member's connection to an executor
+ * (L-38). No real connection is opened, because all nodes share one bus. A start succeeds as soon
+ * as the executor is connected to the bus, and a monitor fails as soon as the executor is
+ * disconnected. Thread-safe.
  */
 public final class ConnectionAgent implements Executor {
   /**

@@ -41,7 +41,7 @@ public final class ExecutorNode implements Participant {
 
   private static final String ISOLATION_TIMER = "alone";
 
-  /** The request number for this node's own requests to the leader; never used by clients. */
+  /** The ID of the requests that this node itself sends to the leader; never used by clients. */
   private static final long INTERNAL_REQUEST_ID = -1;
 
   /** How long this node waits without a quorate leader before applying no-quorum-policy, in ms. */
@@ -112,8 +112,8 @@ public final class ExecutorNode implements Participant {
   }
 
   /**
-   * Takes a new instance name, so that the leader treats this node as restarted and probes its
-   * resources again.
+   * Switches to a new instance name, so that the leader treats this node as restarted and probes
+   * its resources again.
    */
   private void beginNewInstance() {
     instance = settings.instance() + (runs++ == 0 ? "" : "~" + runs);
@@ -279,7 +279,7 @@ public final class ExecutorNode implements Participant {
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
-        // This node has promised a higher term that has no leader. Report that term so that the
+        // This node has accepted a higher term that has no leader. Report that term so that the
         // sender starts a re-election.
         out.send(sender, registration(disk.promised()));
       }

@@ -37,13 +37,13 @@ public final class FencingCoordinator {
   private final FencingHistory history;
   private final Quarantine quarantine = new Quarantine();
 
-  /** The last fenced instance of each executor. */
+  /** The service instance that was last fenced, by executor name. */
   private final Map<String, String> fenced = new HashMap<>();
 
   /** The executors that were fenced and have not registered since. */
   private final Set<String> down = new HashSet<>();
 
-  /** The last failed fencing request for each node that has not been fenced or restarted since. */
+  /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
   public FencingCoordinator(MemberContext member, List<Fencing> before) {

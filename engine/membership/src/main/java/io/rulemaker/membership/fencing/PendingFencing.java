@@ -39,7 +39,7 @@ public final class PendingFencing {
   /** The devices that previous fencers could not run and that another node must run. */
   List<String> remaining = List.of();
 
-  /** Later fencing actions that this fencing also satisfies. */
+  /** The controller's later fencing actions for the same target, which share this result. */
   final List<FenceNode> joined = new ArrayList<>();
 
   /** Returns whether this result proves that the target is running nothing. */
@@ -101,7 +101,9 @@ public final class PendingFencing {
     return events;
   }
 
-  /** Returns whether this is a client-requested fencing that also satisfies the given action. */
+  /**
+   * Returns whether a client requested this fencing and its result can also answer {@code other}.
+   */
   boolean satisfies(FenceNode other, String instance, long nowMs) {
     String kind = action.request().action();
     return client != null

@@ -10,7 +10,7 @@ import java.util.Map;
  * crashing is quarantined, because each rejoin would cancel the watchdog wait and block recovery.
  */
 final class Quarantine {
-  /** A second restart within this time indicates a crash loop. */
+  /** A second restart within this time, in ms, indicates a crash loop. */
   private static final long CRASH_LOOP_MS = 30 * 60_000L;
 
   /** When each node last cancelled a wait for its watchdog by restarting its service. */
@@ -24,7 +24,8 @@ final class Quarantine {
   boolean excludes(String node, List<PendingFencing> waits, long nowMs) {
     Long lastMs = restartedMs.get(node);
     if (lastMs != null && nowMs - lastMs < CRASH_LOOP_MS) {
-      // Check the waits of all nodes, or two crashing nodes could cancel each other's wait.
+      // Exclude the node while any watchdog fencing is pending, not only its own. Otherwise two
+      // crashing nodes could keep interrupting each other's fencing.
       return !waits.isEmpty();
     }
     return waits.stream().anyMatch(wait -> wait.target().equals(node) && wait.client != null);

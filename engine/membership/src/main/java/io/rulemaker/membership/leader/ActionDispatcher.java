@@ -28,9 +28,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Sends the controller's actions to their nodes once the start and registration barriers allow it.
- * For actions that are never sent, it generates results that the controller receives after its
- * current step.
+ * Sends the controller's actions to their nodes once the {@link StartBarrier} and the {@code
+ * RegistrationBarrier} let them pass. For actions that are never sent, it generates results that
+ * the controller receives after its current step.
  */
 final class ActionDispatcher {
   private static final String NOT_REGISTERED = "cannot register this node as active without quorum";
@@ -137,9 +137,9 @@ final class ActionDispatcher {
 
   /**
    * Rejects all deferred actions because a new decision is due. Actions for an absent executor are
-   * not rejected; the executor is reported as having left instead. A rejection would clear resource
-   * history that no probe can rebuild, so a running resource could be started a second time
-   * elsewhere.
+   * not rejected; the executor is reported as having left instead. A rejection would clear the
+   * resource's history, and the absent executor cannot be probed to rebuild it. A resource that is
+   * still running there could then be started a second time elsewhere.
    */
   void withdrawDeferred() {
     List<PerformOperation> actions = router.drainAll();

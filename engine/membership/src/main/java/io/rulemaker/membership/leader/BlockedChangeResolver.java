@@ -19,9 +19,10 @@ import java.util.function.Consumer;
  *
  * <p>With {@code two_node}, a member writes nothing until its lost peer is fenced: the peer may
  * also have quorum, and one of two diverging configurations would be lost. If the fence device is
- * misconfigured, the change that fixes it would deadlock. The failed fencing is therefore retried
- * with the devices of the proposed configuration, which exists only in memory. If that succeeds,
- * this member is the only writer and commits the change as usual; otherwise the change is rejected.
+ * misconfigured, the change that fixes the device would wait for the fencing, and the fencing for
+ * that change. The failed fencing is therefore retried with the devices of the proposed
+ * configuration, which exists only in memory. If that succeeds, this member is the only writer and
+ * commits the change as usual; otherwise the change is rejected.
  */
 final class BlockedChangeResolver {
   private final Quorum quorum;

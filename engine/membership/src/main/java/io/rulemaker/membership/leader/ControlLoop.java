@@ -225,12 +225,12 @@ public final class ControlLoop {
     }
   }
 
-  /** Updates the configuration entries that the leader itself maintains. */
+  /** Requests an update of the configuration entries that the leader itself maintains. */
   void requestHousekeeping() {
     term.whenLeaseValid(replication::requestHousekeeping);
   }
 
-  /** Records a changed watchdog promise in the status, and have-watchdog in the configuration. */
+  /** Records a changed watchdog promise in the status, and updates {@code have-watchdog}. */
   void submitPromise(Event change) {
     submit(change);
     requestHousekeeping();

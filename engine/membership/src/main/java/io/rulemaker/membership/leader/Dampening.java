@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 /**
  * Delays changes to a node attribute until no node has changed that attribute for the dampening
  * interval (L-26), and then applies them together. For example, if all nodes lose a ping target, no
- * resource moves, even though the nodes detect the failure at different times.
+ * resource moves, even though the nodes detect that loss at different times.
  *
  * <p>A client gets its reply only when its change takes effect. If this leader is lost before then,
  * the client resends the change to the next leader.

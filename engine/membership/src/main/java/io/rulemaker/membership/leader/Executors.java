@@ -30,8 +30,8 @@ import java.util.Map;
 
 /**
  * Manages the executors registered with a leader: non-voting nodes that are scheduled as remote
- * nodes (L-38). The leader communicates with them directly. Only the scheduler cares which member
- * holds an executor's connection resource.
+ * nodes (L-38). The leader communicates with them directly. The member that runs an executor's
+ * connection resource matters only to the scheduler.
  */
 public final class Executors {
   private final LocalNode self;
@@ -89,7 +89,9 @@ public final class Executors {
     return registered.has(node);
   }
 
-  /** Starts waiting for the previously online executors to register, with a timeout in ms. */
+  /**
+   * Starts the grace period, in ms, for previously online executors to register with this leader.
+   */
   void await(long forMs) {
     awaited.names().forEach(unprobed::wasUp);
     awaited.drainLost(view.executors());
@@ -165,8 +167,8 @@ public final class Executors {
   }
 
   /**
-   * Tells lost executors that have reconnected to register again. An executor that did not detect
-   * the disconnection would otherwise wait forever for actions and responses.
+   * Asks executors that were lost and have reconnected to register again. An executor that did not
+   * detect the disconnection would otherwise wait forever for actions and responses.
    */
   void notifyUnregistered() {
     term.whenLeaseValid(dispatcher::releaseStarts);
@@ -268,8 +270,9 @@ public final class Executors {
   }
 
   /**
-   * Returns whether a report is stale because its resource had a pending action from an earlier
-   * leader when the executor registered. A probe determines the resource's actual state instead.
+   * Returns whether a report is stale. That is the case if it predates the executor's registration,
+   * and an earlier leader's action on the same resource was still pending at registration. A probe
+   * determines the resource's actual state instead.
    */
   private boolean isOutdated(String node, Report report) {
     MemberMessage.RegisterExecutor first = initialRegistrations.get(node);

@@ -18,7 +18,8 @@ import java.util.List;
  * Evaluates the state reported by a joining node and determines how much of it the leader adopts.
  *
  * @param version the version of the leader's configuration
- * @param assumesNodesDown whether the leader assumes that nodes are down if no member has seen them
+ * @param assumesNodesDown whether the leader assumes that a node is down only because of {@code
+ *     startup-fencing=false}
  */
 record JoinEvaluation(
     LocalNode self,

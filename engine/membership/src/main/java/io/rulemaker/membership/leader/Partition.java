@@ -54,7 +54,7 @@ public final class Partition {
       fencings.quorumLost();
       dispatcher.handleQuorumLoss();
       if (witnessCouldRestoreQuorum()) {
-        // The election waits for the witness's vote without stopping resources.
+        // Start a re-election, which waits for the witness's vote without stopping resources.
         reelection.campaign();
       }
     }
@@ -69,7 +69,8 @@ public final class Partition {
     if (term.resumeIfConfirmed()) {
       loop.catchUp();
     }
-    // If both members were restored from backups, the witness accepts only a CIB from a later term.
+    // If both members were restored from backups, the witness requires a newer CIB than theirs. A
+    // re-election rewrites the CIB in a later term, which the witness accepts.
     boolean rolledBack =
         quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.number());
     if (rolledBack || witness.hasVotedInHigherTerm(term.number())) {

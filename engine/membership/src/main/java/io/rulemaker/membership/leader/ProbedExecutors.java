@@ -32,7 +32,7 @@ final class ProbedExecutors {
   private final RegisteredExecutors registered;
   private final StatusPublisher publisher;
 
-  /** The instances that have been notified, by node. */
+  /** The service instance that was last notified, by executor name. */
   private final Map<String, String> notified = new HashMap<>();
 
   private boolean complete;

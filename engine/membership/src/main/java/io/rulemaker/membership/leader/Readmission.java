@@ -21,7 +21,7 @@ record Readmission(
     CommittedCib committed,
     Replication replication,
     Partition partition) {
-  /** Processes the state that a follower reports in its heartbeat response. */
+  /** Records whether a follower is recovering, and readmits it once that is safe. */
   void handleResponse(String node, MemberMessage.HeartbeatResponse response) {
     if (!response.instance().equals(term.followers().instance(node))) {
       return;

@@ -57,7 +57,7 @@ public final class Followers {
     return all.containsKey(node);
   }
 
-  /** Returns the follower instance on a node, or null if the node is not a follower. */
+  /** Returns the service instance of a follower, or null if the node is not a follower. */
   public String instance(String node) {
     Follower follower = all.get(node);
     return follower == null ? null : follower.instance;
@@ -75,7 +75,7 @@ public final class Followers {
     all.get(node).introduced = true;
   }
 
-  /** Returns whether the controller has been informed of the follower instance on a node. */
+  /** Returns whether the controller has been informed of a follower's current service instance. */
   public boolean isIntroduced(String node) {
     Follower follower = all.get(node);
     return follower != null && follower.introduced;

@@ -109,8 +109,8 @@ public final class Heartbeats {
   }
 
   /**
-   * Returns the followers that have been silent for 1.5 lease periods. Returns none if the leader
-   * was itself paused for a lease period. Also returns none just after the lease period has
+   * Returns the followers that have been silent for 1.5 lease periods. The list is empty if the
+   * leader was itself paused for a lease period. It is also empty just after the lease period has
    * changed, because the previous heartbeat interval may have been longer.
    */
   public List<String> unresponsiveFollowers() {

@@ -63,7 +63,7 @@ public final class Term {
     return guard;
   }
 
-  /** Returns the last known instance on a node, or null if none is known. */
+  /** Returns the last known service instance on a node, or null if none is known. */
   public String instance(String node) {
     String following = followers.instance(node);
     return following != null ? following : view.instanceOf(node);
@@ -129,9 +129,7 @@ public final class Term {
     }
   }
 
-  /**
-   * Defers work and sends a heartbeat unless a quorum has responded within the last lease period.
-   */
+  /** If no quorum has responded within the last lease period, defers work and sends a heartbeat. */
   public void checkLease() {
     if (quorate && !ended) {
       suspendUnlessConfirmed(witness.address() != null ? self.leaseMs() : self.leaseMs() / 2);

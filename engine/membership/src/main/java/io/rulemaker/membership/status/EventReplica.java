@@ -19,9 +19,9 @@ public final class EventReplica {
   private final Map<Long, Element> entries = new TreeMap<>();
 
   /**
-   * Returns the history that a new leader continues: the history most recently appended to by a
-   * leader with quorum. Histories are not merged, because an isolated minority records the loss of
-   * healthy nodes.
+   * Returns the history that a new leader continues: the copy with the newest entry that was
+   * recorded with quorum. Copies are not merged, because an isolated minority wrongly records
+   * healthy nodes as lost.
    */
   public static List<Element> mostAuthoritative(List<StatusSnapshot> copies) {
     return copies.stream()

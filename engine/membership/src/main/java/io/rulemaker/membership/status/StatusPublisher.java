@@ -45,8 +45,8 @@ public final class StatusPublisher {
   }
 
   /**
-   * Records that a report was processed. The sender discards the report once the acknowledgement is
-   * replicated.
+   * Records that a report was processed. The reporting node discards the report once it receives
+   * the acknowledgement.
    */
   public void acknowledge(ReportAck report) {
     if (report.number() > lastProcessedReport(report.node(), report.instance())) {
@@ -197,9 +197,8 @@ public final class StatusPublisher {
   }
 
   /**
-   * Returns whether a node has just been confirmed to be up or down. Merely being unreachable is
-   * not a confirmation: when a new leader compares copies, an older confirmed state takes
-   * precedence.
+   * Returns whether a node has just been confirmed to be up or down. Becoming unreachable confirms
+   * nothing, so it must not make this copy look more reliable to a new leader that compares copies.
    */
   private static boolean becameConfirmed(Element before, Element now) {
     boolean member = "member".equals(now.get("join")) && !"member".equals(before.get("join"));

@@ -214,7 +214,8 @@ public final class StatusReplica {
     CibVersion stored = CibVersion.of(cib);
     root.forEachAttribute(cib::set);
     if (!stored.configuration().equals(CibVersion.of(cib).configuration())) {
-      // Keep the stored version, or an old configuration could appear to be the newest.
+      // The status belongs to another configuration version. Keep the CIB's own version, or an old
+      // configuration could appear to be the newest.
       stored.writeTo(cib);
     }
     return CibVersion.of(cib);

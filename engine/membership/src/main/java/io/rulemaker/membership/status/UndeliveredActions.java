@@ -18,9 +18,9 @@ import java.util.function.Predicate;
  * its executor will never run, because the executor has accepted the new leader. The history of the
  * affected resource is dropped, so that the resource is probed.
  *
- * <p>An instance with a pending demote counts as promoted, whether or not the action was delivered.
- * The pending entry has replaced the record of the promotion, so an older monitor result could
- * otherwise show the instance as unpromoted and allow a second promotion.
+ * <p>A clone instance with a pending demote counts as promoted, whether or not the action was
+ * delivered. The pending entry has replaced the record of the promotion, so an older monitor result
+ * could otherwise show the instance as unpromoted and allow a second promotion.
  */
 public final class UndeliveredActions {
   private UndeliveredActions() {}

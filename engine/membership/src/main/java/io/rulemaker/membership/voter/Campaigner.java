@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Starts and abandons elections. This class never concludes an election or calls back into the
- * leader, so a leader can safely use it in the middle of a step.
+ * leader, so the leader's components can safely call it in the middle of a step.
  */
 final class Campaigner implements Reelection {
   /** How long an isolated member waits before it applies no-quorum-policy, in lease periods. */

@@ -61,7 +61,8 @@ record DisasterRecovery(
             new MemberMessage.Readmit(term, announcement.instance(), ConfigurationVersion.OLDEST));
       }
     }
-    // The operator has confirmed that the absent members are down.
+    // Do not wait for the absent members: by requesting recovery, the operator has confirmed that
+    // they are down.
     quorum.counter().recordAllMembersSeen();
     campaigner.seekLeader();
     return new Reply.Done("Recovered from the configuration of " + self.name());

@@ -104,7 +104,8 @@ record ElectionHandler(
     candidacy.reset();
     List<String> asked = view.members();
     quorum.adopt(won.newestDocument());
-    // The newest member list may add members whose votes were not requested, or remove voters.
+    // Repeat the election if the adopted member list adds a connected member whose vote was not
+    // requested, or removes a member that voted.
     boolean valid =
         asked.containsAll(view.members()) && view.members().containsAll(won.votes().keySet());
     if (!valid || quorum.wasSelfRemoved()) {

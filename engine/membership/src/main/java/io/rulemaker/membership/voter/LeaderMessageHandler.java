@@ -102,7 +102,7 @@ final class LeaderMessageHandler {
     witness.poll();
     lagMonitor.compare(leader, heartbeat);
     if (departing) {
-      // The request is repeated until the leader dismisses this node.
+      // Repeat the leave request until the leader acknowledges it.
       sendLeaveRequest(leader, heartbeat.term());
     }
     localReports
@@ -116,7 +116,8 @@ final class LeaderMessageHandler {
    * Handles an action, replication or other message from the leader.
    *
    * @param following the state of this member; null if it is not a follower
-   * @return whether the leader has dismissed this node, so that it may exit
+   * @return whether the leader has acknowledged this node's leave request, so that the node may
+   *     exit
    */
   boolean handle(Follower following, String sender, Message message) {
     if (following == null || !sender.equals(following.leader())) {

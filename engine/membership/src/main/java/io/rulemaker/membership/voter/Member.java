@@ -93,7 +93,8 @@ public final class Member implements Participant {
     if (document != null && document.cib() != null) {
       return document;
     }
-    // An empty disk may be new or wiped. Only the other members can tell, so start in recovery.
+    // The disk may be empty because the node is new or because its data was lost. Only the other
+    // members know which, so start as a recovering member without a vote.
     return new MemberDocument(document == null ? 0 : document.promised(), 0, emptyCib(), true);
   }
 

@@ -47,7 +47,7 @@ record MessageHandler(
       handleHello(sender, hello);
     } else if (message instanceof MemberMessage.VoteRequest request) {
       view.observeTerm(request.term());
-      // A candidate that is not in the view yet repeats its request once it is connected.
+      // Ignore a candidate that is not in the view yet; it repeats the request once connected.
       if (view.members().contains(sender)) {
         role.handleVoteRequest(sender, request);
       }

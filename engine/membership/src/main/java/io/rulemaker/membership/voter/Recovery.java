@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps a member out of elections while its disk may lack promises or committed changes, because
- * the disk was empty or restored from a backup. Otherwise this member and an outdated member could
- * form a quorum that erases acknowledged changes.
+ * Keeps a member out of elections while its disk may lack earlier votes or committed changes,
+ * because the disk was empty or restored from a backup. Otherwise this member and an outdated
+ * member could form a quorum that erases acknowledged changes.
  *
  * <p>A recovering member follows a leader and runs resources, but it does not campaign and its vote
  * is not counted. It regains its vote when a leader readmits it, when the cluster turns out to be

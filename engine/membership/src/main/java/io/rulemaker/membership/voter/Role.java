@@ -67,8 +67,8 @@ final class Role {
   }
 
   /**
-   * Checks that the leader's lease is still valid. Runs at the start of each step, on leaders and
-   * followers alike.
+   * Checks the lease at the start of each step. If the lease has expired, a follower abandons its
+   * leader, and a leader defers its work.
    */
   void beginStep() {
     if (state.follower() != null && self.nowMs() > state.follower().untilMs()) {

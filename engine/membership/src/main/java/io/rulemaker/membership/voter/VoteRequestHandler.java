@@ -91,9 +91,9 @@ final class VoteRequestHandler {
   }
 
   /**
-   * Returns the follower state that makes this member reject other candidates, or null if it has no
-   * leader. The state stays valid during the leader's re-election, so that a flapping member cannot
-   * take over.
+   * Returns the state in which this member follows its current leader, or null if it has no leader.
+   * A leader that is being re-elected still counts, so that a flapping member cannot take over
+   * during the re-election.
    */
   private Follower supportedLeader() {
     if (state.current() instanceof Voted voted && voted.incumbent() != null) {

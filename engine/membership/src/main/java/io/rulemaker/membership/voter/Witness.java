@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * member, the witness rejects terms lower than the highest one in which it has voted. It also
  * rejects members whose configuration is older than the last configuration committed with its vote.
  * It stores only the version of that configuration. Performs no I/O: the caller supplies the time
- * and persists the ballot.
+ * and persists the {@link WitnessState}.
  */
 public final class Witness {
   private WitnessState ballot;
@@ -42,14 +42,14 @@ public final class Witness {
       Require.present(kept, "kept");
     }
 
-    /** Returns the ballot of a witness that has never voted. */
+    /** Returns the state of a witness that has never voted. */
     public static WitnessState blank(String witness) {
       return new WitnessState(witness, 0, null, 0, ConfigurationVersion.OLDEST);
     }
   }
 
   /**
-   * Creates a witness from its persisted ballot. The holder may still rely on the vote, so no other
+   * Creates a witness from its persisted state. The holder may still rely on the vote, so no other
    * member gets the vote until a full lease period has passed.
    *
    * @param nowMs monotonic time in ms, from the same clock as in {@link #response}
@@ -62,7 +62,7 @@ public final class Witness {
   /**
    * Responds to a member's vote request.
    *
-   * @param disk persists a ballot; if it throws, the exception propagates and the vote is not
+   * @param disk persists the state; if it throws, the exception propagates and the vote is not
    *     granted
    */
   public WitnessVoteResponse response(

@@ -18,8 +18,9 @@ import io.rulemaker.membership.status.StatusPublisher;
 import java.util.function.Consumer;
 
 /**
- * A leader's term, its controller, and what it knows about the nodes. Like {@link MemberContext},
- * this is a parameter object for constructors; only {@code Leadership} keeps a reference to it.
+ * The components that a leader's classes share: the term, the controller and the node state. Like
+ * {@link MemberContext}, this is a parameter object for constructors; only {@code Leadership} keeps
+ * a reference to it.
  */
 public record LeaderContext(
     MemberContext member,

@@ -96,7 +96,7 @@ public final class LeaderController {
     return controller.cib();
   }
 
-  /** Returns whether the controller has the status of every follower. */
+  /** Returns whether {@link #startPublishing} has been called, so that the status is complete. */
   public boolean hasStarted() {
     return started;
   }
@@ -174,8 +174,8 @@ public final class LeaderController {
   }
 
   /**
-   * Returns whether a decision may be executed. If it only served to find a failing policy file,
-   * requests the next one instead.
+   * Returns whether a decision may be executed. A decision that omitted policy files in order to
+   * find a failing file may not; in that case, this method requests the next attempt.
    */
   public boolean acceptDecision(TransitionPlan decision) {
     boolean complete = policies.succeeded(decision.policies());
@@ -186,9 +186,9 @@ public final class LeaderController {
   }
 
   /**
-   * Handles a failed decision. If the decision used user policies, it is retried immediately with
-   * fewer files. If there are none, it is repeated once. After that, the controller retries after a
-   * delay.
+   * Handles a failed decision. A decision that used custom policies is retried immediately with
+   * fewer files. A decision without custom policies is retried immediately once. After further
+   * failures, the controller retries with a delay.
    *
    * @return whether the decision is retried immediately
    */

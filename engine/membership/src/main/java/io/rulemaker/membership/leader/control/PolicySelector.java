@@ -21,10 +21,11 @@ import java.util.function.Consumer;
  * Selects the policy files for a leader's decisions, and disables each file that fails until an
  * operator changes or enables it.
  *
- * <p>A crash or a timeout names no file. The selector then repeats the decision with no file, one
- * file, two files and so on, and disables the file with which the failure recurs. Only a decision
- * with all enabled files is executed. Successful attempts are fast, so this search costs one more
- * timeout at most, and a failure that does not recur disables nothing.
+ * <p>After a crash or a timeout, the file at fault is unknown. The selector then repeats the
+ * decision without any file, adds one file per attempt, and disables the file whose addition makes
+ * the failure recur. If the failure does not recur, nothing is disabled. Only a decision with all
+ * enabled files is executed. Successful attempts are fast, so the search takes at most one more
+ * timeout.
  *
  * <p>A file that cannot be used because the compiler is unavailable is disabled only until the
  * compiler works again.
@@ -85,7 +86,7 @@ public final class PolicySelector {
     select(all);
   }
 
-  /** Disables a local file that cannot be read, or the known files in such a directory. */
+  /** Disables an unreadable local file, or the known files in an unreadable directory. */
   private void disableUnder(String path, String reason, Set<String> existing) {
     Set<String> files = new TreeSet<>(known.report().bans().keySet());
     files.removeIf(file -> !file.startsWith(path + "/"));
@@ -170,8 +171,8 @@ public final class PolicySelector {
   }
 
   /**
-   * Lets the next decision use a disabled file again. Its last bans stay in effect if it fails
-   * again. Returns false if the file is not disabled.
+   * Lets the next decision use a disabled file again. If the file fails again, the location bans
+   * that it last produced stay in effect. Returns false if the file is not disabled.
    */
   public boolean enable(String file) {
     uncompiled.removeIf(source -> source.file().equals(file));

@@ -20,8 +20,8 @@ import java.util.List;
 
 /**
  * Buffers the latest controller steps for clients that are making a recording. Nothing is buffered
- * if no client has polled recently. The start of a leadership is always buffered for a while,
- * because a client that was recording the previous leader needs time to reconnect.
+ * if no client has polled recently. The first {@link #RETENTION_MS} of a leadership are always
+ * buffered, because a client that was recording the previous leader needs time to reconnect.
  */
 public final class StreamRecorder {
   /** How long a line is retained, and how long recording continues after the last poll, in ms. */
@@ -88,7 +88,10 @@ public final class StreamRecorder {
     decisions.clear();
   }
 
-  /** Records a failed decision. Its step cannot be replayed, so a new segment must begin. */
+  /**
+   * Records a failed decision. Its step cannot be replayed, so the recording must restart from a
+   * new checkpoint.
+   */
   void undecided() {
     pendingCheckpoint = null;
     segmentRequested = true;
@@ -172,7 +175,7 @@ public final class StreamRecorder {
     return number > last - lines.size() && number > 0;
   }
 
-  /** Starts a new segment now if the controller is idle, otherwise at the next decision. */
+  /** Records a new checkpoint now if the controller is idle, otherwise at the next decision. */
   private void requestNewSegment() {
     if (controller.idle()) {
       addSegmentStart(checkpoint());

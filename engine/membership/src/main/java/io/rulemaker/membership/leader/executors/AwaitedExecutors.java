@@ -9,8 +9,8 @@ import java.util.TreeSet;
 
 /**
  * The executors that were online under earlier leaders and have not registered with this leader
- * yet. They may become visible slightly later than the members, so they are fenced only if they do
- * not appear within a grace period, or appear and then disappear.
+ * yet. An executor may connect slightly later than the members, so it counts as lost only if it
+ * does not connect within a grace period, or connects and then disconnects.
  */
 public final class AwaitedExecutors {
   /** The timer that ends the grace period. */

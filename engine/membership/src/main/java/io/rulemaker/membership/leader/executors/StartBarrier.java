@@ -73,8 +73,8 @@ public final class StartBarrier {
   }
 
   /**
-   * Returns whether an action could make a resource multiple active. Connection resources are
-   * exempt.
+   * Returns whether an action could make a resource active on a second node. Connection resources
+   * are exempt.
    */
   private static boolean isActivating(PerformOperation action) {
     return action.request().type().isActivating()

@@ -52,7 +52,7 @@ public final class UnprobedExecutors {
     return untilMs.containsKey(node);
   }
 
-  /** Returns whether an executor has not been probed since it joined. */
+  /** Returns whether the status has no operation history for an executor. */
   public boolean isUnknown(String node) {
     return states()
         .filter(state -> node.equals(state.get("uname")))

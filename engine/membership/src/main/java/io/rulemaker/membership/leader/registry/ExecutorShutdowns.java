@@ -94,9 +94,7 @@ public final class ExecutorShutdowns {
     return List.copyOf(deferredShutdowns);
   }
 
-  /**
-   * Returns whether an executor's deferred shutdown can begin now, and if so stops deferring it.
-   */
+  /** Stops deferring an executor's shutdown if it can begin now. Returns true if it can. */
   public boolean resumeIfReady(String node) {
     boolean ready = isReady(node);
     if (ready) {

@@ -33,8 +33,7 @@ public final class NodeRegistry {
   private final Set<String> executorsDown = new HashSet<>();
 
   /**
-   * The nodes that were lost before this term. Cleared once the controller has been informed of
-   * them.
+   * The nodes that were lost before this term; empty once the controller has been informed of them.
    */
   private List<String> previouslyLostNodes;
 
@@ -115,7 +114,7 @@ public final class NodeRegistry {
     return view.isMember(name) || registered.has(name) || committed.activeNodes().contains(name);
   }
 
-  /** Discards the deferred actions and the leave request of an instance that has exited. */
+  /** Discards the deferred actions and the leave request of a node that has exited or restarted. */
   public void forget(String node) {
     barrier.forget(node);
     leaveRequests.forget(node);

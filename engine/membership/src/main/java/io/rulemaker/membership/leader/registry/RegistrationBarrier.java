@@ -24,6 +24,7 @@ public final class RegistrationBarrier {
   private final RegisteredExecutors registered;
   private final Map<String, List<PerformOperation>> deferred = new LinkedHashMap<>();
 
+  /** What happens to an action for a node that the CIB does not list. */
   public enum Verdict {
     DISPATCH,
     DEFERRED,

@@ -108,8 +108,8 @@ public final class WatchdogPromises {
   }
 
   /**
-   * Releases the members from their self-fencing promises once no leader can rely on those
-   * promises.
+   * Releases the members from their promises once this leader has committed a CIB and watchdog
+   * fencing is disabled.
    */
   public void releaseIfUnused() {
     boolean released =

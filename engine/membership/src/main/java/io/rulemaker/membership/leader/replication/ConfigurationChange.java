@@ -48,7 +48,9 @@ final class ConfigurationChange {
   /** The ticket change committed together with this change; null if none. */
   Event.TicketChanged ticket;
 
-  /** The partially replicated version that this change supersedes; null if there is none. */
+  /**
+   * The version of a partially replicated CIB that this change supersedes; null if there is none.
+   */
   CibVersion insteadOf;
 
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */

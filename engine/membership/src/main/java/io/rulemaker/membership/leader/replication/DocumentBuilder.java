@@ -81,8 +81,8 @@ record DocumentBuilder(
   }
 
   /**
-   * Returns the first timeout error that a change introduces. Existing errors are ignored so that
-   * they do not block other fixes.
+   * Returns the first timeout error that a change introduces. Errors that already exist are
+   * ignored, so that they do not block unrelated changes.
    */
   private Optional<String> newTimeoutError(Element cib, Element active) {
     long minMs = self.settings().minLeaseMs();

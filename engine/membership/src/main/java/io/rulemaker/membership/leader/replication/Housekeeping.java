@@ -25,7 +25,8 @@ public final class Housekeeping {
   private static final String VERSION = "rulemaker-1.0";
 
   /**
-   * The interval at which a member checks that an executor is connected. The check is very cheap.
+   * The monitor interval of an executor's connection resource. It can be short because the monitor
+   * runs no agent.
    */
   private static final String CONNECTION_MONITOR_INTERVAL = "1s";
 
@@ -55,7 +56,8 @@ public final class Housekeeping {
     complete(configuration, members, armed, self.settings().cluster());
     FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
     if (!own.equals(FailureTimeout.DEFAULT)) {
-      // Store the local timeout in the configuration, so that it does not change with the leader.
+      // Store this node's failure timeout in the configuration, so that the value stays the same
+      // after a leader change.
       property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
     }
     registered.names().forEach(executor -> addExecutor(configuration, executor));

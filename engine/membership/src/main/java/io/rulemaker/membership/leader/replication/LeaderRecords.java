@@ -73,8 +73,9 @@ final class LeaderRecords {
   }
 
   /**
-   * Returns false if a node has withdrawn or weakened its watchdog promise and that change is not
-   * persisted yet. Until then, the node must not start resources.
+   * Returns whether a node still honors the watchdog promise in the committed CIB. A node that has
+   * withdrawn its promise or lengthened its timeout must not start resources until that change is
+   * committed.
    */
   boolean keepsStoredPromise(String node) {
     WatchdogPromise stored = WatchdogPromise.readAll(committed.cib()).get(node);

@@ -199,9 +199,9 @@ public final class Replication {
   /**
    * Returns whether every future leader will see a node listed as possibly active. The committed
    * CIB and any change in progress must both list the node. The CIB must also have been committed
-   * in this term, because another leader may have partially replicated a newer CIB without the
-   * node. {@code two_node} clusters are exempt from the term requirement, because a member receives
-   * every committed CIB before it can have quorum alone.
+   * in this term, because an earlier leader may have partially replicated a newer CIB that omits
+   * the node. {@code two_node} clusters are exempt from the term requirement, because a member
+   * receives every committed CIB before it can have quorum alone.
    */
   public boolean isRegistered(String node) {
     boolean own = committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum();

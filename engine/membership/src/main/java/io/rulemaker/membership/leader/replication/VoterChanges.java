@@ -87,7 +87,8 @@ public final class VoterChanges {
       Set<String> witnesses = witnesses(voters);
       boolean twoNode = quorum.members().twoNode() && wanted.size() == 2;
       if (twoNode && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
-        // Keep the voters: under two-node quorum, no watchdog would reset an isolated member.
+        // Keep the current voters. Shrinking to two would enable two-node quorum, under which an
+        // isolated member keeps its quorum and is never reset by its watchdog.
         return null;
       }
       wanted.addAll(witnesses);
@@ -96,7 +97,7 @@ public final class VoterChanges {
       return null;
     }
     Voters changed = voters.beginChangeTo(wanted);
-    // A change that the connected members cannot commit would block all other changes.
+    // Skip a change that the connected members cannot commit, because it would block all others.
     return quorum.counter().enough(term.votesOf(present), changed) ? changed : null;
   }
 

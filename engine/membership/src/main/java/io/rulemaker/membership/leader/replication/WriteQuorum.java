@@ -39,8 +39,8 @@ record WriteQuorum(
   }
 
   /**
-   * Returns whether a CIB persisted by these members cannot be lost, because every future quorum
-   * includes one of them. With {@code two_node}, all followers must have persisted it.
+   * Returns whether enough members have persisted a CIB that every future quorum includes one of
+   * them. With {@code two_node}, all followers must have persisted it.
    */
   boolean isStored(Element cib, Set<String> storedBy) {
     boolean byAll = storedBy.containsAll(term.followers().names());
