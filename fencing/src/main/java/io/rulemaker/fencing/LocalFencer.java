@@ -44,7 +44,7 @@ public final class LocalFencer {
     Consumer<FencingResult> report =
         result -> results.accept(new FencingFinished(action.key(), action.request(), result));
     if (action.term() < highestTerm) {
-      String reason = "rejected: the leader of term " + highestTerm + " has replaced the sender";
+      String reason = "the request is from a leader that was superseded in term " + highestTerm;
       report.accept(new FencingResult(FencingResult.Outcome.FAILED, reason, null));
       return;
     }

@@ -119,7 +119,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void onlyTargetNodeRunsActionThatRequiresLocalExecution() {
+  void actionMarkedOnTargetRunsOnlyOnTargetNode() {
     String self = "primitive self stonith:fence_self params label=self\n";
     assertEquals(List.of("self"), fence("n1", self, request("off")).remaining());
     assertEquals(List.of(), host.calls);
@@ -127,7 +127,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void levelRefersToClonedDeviceByPrimitiveId() {
+  void fencingLevelMayNameClonedDeviceByPrimitiveId() {
     assertCalls("reboot", POWER + "clone all power\nfencing_topology n2: power", "power reboot n2");
   }
 

@@ -155,7 +155,7 @@ class FencingTest {
   }
 
   @Test
-  void queriesPowerStatusAndTargetList() {
+  void readsPowerStateAndTargetListFromAgent() {
     FenceDevice listing = FenceDevice.of("power", "fence_test", Map.of("dir", power.toString()));
     assertEquals(DeviceActions.Power.ON, status("n1"));
     fence("n1", "off", device());
@@ -181,7 +181,7 @@ class FencingTest {
   }
 
   @Test
-  void startsMonitorsAndStopsDeviceAsResource() {
+  void deviceResourceIsRunningOnlyBetweenStartAndStop() {
     DeviceExecutor executor = new DeviceExecutor(agents, actions);
     assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
     assertEquals(0, operation(executor, "fence_test", "start").exitCode());
@@ -310,7 +310,7 @@ class FencingTest {
   }
 
   @Test
-  void multiDeviceLevelSwitchesAllOffBeforeOnAndFailsIfAnyDeviceFails() throws IOException {
+  void multiDeviceLevelRequiresEveryDeviceToSwitchOff() throws IOException {
     String devices = powerResource("left", "") + powerResource("right", "");
     FencingResult result =
         fence(
@@ -330,7 +330,7 @@ class FencingTest {
   }
 
   @Test
-  void selectsLevelsByNameThenPatternThenAttribute() {
+  void prefersLevelsThatMatchByNameOverPatternOverAttribute() {
     FencingConfiguration configuration =
         configured(
             "",

@@ -384,7 +384,7 @@ public final class Controller {
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
-    step.add(new Note("skipped actions with a dependency cycle: " + names));
+    step.add(new Note("skipped actions that a dependency cycle prevents from running: " + names));
   }
 
   TransitionKey key(int action, int targetRc) {

@@ -116,7 +116,7 @@ final class EventHandler {
   /** Records a shutdown request. Ignores requests from lost nodes, which must still be fenced. */
   private void shutDown(String node, Step step) {
     if (!cib.isMember(node)) {
-      step.add(new Note(node + " cannot leave because it is not a member"));
+      step.add(new Note("ignored shutdown request: " + node + " is not an online member"));
       return;
     }
     cib.setAttribute(node, "shutdown", Long.toString(step.nowSeconds()));

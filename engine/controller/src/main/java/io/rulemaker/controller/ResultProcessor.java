@@ -227,7 +227,7 @@ final class ResultProcessor {
     if (deviceFound && attempts < controller.settings().maxFencingAttempts()) {
       controller.requestDecision(text);
     } else {
-      step.add(new Effect.Note(text + "; the cluster waits for the next event"));
+      step.add(new Effect.Note(text + "; it is not retried until the next decision"));
       failedFencings.remove(action.node());
     }
   }

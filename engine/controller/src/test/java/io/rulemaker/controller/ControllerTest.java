@@ -51,7 +51,7 @@ class ControllerTest extends ControllerSteps {
    * stores such a parameter separately.
    */
   @Test
-  void passesParameterWithLeadingDigitWithoutRepeatedRestarts() {
+  void parameterNameWithLeadingDigitDoesNotCauseRepeatedRestarts() {
     cluster(false);
     run();
     Element configuration = controller.cib().child("configuration").copy();
@@ -93,7 +93,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void failedStartSetsInfiniteFailCountAndFailsOver() {
+  void failedStartMovesResourceToOtherNode() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -257,7 +257,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void configurationChangeIncrementsEpochAndAbortsTransition() {
+  void configurationChangeAbortsTransitionOnceInFlightActionsFinish() {
     cluster(false);
     CibVersion before = CibVersion.of(controller.cib());
     Element configuration = controller.cib().child("configuration").copy();
@@ -271,7 +271,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void leavingNodeHandsOverItsResources() {
+  void permitsNodeToLeaveAfterShutdownRequest() {
     cluster(false);
     run();
     String node = nodesWithMonitor().get(0);

@@ -101,7 +101,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void waitsForPendingStartAndStopsResourceBeforeLeaving() {
+  void leavesOnlyAfterStoppingResourceWhoseStartWasPending() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
     PerformOperation start = x.dispatch("start", "db");
     x.isolate();

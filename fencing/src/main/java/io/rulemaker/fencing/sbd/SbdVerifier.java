@@ -90,7 +90,7 @@ public final class SbdVerifier {
         .map(
             disk ->
                 ("msgwait (%d s) on %s must be at least twice the watchdog timeout (%d s); stop sbd"
-                        + " on all nodes and run 'sbd create' again with -1 and -4")
+                        + " on all nodes and run 'sbd create' again with -1 WATCHDOG -4 MSGWAIT")
                     .formatted(disk.msgwaitSeconds(), disk.path(), disk.watchdogSeconds()));
   }
 }

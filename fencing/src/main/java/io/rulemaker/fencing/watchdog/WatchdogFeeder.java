@@ -119,7 +119,8 @@ public final class WatchdogFeeder {
               + " It cannot fence this node; use another driver, such as softdog");
     } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
       warn(
-          "Watchdog %s has a timeout of %d ms, not the requested %d ms; failover waits accordingly"
+          ("Watchdog %s has a timeout of %d ms, not the requested %d ms; watchdog fencing waits"
+                  + " for the actual timeout")
               .formatted(device, confirmedTimeoutMs, requestedMs));
     }
   }
@@ -182,7 +183,7 @@ public final class WatchdogFeeder {
         release();
       }
     } catch (IOException e) {
-      warn("Cannot close watchdog " + device + ": " + e.getMessage());
+      warn("Cannot close watchdog " + device + ", so it may reset the machine: " + e.getMessage());
     }
   }
 

@@ -83,7 +83,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void feedsWithoutLeaderOnlyDuringGracePeriodOrWhileIdle() throws IOException {
+  void nodeWithoutLeaderFeedsOnlyDuringGracePeriodOrIfNoResourcesRun() throws IOException {
     WatchdogFeeder feeder = joined();
 
     nowMs = 3_000;

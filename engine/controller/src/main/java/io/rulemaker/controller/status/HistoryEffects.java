@@ -63,7 +63,7 @@ public final class HistoryEffects {
     }
     OperationRecord.Agent agent = operation.agent();
     errors.accept(
-        "Cannot record %s: the resource's agent '%s:%s' is not a valid agent"
+        "Cannot record %s in the operation history: agent '%s:%s' is invalid"
             .formatted(action.key(), agent.agentClass(), agent.type()));
     return false;
   }

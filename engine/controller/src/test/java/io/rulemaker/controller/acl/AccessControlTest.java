@@ -96,7 +96,7 @@ class AccessControlTest {
   }
 
   @Test
-  void showsOnlyIdOfHiddenAncestorOfVisibleElement() {
+  void showsReadableElementsBelowHiddenAncestors() {
     Element seen = of("bob").readable(read(CIB)).orElseThrow();
     assertEquals("7", seen.get("epoch"), "the version is needed for changes");
     Element resources = seen.child("configuration").child("resources");
@@ -106,7 +106,7 @@ class AccessControlTest {
   }
 
   @Test
-  void appliesGroupPermissionsToMembers() {
+  void appliesGroupPermissionsToUsersInThatGroup() {
     AccessControl ops = of("zoe", "ops");
     assertTrue(ids(ops.readable(read(CIB)).orElseThrow()).contains("o2"));
     assertEquals(Optional.empty(), refused(ops, cib -> cib.replace("'Started'", "'Stopped'")));

@@ -53,7 +53,7 @@ class EventHistoryTest {
   }
 
   @Test
-  void movesTheHistoryBackWithTheClock() {
+  void shiftsEarlierEntriesWhenClockIsSetBack() {
     add(Type.START, "db", 9 * DAY_MS);
     add(Type.START, "db", 9 * DAY_MS + 60_000);
     add(Type.START, "db", DAY_MS);

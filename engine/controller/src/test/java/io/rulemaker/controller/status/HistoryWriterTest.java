@@ -30,7 +30,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void incrementsCallIdAndReplacesEntryWithSameId() {
+  void laterOperationReplacesEntryWithSameId() {
     writer.record(state, "db", operation(DUMMY, "start", 0, 0));
     writer.record(state, "db", operation(DUMMY, "monitor", 10_000, 0));
     writer.record(state, "db", operation(DUMMY, "stop", 0, 0));
@@ -57,7 +57,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void writesToFirstHistoryAndResetsCallIdIfHistoriesAreDuplicated() {
+  void writesToFirstOfTwoHistoriesWithSameResourceId() {
     Element resources = state.getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (int i = 0; i < 2; i++) {
       resources
@@ -80,7 +80,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void findsUnnamedNodeStateByIdAndSetsName() {
+  void reusesUnnamedNodeStateWithMatchingId() {
     Element unnamed = cib.child("status").add(new Element("node_state").set("id", "2"));
     assertEquals(unnamed, new StatusDocument(cib).nodeState("n2", "2"));
     assertEquals("n2", unnamed.get("uname"));

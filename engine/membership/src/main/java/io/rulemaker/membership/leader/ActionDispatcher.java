@@ -33,7 +33,8 @@ import java.util.function.Consumer;
  * the controller receives after its current step.
  */
 final class ActionDispatcher {
-  private static final String NOT_REGISTERED = "cannot register this node as active without quorum";
+  private static final String NOT_REGISTERED =
+      "the action was not dispatched: without quorum, its node cannot be recorded as active";
 
   private final LocalNode self;
   private final Outbox out;

@@ -90,8 +90,8 @@ final class BlockedChangeResolver {
           result -> {
             retrying = false;
             if (!result.succeeded()) {
-              String reason = "Fencing failed with the changed devices, too: " + result.reason();
-              reject.accept(reason + ". Correct the change");
+              String reason = "Fencing also failed with the changed devices: " + result.reason();
+              reject.accept(reason + ". Correct the device settings");
             }
           });
       loop.submit(List.of());

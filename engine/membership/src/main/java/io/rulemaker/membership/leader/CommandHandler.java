@@ -163,7 +163,7 @@ public final class CommandHandler {
     if (event instanceof Event.ShutdownRequested request) {
       // Reply first: a node without resources might otherwise exit before the reply reaches it.
       client.accept(
-          new Reply.Done(request.node() + " shuts down after its resources have stopped"));
+          new Reply.Done(request.node() + " will shut down after its resources have stopped"));
       if (registered.has(request.node())) {
         loop.requestExecutorShutdown(request.node());
       } else {

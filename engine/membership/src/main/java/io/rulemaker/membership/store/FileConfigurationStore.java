@@ -65,7 +65,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
                 document.cib(),
                 document.recovering() || rolledBack));
       } catch (DocumentFile.CorruptFileException | IOException e) {
-        warnings.accept("version '" + path(version) + "' is corrupt: " + e.getMessage());
+        warnings.accept("configuration file '" + path(version) + "' is corrupt: " + e.getMessage());
       }
     }
     String problem =

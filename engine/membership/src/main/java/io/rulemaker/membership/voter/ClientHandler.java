@@ -77,7 +77,7 @@ final class ClientHandler {
     if (disk.isRecovering() && state.current().votedFor() == null) {
       // A recovering member cannot elect itself to stop its resources, and a leader may never
       // appear, so exit now.
-      requests.reply(request, new Reply.Done(self.name() + " exits"));
+      requests.reply(request, new Reply.Done(self.name() + " is shutting down immediately"));
       boolean neverConfigured = disk.durable().writtenIn() == 0;
       stepDown.stop(
           neverConfigured && localActions.runsNothing(), "it is recovering and has no leader");

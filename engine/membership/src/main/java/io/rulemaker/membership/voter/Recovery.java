@@ -129,7 +129,7 @@ final class Recovery {
         problem -> {
           if (problem == null) {
             if (!isNew(disk.version())) {
-              out.note("This member has caught up and votes again");
+              out.note("This member has caught up with the cluster and has regained its vote");
             }
             campaigner.seekLeader();
           }

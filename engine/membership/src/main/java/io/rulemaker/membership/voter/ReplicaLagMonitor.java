@@ -35,7 +35,8 @@ final class ReplicaLagMonitor {
         ConfigurationVersion.of(disk.latest()).compareTo(heartbeat.version()) < 0)) {
       out.send(
           leader,
-          new MemberMessage.ReplicateResponse(heartbeat.term(), 0, "it missed the latest version"));
+          new MemberMessage.ReplicateResponse(
+              heartbeat.term(), 0, "it did not receive the latest version"));
     }
     boolean upToDate =
         replica.term() == heartbeat.term() && replica.number() >= heartbeat.statusNumber();

@@ -87,7 +87,7 @@ final class Role {
         leader == null
             || leader.term().number() == disk.promised()
             || leader.term().guard().isLeaseInDoubt(),
-        "a leader that has voted in a later term does nothing");
+        "a leader that has voted in a later term dispatches no actions");
     if (leader != null && leader.isHandingOver()) {
       stepDown.stop(true, "its resources have stopped");
     }
@@ -149,7 +149,7 @@ final class Role {
       case Timers.RECOVERY -> recovery.announce();
       case Timers.CONFIRM_LEASE -> {
         if (leader != null && leader.handleLeaseTimeout()) {
-          stepDown.resign("no quorum responded within the lease");
+          stepDown.resign("no quorum of members responded within the failure timeout");
         }
       }
       case Timers.LEAVE_REQUEST -> {

@@ -66,7 +66,7 @@ class QuorumStateTest {
   }
 
   @Test
-  void rejectsTransitionToFollowerOfLeaderItDidNotVoteFor() {
+  void memberCannotFollowLeaderItDidNotVoteFor() {
     QuorumState state = after(List.of(VOTED));
 
     assertThrows(IllegalStateException.class, () -> state.transitionTo(followerOf("n2")));

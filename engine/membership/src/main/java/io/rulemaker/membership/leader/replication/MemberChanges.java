@@ -111,7 +111,7 @@ public final class MemberChanges {
     }
     if (isStateUncertain(name)) {
       return ("cannot verify that '%1$s' is down, so it may be running resources; power it off,"
-              + " then run 'rulemaker fence confirm %1$s'")
+              + " then run 'rulemaker fence confirm %1$s --force'")
           .formatted(name);
     }
     Set<String> remaining = new TreeSet<>(quorum.voters().members());

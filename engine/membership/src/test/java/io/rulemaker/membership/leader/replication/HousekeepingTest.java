@@ -18,7 +18,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void keepsTimeZoneOfFirstLeaderForDecisions() {
+  void decisionsUseTimeZoneRecordedByFirstLeader() {
     TimeZone here = TimeZone.getDefault();
     Element cib = new Element("cib");
     try {
