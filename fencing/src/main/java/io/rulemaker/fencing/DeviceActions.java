@@ -119,10 +119,7 @@ public final class DeviceActions {
     return metadata(device).thenApply(metadata -> metadata == null || metadata.offers(action));
   }
 
-  /**
-   * Returns the metadata of a device's agent. The future yields null if the metadata is
-   * unavailable.
-   */
+  /** Returns the metadata of a device's agent; the future yields null if it is unavailable. */
   private CompletableFuture<AgentMetadata> metadata(FenceDevice device) {
     return agents.metadata(device.agent()).exceptionally(problem -> null);
   }

@@ -58,9 +58,7 @@ public final class Controller {
   private long transitions;
   private boolean decisionDue;
 
-  /**
-   * Whether the current transition only retries actions that a dependency cycle left unexecuted.
-   */
+  /** Whether this transition only retries actions that a dependency cycle left unexecuted. */
   private boolean isRetryForUnexecutedActions;
 
   /**
@@ -163,9 +161,7 @@ public final class Controller {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
-  /**
-   * Returns whether watchdog fencing was inactive in the last decision; false if there was none.
-   */
+  /** Returns whether a decision has been made and watchdog fencing was inactive in it. */
   public boolean ignoresWatchdogs() {
     return decision != null && !settings.watchdog().isActive();
   }

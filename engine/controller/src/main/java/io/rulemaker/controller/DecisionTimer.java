@@ -59,7 +59,7 @@ final class DecisionTimer {
     return timer.number() == timers;
   }
 
-  /** Resets the failure count after a successful decision. */
+  /** Resets the retry backoff after a successful decision. */
   void decided() {
     failedDecisions = 0;
   }
@@ -78,9 +78,7 @@ final class DecisionTimer {
     failedDecisions++;
   }
 
-  /**
-   * Sets a timer to re-evaluate an idle cluster, because time-based rules may change the result.
-   */
+  /** Sets a timer to re-evaluate the time-based rules of an idle cluster. */
   void scheduleRecheck(Settings settings, TransitionPlan last, Step step) {
     scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }

@@ -82,9 +82,7 @@ public sealed interface Event extends Message {
     }
   }
 
-  /**
-   * A fencing operation finished. The key is null if no transition action requested the fencing.
-   */
+  /** A fencing operation finished. The key is null unless a transition requested it. */
   record FencingFinished(TransitionKey key, FencingRequest request, FencingResult result)
       implements Event {
     public FencingFinished {

@@ -48,9 +48,7 @@ public final class QuorumCounter {
       votes = Map.copyOf(votes);
     }
 
-    /**
-     * Creates settings in which each member has one vote and the expected votes are never lowered.
-     */
+    /** Creates settings with one vote per member, in which expected votes are never lowered. */
     public Settings(
         Set<String> members,
         boolean twoNode,
@@ -71,9 +69,7 @@ public final class QuorumCounter {
       return votes.keySet();
     }
 
-    /**
-     * Returns the total votes of the given nodes. A witness or a member added later has one vote.
-     */
+    /** Sums the votes of the given nodes. A witness or a member added later has one vote. */
     private int votesOf(Collection<String> nodeNames) {
       return nodeNames.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
     }
@@ -98,9 +94,7 @@ public final class QuorumCounter {
     return members;
   }
 
-  /**
-   * Returns the names of all full members and of all current or previous voters, except witnesses.
-   */
+  /** Returns the members that are in state {@code MEMBER} or are current or previous voters. */
   public Set<String> established() {
     Set<String> names = new TreeSet<>(members.names(Members.State.MEMBER));
     names.addAll(voters.memberNames());
@@ -164,10 +158,7 @@ public final class QuorumCounter {
     return enough(present, voters);
   }
 
-  /**
-   * Returns whether the {@code present} members would have quorum among the {@code expected}
-   * voters.
-   */
+  /** Returns whether the present members would have quorum among the expected voters. */
   public boolean enough(Collection<String> present, Voters expected) {
     return enough(present, expected.members())
         && (expected.before() == null || enough(present, expected.before()));

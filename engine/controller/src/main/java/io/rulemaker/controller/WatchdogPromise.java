@@ -65,9 +65,7 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
     return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
   }
 
-  /**
-   * Returns the time from the start of fencing until the member is certain to have reset, in ms.
-   */
+  /** Returns how long after the start of fencing the member is certain to have reset, in ms. */
   public long waitMs() {
     return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs);
   }

@@ -50,9 +50,7 @@ final class WorkingCib {
     return status;
   }
 
-  /**
-   * Saves a copy of a resource's history, so that it can be restored if the action is undelivered.
-   */
+  /** Saves a resource's history, so that it can be restored if the action is never delivered. */
   void saveHistory(TransitionKey key, Element history) {
     savedHistories.put(key, history.copy());
   }

@@ -102,15 +102,10 @@ public sealed interface MemberInput {
   /** A client command, answered by a {@link MemberOutput.ClientResponse} with the same number. */
   record ClientRequest(long request, Command command) implements MemberInput {}
 
-  /**
-   * The wall clock was stepped. The offset is the new wall-clock time minus the monotonic time, in
-   * ms.
-   */
+  /** The wall clock was stepped. The offset is wall-clock time minus monotonic time. */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
-  /**
-   * The watchdog device confirmed its timeout. A timeout of 0 withdraws the promise to self-fence.
-   */
+  /** The watchdog device confirmed its timeout; 0 means that this node cannot self-fence. */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
   /** A timer set by {@link MemberOutput.SetTimer} has expired. */

@@ -15,10 +15,7 @@ import java.util.List;
  */
 public sealed interface MemberMessage extends Message {
 
-  /**
-   * Returns whether an executor may send this type of message. Executors are less trusted than
-   * members.
-   */
+  /** Returns whether members accept this type of message from an executor. */
   static boolean isAllowedFromExecutor(Message message) {
     return message instanceof Report
         || message instanceof RegisterExecutor
@@ -240,9 +237,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /**
-   * The response to {@link CheckPolicies}. The problem is null if the sender can use the policies.
-   */
+  /** Answers {@link CheckPolicies}. The problem is null if the sender can use the policies. */
   record CheckPoliciesResponse(long term, long number, String problem) implements MemberMessage {}
 
   /** A full status snapshot, for a follower whose copy is missing or stale. */
@@ -322,9 +317,7 @@ public sealed interface MemberMessage extends Message {
       Require.present(event, "event");
     }
 
-    /**
-     * Returns whether the report concerns only the given node, so that its executor may send it.
-     */
+    /** Returns whether the report concerns only the given node. */
     public boolean isAbout(String node) {
       return event instanceof Event.OperationFinished end && end.request().node().equals(node)
           || event instanceof Event.AttributeChanged change && change.node().equals(node)

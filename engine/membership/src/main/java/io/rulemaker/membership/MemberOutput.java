@@ -141,9 +141,7 @@ public sealed interface MemberOutput {
   /** Runs the local alert agents that are configured for this kind of event (L-36). */
   record Alert(AlertEvent event) implements MemberOutput {}
 
-  /**
-   * Reports a decision, the end of a transition or a note in the log and in {@code --watch} output.
-   */
+  /** Logs a decision, the end of a transition or a note, and shows it in {@code --watch}. */
   record Publish(Effect effect) implements MemberOutput {}
 
   /**

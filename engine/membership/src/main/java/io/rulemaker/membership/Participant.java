@@ -15,10 +15,7 @@ public interface Participant {
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
 
-  /**
-   * Returns the state that determines whether this node feeds its watchdog, at the given monotonic
-   * time in ms.
-   */
+  /** Returns the state that controls this node's watchdog at the given monotonic time. */
   default SelfFencing selfFencing(long nowMs) {
     return SelfFencing.NEVER;
   }

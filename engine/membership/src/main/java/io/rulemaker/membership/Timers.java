@@ -1,8 +1,6 @@
 package io.rulemaker.membership;
 
-/**
- * The names of a member's timers. The leader's components define additional timers of their own.
- */
+/** The names of a member's timers. The leader's components define additional timers. */
 public final class Timers {
   /** Triggers the leader's next heartbeat. */
   public static final String HEARTBEAT = "heartbeat";

@@ -16,9 +16,7 @@ public interface WatchdogDevice {
   /** Restarts the countdown of the open device. */
   void feed() throws IOException;
 
-  /**
-   * Closes the device and leaves it armed. Closing feeds the watchdog once, as process exit does.
-   */
+  /** Closes the device and leaves it armed. Closing also feeds the watchdog once. */
   void release() throws IOException;
 
   /** Stops the countdown and closes the device. */

@@ -16,10 +16,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/**
- * A CIB against which ACL permissions are evaluated. The DOM that XPath needs is built on first
- * use.
- */
+/** Finds the elements of a CIB that an ACL permission selects, by ID, tag or XPath. */
 final class AclDocument {
   private static final String ORIGIN = "origin";
 

@@ -143,9 +143,7 @@ final class AclEscalationCheck {
     return element.name() + " " + id;
   }
 
-  /**
-   * Records which elements of a subtree are visible. Returns true if the whole subtree is visible.
-   */
+  /** Records which elements of a subtree are visible, and returns whether all of them are. */
   private boolean indexVisibility(Element element, Kind inherited) {
     Kind kind = granted.getOrDefault(element, inherited);
     boolean all = kind.mayRead();

@@ -45,9 +45,7 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     Collection<Element> in(AclDocument document);
   }
 
-  /**
-   * Reads an {@code acl_permission} element. A permission with an invalid kind denies all access.
-   */
+  /** Reads an {@code acl_permission} element. An invalid kind denies all access. */
   static AclPermission read(Element permission) {
     Optional<Kind> kind = Kind.of(permission.get("kind"));
     if (kind.isEmpty()) {

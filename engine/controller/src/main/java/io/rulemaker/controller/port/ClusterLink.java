@@ -51,9 +51,7 @@ public interface ClusterLink extends AutoCloseable {
   /** Sets how long an unresponsive node stays in the view, in ms. Does not block. */
   default void setFailureTimeout(int ms) {}
 
-  /**
-   * Sets whether this member is the leader. A bus may then reject the messages of earlier leaders.
-   */
+  /** Sets whether this member is the leader, so that the bus can reject earlier leaders. */
   default void lead(boolean leads) {}
 
   /**

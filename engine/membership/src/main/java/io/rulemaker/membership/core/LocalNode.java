@@ -70,9 +70,7 @@ public final class LocalNode {
     return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
 
-  /**
-   * Returns the failure timeout set in a CIB, or this node's local setting if the CIB sets none.
-   */
+  /** Returns the failure timeout set in a CIB, or that of node.yaml if the CIB sets none. */
   public FailureTimeout failureTimeout(Element cib) {
     return FailureTimeout.configured(options(cib)::value)
         .orElse(new FailureTimeout(settings.leaseMs()));

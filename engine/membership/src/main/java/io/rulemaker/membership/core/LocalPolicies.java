@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Holds the custom policies that this node has loaded, and tracks its pending checks of new
- * policies.
- */
+/** Holds this node's loaded custom policies and its pending checks of new policies. */
 public final class LocalPolicies {
   private final Outbox out;
   private final Map<Long, Consumer<String>> pendingChecks = new HashMap<>();

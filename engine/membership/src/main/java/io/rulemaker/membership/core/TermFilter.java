@@ -19,9 +19,7 @@ public final class TermFilter {
    */
   private static final long MAX_VOTER_LEAD = 1L << 40;
 
-  /**
-   * The highest new term that is accepted from an executor. This allows for 67 million elections.
-   */
+  /** The highest new term that is accepted from an executor; enough for 67 million elections. */
   private static final long MAX_EXECUTOR_TERM = 1L << 32;
 
   private final Outbox out;

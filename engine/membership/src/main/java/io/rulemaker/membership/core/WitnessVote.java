@@ -126,9 +126,7 @@ public final class WitnessVote {
     }
   }
 
-  /**
-   * Returns how the witness would vote if the other member failed, or null if there is no witness.
-   */
+  /** Returns how the witness would vote if the other member failed; null without a witness. */
   public WitnessVerdict verdict() {
     if (address() == null) {
       return null;
@@ -210,9 +208,7 @@ public final class WitnessVote {
         : response.sentMs() < other.sentMs();
   }
 
-  /**
-   * Makes {@link #isReconfirmed} false until the witness grants a request that is sent from now on.
-   */
+  /** Makes {@link #isReconfirmed} false until the witness grants a new request. */
   public void requireReconfirmation() {
     sinceMs = self.nowMs();
   }

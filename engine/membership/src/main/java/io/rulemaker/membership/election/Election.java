@@ -39,9 +39,7 @@ public final class Election {
   /** The members that have reported in this round that they are persisting their vote. */
   private final Set<String> pending = new HashSet<>();
 
-  /**
-   * The members of the quorum that this member led when it began to campaign; empty if it led none.
-   */
+  /** The quorum that this member led when it began to campaign; empty if it led none. */
   private final List<String> incumbents;
 
   /** The members that were sent a vote request in this round. */
@@ -257,9 +255,7 @@ public final class Election {
     }
   }
 
-  /**
-   * Drops the responses of disconnected members, and requests the votes of newly connected members.
-   */
+  /** Drops the responses of disconnected members, and asks newly connected members to vote. */
   public void handleViewChange() {
     votes.keySet().retainAll(view.members());
     rejections.keySet().retainAll(view.members());

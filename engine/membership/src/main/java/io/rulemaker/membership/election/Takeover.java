@@ -260,9 +260,7 @@ public final class Takeover {
     return document;
   }
 
-  /**
-   * Returns the last known status. It has node entries only for the nodes that are not followers.
-   */
+  /** Returns the last known status, without the entries of followers. */
   public StatusSnapshot before() {
     return new StatusSnapshot(
         newest.term(),
@@ -321,9 +319,7 @@ public final class Takeover {
         .toList();
   }
 
-  /**
-   * Returns, for each follower and executor, the last report that an earlier leader acknowledged.
-   */
+  /** Returns the last report of each follower and executor that a leader has acknowledged. */
   public List<ReportAck> acknowledgedReports() {
     List<ReportAck> all = new ArrayList<>(acknowledgedReports);
     all.addAll(acknowledgedExecutorReports());

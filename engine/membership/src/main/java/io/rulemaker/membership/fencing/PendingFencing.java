@@ -101,9 +101,7 @@ public final class PendingFencing {
     return events;
   }
 
-  /**
-   * Returns whether a client requested this fencing and its result can also answer {@code other}.
-   */
+  /** Returns whether a client requested this fencing and it makes {@code other} unnecessary. */
   boolean satisfies(FenceNode other, String instance, long nowMs) {
     String kind = action.request().action();
     return client != null

@@ -35,9 +35,7 @@ record DerivedEvents(
     return all;
   }
 
-  /**
-   * Clears the quorum flag of a membership event if quorum was lost while the event was deferred.
-   */
+  /** Clears the quorum flag of a deferred membership event if quorum has since been lost. */
   private Event withoutLostQuorum(Event event) {
     if (event instanceof MembershipChanged old && old.quorate() && !term.quorate()) {
       return new MembershipChanged(

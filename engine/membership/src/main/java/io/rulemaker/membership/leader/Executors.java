@@ -89,9 +89,7 @@ public final class Executors {
     return registered.has(node);
   }
 
-  /**
-   * Starts the grace period, in ms, for previously online executors to register with this leader.
-   */
+  /** Starts the grace period, in ms, in which previously online executors must register. */
   void await(long forMs) {
     awaited.names().forEach(unprobed::wasUp);
     awaited.drainLost(view.executors());

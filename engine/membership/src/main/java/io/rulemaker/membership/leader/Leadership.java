@@ -92,9 +92,7 @@ public record Leadership(
     self.lease().use(self.failureTimeout(document.cib()), self.nowMs());
   }
 
-  /**
-   * Returns the initial membership event and the events that occurred while there was no leader.
-   */
+  /** Returns the initial membership event and the events that no leader has processed. */
   private List<Event> initialEvents(Takeover start) {
     start.acknowledgedReports().forEach(context.publisher()::acknowledge);
     List<Event> events = new ArrayList<>();
@@ -137,10 +135,7 @@ public record Leadership(
     }
   }
 
-  /**
-   * Handles a timer by passing it to the components, each of which ignores timers that it did not
-   * set.
-   */
+  /** Passes an expired timer to all components; only the one that set it reacts. */
   public void handleTimer(String name) {
     if (name.equals(Timers.HEARTBEAT)) {
       runPeriodicTasks();

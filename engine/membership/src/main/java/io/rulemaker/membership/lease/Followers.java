@@ -9,9 +9,7 @@ import java.util.TreeMap;
 
 /** A leader's followers, including itself, and the time of each one's last response. */
 public final class Followers {
-  /**
-   * The send time used for a request of unknown age. A response to such a request grants no lease.
-   */
+  /** The send time of a request of unknown age, whose response therefore grants no lease. */
   public static final long LONG_AGO_MS = Long.MIN_VALUE;
 
   private final LocalNode self;

@@ -89,9 +89,7 @@ public final class Heartbeats {
     }
   }
 
-  /**
-   * Requests a member's vote immediately, unless the given service instance is already a follower.
-   */
+  /** Requests a member's vote now, unless the given service instance is already a follower. */
   public void invite(String node, String instance) {
     if (!instance.equals(followers.instance(node))) {
       voteRequestedAtMs.remove(node);

@@ -74,9 +74,7 @@ public final class Term {
     return witness.with(members, number);
   }
 
-  /**
-   * Recomputes quorum after the followers or voters have changed. Returns true if quorum was lost.
-   */
+  /** Recomputes quorum from the current followers and voters. Returns true if it was lost. */
   public boolean count() {
     boolean before = quorate;
     quorate = quorum.count(votesOf(followers.names()));

@@ -194,9 +194,7 @@ public final class StatusReplica {
         events.all());
   }
 
-  /**
-   * Returns a copy of the given CIB with this status added. The CIB must not have a status already.
-   */
+  /** Returns a copy of a CIB that has no status section, with this status added. */
   public Element withStatus(Element configured) {
     Element cib = configured.copy();
     applyRoot(root, cib);

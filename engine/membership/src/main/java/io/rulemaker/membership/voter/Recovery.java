@@ -48,9 +48,7 @@ final class Recovery {
     this.campaigner = campaigner;
   }
 
-  /**
-   * Announces that this member is recovering, and repeats the announcement once per lease period.
-   */
+  /** Announces that this member is recovering, immediately and once per lease period. */
   void announce() {
     if (disk.isRecovering()) {
       out.sendAll(view.others(), new MemberMessage.Recovering(self.instance(), disk.version()));

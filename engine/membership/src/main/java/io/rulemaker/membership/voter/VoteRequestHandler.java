@@ -61,9 +61,7 @@ final class VoteRequestHandler {
     leaderLostMs = self.nowMs();
   }
 
-  /**
-   * Rejects a vote request if a rule forbids the vote. Returns true if the request was rejected.
-   */
+  /** Rejects a vote request that this member must not grant, and returns whether it did so. */
   boolean rejectIfForbidden(String candidate, VoteRequest request) {
     Follower supported = supportedLeader();
     String reason;

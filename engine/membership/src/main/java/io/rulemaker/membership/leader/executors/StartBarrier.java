@@ -61,9 +61,7 @@ public final class StartBarrier {
     toReport.remove(executor);
   }
 
-  /**
-   * Defers an action if it is too early to dispatch it. Returns true if the action was deferred.
-   */
+  /** Defers an action that must not be dispatched yet, and returns whether it did so. */
   public boolean deferIfEarly(PerformOperation action) {
     boolean early = isActivating(action) && (!isOver() || isUnseen(action));
     if (early) {

@@ -69,19 +69,14 @@ public final class ExecutorShutdowns {
     }
   }
 
-  /**
-   * Forgets an executor that is no longer registered. Returns true if it had been allowed to leave.
-   */
+  /** Forgets an unregistered executor. Returns true if it had been allowed to leave. */
   public boolean forget(String node) {
     leaving.remove(node);
     deferredShutdowns.remove(node);
     return releasedExecutors.remove(node);
   }
 
-  /**
-   * Defers the shutdown of an executor unless it can begin now. Returns true if the shutdown was
-   * deferred.
-   */
+  /** Defers an executor's shutdown if it cannot begin yet, and returns whether it did so. */
   public boolean deferUnlessReady(String node) {
     boolean defer = !isReady(node);
     if (defer) {

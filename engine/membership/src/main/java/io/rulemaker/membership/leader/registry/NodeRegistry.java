@@ -32,9 +32,7 @@ public final class NodeRegistry {
   private final LeaveRequestTracker leaveRequests;
   private final Set<String> executorsDown = new HashSet<>();
 
-  /**
-   * The nodes that were lost before this term; empty once the controller has been informed of them.
-   */
+  /** The nodes that were lost before this term and are not yet known to the controller. */
   private List<String> previouslyLostNodes;
 
   public NodeRegistry(

@@ -48,9 +48,7 @@ final class ConfigurationChange {
   /** The ticket change committed together with this change; null if none. */
   Event.TicketChanged ticket;
 
-  /**
-   * The version of a partially replicated CIB that this change supersedes; null if there is none.
-   */
+  /** The version of a partially replicated CIB that this change supersedes; null if none. */
   CibVersion insteadOf;
 
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */

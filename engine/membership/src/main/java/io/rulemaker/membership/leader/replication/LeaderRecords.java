@@ -46,9 +46,7 @@ final class LeaderRecords {
     policies.known().writeTo(cib);
   }
 
-  /**
-   * Returns the tickets and their current holders after applying a change. The change may be null.
-   */
+  /** Returns the tickets and their current holders after a change, which may be null. */
   TicketRecord ticketsAfter(Event.TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
     return after.withHolders(term.followers().instances(), registry.nodesToRegister());

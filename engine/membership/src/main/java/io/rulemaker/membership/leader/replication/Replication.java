@@ -50,10 +50,7 @@ public final class Replication {
 
   private ConfigurationChange inProgress;
 
-  /**
-   * Whether the configuration entries that the leader maintains still need to be checked and
-   * written.
-   */
+  /** Whether {@link #requestHousekeeping} was called and has not been carried out yet. */
   private boolean housekeepingPending;
 
   public Replication(LeaderContext leader) {

@@ -92,9 +92,7 @@ public final class ReplicationProgress {
     return stored;
   }
 
-  /**
-   * Records the result of a node's write. Returns true if the node has stored the uncommitted CIB.
-   */
+  /** Records the result of a node's write. Returns true if it stored the uncommitted CIB. */
   public boolean recordWrite(String node, long number, String problem) {
     if (problem != null) {
       if (failing.add(node)) {
