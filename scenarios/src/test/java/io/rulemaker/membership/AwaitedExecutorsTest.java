@@ -107,6 +107,18 @@ class AwaitedExecutorsTest {
     }
   }
 
+  @Test
+  void executorThatSurvivesFencingExitsAsFenced() {
+    ScriptedCluster cluster = cluster(true);
+    cluster.virtual.fencer().disablePowerSwitching();
+    cluster.partition(List.of("x"), List.of("a", "b", "c"));
+    cluster.until(() -> isFenced(cluster, "x"));
+    cluster.run(ScriptedCluster.LEASE_MS);
+    cluster.heal();
+    cluster.until(() -> cluster.machine("x").left != null);
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED, cluster.machine("x").left);
+  }
+
   /** The new leader may detect an executor's failure later than the previous leader did. */
   @Test
   void fencesConnectedExecutorImmediatelyIfLostBeforeRegistering() {

@@ -207,7 +207,7 @@ public final class ExecutorNode implements Participant {
       handleHeartbeat(sender, heartbeat);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(instance)) {
-        leave(false, "this node was fenced or confirmed to be down, and must stop");
+        leave(false, MemberOutput.Leave.FENCED);
       }
     } else if (!sender.equals(leader)) {
       return; // Accept actions and responses only from the leader.
