@@ -90,7 +90,7 @@ final class ActionStarter {
   private void fence(GraphAction action, Step step) {
     FencingRequest request =
         ActionRequestFactory.fencing(
-            action, controller.settings().fencingTimeoutMs(), controller.watchdogMs(action.node()));
+            action, controller.fencingTimeoutMs(), controller.watchdogMs(action.node()));
     step.add(new FenceNode(controller.key(action.id(), 0), term, request));
     expectResponse(action, request.timeoutMs(), step);
   }

@@ -161,6 +161,11 @@ public final class Controller {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
+  /** Returns the cluster's {@code fencing-timeout}, in ms. */
+  public long fencingTimeoutMs() {
+    return settings.fencingTimeoutMs();
+  }
+
   /** Returns whether a decision has been made and watchdog fencing was inactive in it. */
   public boolean ignoresWatchdogs() {
     return decision != null && !settings.watchdog().isActive();

@@ -27,9 +27,6 @@ import java.util.function.Consumer;
 
 /** Executes the commands that clients send to the leader. */
 public final class CommandHandler {
-  /** The default of the option {@code fencing-timeout}, in ms. */
-  private static final long FENCING_TIMEOUT_MS = 60_000;
-
   private final LocalNode self;
   private final Term term;
   private final LeaderController control;
@@ -191,8 +188,9 @@ public final class CommandHandler {
   private void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
     long watchdogMs = control.controller().watchdogMs(node);
+ long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
     FencingRequest fencing =
-        new FencingRequest(node, request.action(), FENCING_TIMEOUT_MS, 0, watchdogMs);
+        new FencingRequest(node, request.action(), timeoutMs, 0, watchdogMs);
     fencings.begin(
         new FenceNode(null, term.number(), fencing),
         "a client",
