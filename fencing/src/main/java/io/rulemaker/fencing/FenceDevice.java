@@ -22,6 +22,9 @@ public final class FenceDevice {
   private final HostMap map;
   private final List<String> hosts;
 
+  /** The delays of {@code pcmk_delay_base} by node; null if all nodes have the same delay. */
+  private final HostMap delays;
+
   /** How the cluster determines whether a device can fence a node ({@code pcmk_host_check}). */
   public enum HostCheck {
     /** The targets are listed in the configuration. */
@@ -52,6 +55,16 @@ public final class FenceDevice {
     this.map = HostMap.parse(settings.getOrDefault("pcmk_host_map", ""));
     String list = settings.getOrDefault("pcmk_host_list", "");
     this.hosts = list.isBlank() ? List.of() : HostMap.hosts(list);
+    this.delays = parseDelays(settings.getOrDefault("pcmk_delay_base", ""));
+  }
+
+  private static HostMap parseDelays(String text) {
+    try {
+      return text.contains(":") ? HostMap.parse(text) : null;
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "Invalid pcmk_delay_base '" + text + "': expected DELAY or NODE:DELAY;NODE2:DELAY2", e);
+    }
   }
 
   /**
@@ -59,7 +72,7 @@ public final class FenceDevice {
    *
    * @param agent the agent name, such as {@code fence_ipmilan}
    * @param configured all parameters, both the agent's own and those that begin with {@code pcmk_}
-   * @throws IllegalArgumentException with a user-facing message if the host map is malformed
+   * @throws IllegalArgumentException with a user-facing message if the host map or the list of delays is malformed
    */
   public static FenceDevice of(String id, String agent, Map<String, String> configured) {
     return new FenceDevice(id, agent, configured);
@@ -179,8 +192,7 @@ public final class FenceDevice {
   /** Parses {@code pcmk_delay_base}: one value ({@code 5s}), or one per node ({@code n1:5s}). */
   private long baseDelayMs(String target) {
     String text = settings.getOrDefault("pcmk_delay_base", "0");
-    if (text.contains(":")) {
-      text = lookUp(HostMap.parse(text), target).map(values -> values.get(0)).orElse("0");
+    if (delays != null) { text = lookUp(delays, target).map(values -> values.get(0)).orElse("0");
     }
     return Durations.interval(text).orElse(0);
   }

@@ -41,6 +41,14 @@ class FenceDeviceTest {
   }
 
   @Test
+  void rejectsMalformedDelayMapBeforeAnyFencing() {
+    var refused =
+        assertThrows(
+            IllegalArgumentException.class, () -> device(Map.of("pcmk_delay_base", "n1:5s;n2")));
+    assertTrue(refused.getMessage().startsWith("Invalid pcmk_delay_base 'n1:5s;n2': expected"));
+  }
+
+  @Test
   void selectsHostCheckFromSettingsAndAgentCapabilities() {
     assertEquals(
         FenceDevice.HostCheck.STATIC_LIST, device(Map.of("pcmk_host_list", "n1")).hostCheck(true));
