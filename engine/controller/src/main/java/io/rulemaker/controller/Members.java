@@ -88,6 +88,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    */
   public static Members first(
       Collection<String> names, Map<String, List<String>> addresses, boolean twoNode) {
+    requireWithinLimit(names.size());
     Map<String, MemberEntry> all = new TreeMap<>();
     for (String name : new TreeSet<>(names)) {
       List<String> links = addresses.getOrDefault(name, List.of());
@@ -163,7 +164,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    * Returns a copy with members added or their addresses changed.
    *
    * @param addresses the addresses of each new or changed member, by name
-   * @throws Require.InvalidFieldException if a member is being removed, an address is used twice,
+   * @throws Require.InvalidFieldException if there are too many members, a member is being removed, an address is used twice,
    *     or the members do not all have the same number of addresses
    */
   public Members with(Map<String, List<String>> addresses) {
@@ -184,11 +185,18 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     if (known != null) {
       return withEntry(name, new MemberEntry(known.number(), addresses, known.state()), next);
     }
-    int number = next;
-    while (isTaken(number % RANK_LIMIT)) {
+    requireWithinLimit(all.size() + 1);
+int number = next; while (isTaken(number % RANK_LIMIT)) {
       number++;
     }
     return withEntry(name, new MemberEntry(number, addresses, State.NEW), number + 1);
+  }
+
+  private static void requireWithinLimit(int members) {
+    if (members > RANK_LIMIT) {
+      throw new Require.InvalidFieldException(
+          "a cluster can have at most %d members; add further nodes as executors".formatted(RANK_LIMIT));
+    }
   }
 
   private void checkAddresses() {

@@ -1,4 +1,5 @@
 package io.rulemaker.node.config;
+import io.rulemaker.controller.Members;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.rulemaker.common.yaml.YamlException;
@@ -43,6 +44,9 @@ final class MemberAddresses {
       throws YamlException {
     if (written == null || written.addresses().isEmpty()) {
       throw yaml.invalid("/members", "is required; list every member as name: host:port");
+    }
+    if (written.addresses().size() > Members.RANK_LIMIT) {
+      throw yaml.invalid("/members", "has more than " + Members.RANK_LIMIT + " entries; add further nodes as executors");
     }
     Map<String, String> owners = new LinkedHashMap<>();
     int links = written.addresses().values().iterator().next().size();
