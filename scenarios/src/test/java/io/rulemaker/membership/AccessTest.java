@@ -1,4 +1,6 @@
 package io.rulemaker.membership;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.rules.PolicySource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -223,6 +225,16 @@ class AccessTest {
     }
     assertEquals(answers.get(0), answers.get(1));
     assertEquals(Reply.Kind.DENIED, ((Reply.Refused) answers.get(0)).kind());
+  }
+
+  @Test
+  void acceptsPolicyFromUserWhoCannotSeeTheWholeConfiguration() {
+    ScriptedCluster cluster = cluster(LISTS.replace("reference='db'", "xpath='/cib'").replace("<role id='see'/><role id='web'/>", "<role id='web'/>"));
+    Element seen = seen(cluster, "webmaster");
+    ConfiguredPolicies.put(seen, new PolicySource("empty.drl", "package site;"));
+    Reply reply = cluster.machine("a").answer(by("webmaster", change(seen)));
+    assertInstanceOf(Reply.Done.class, reply, reply::toString);
+    assertTrue(text(cluster).contains("sesame") && text(cluster).contains("empty.drl"));
   }
 
   @Test

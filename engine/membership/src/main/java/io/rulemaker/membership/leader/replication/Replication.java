@@ -281,20 +281,23 @@ public final class Replication {
   }
 
   private boolean prepare(ConfigurationChange change) {
+    Element requested = change.configuration;
     Optional<Reply> refusal = builder.build(change, committed.cib());
     if (refusal.isPresent()) {
       change.reply(refusal.get());
       return false;
     }
     records.ticketsAfter(change.ticket).writeTo(change.cib);
-    return change.client == null || change.configuration == null || isAgreed(change);
+    return change.client == null || change.configuration == null || isAgreed(change, requested);
   }
 
   /**
    * Returns whether all members can use the change's policies. If that is not known yet, starts a
    * check and requeues the change when the check succeeds.
+   *
+   * @param requested the configuration as the client sent it, without the parts hidden by ACLs
    */
-  private boolean isAgreed(ConfigurationChange change) {
+  private boolean isAgreed(ConfigurationChange change, Element requested) {
     Element policies =
         ConfiguredPolicies.toValidate(committed.cib(), change.cib.child("configuration"));
     if (policies == null || (change.agreed != null && policies.contentEquals(change.agreed))) {
@@ -312,6 +315,7 @@ public final class Replication {
             return;
           }
           change.agreed = policies;
+ change.configuration = requested;
           add(change);
         });
     return false;
