@@ -64,14 +64,14 @@ public final class Scheduler {
     return new Cluster(snapshot.cib(), snapshot.now(), informed, recorder);
   }
 
-  /** Reads only the configuration, without applying supplementary user rules. */
+  /** Reads only the configuration, without applying the conclusions of user policies. */
   public Cluster readConfiguration(ClusterSnapshot snapshot) {
     Cluster cluster = newCluster(snapshot, PlacementRecorder.NONE);
     ConfigurationReader.read(cluster);
     return cluster;
   }
 
-  /** Fills a working set from configuration and status, and returns it. */
+  /** Reads the configuration and status into an empty working set, and returns it. */
   Cluster observe(Cluster cluster) {
     return ChangedRuleGuard.run(cluster, () -> read(cluster));
   }

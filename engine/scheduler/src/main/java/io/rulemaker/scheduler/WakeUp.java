@@ -20,13 +20,13 @@ public final class WakeUp {
   /** How far ahead conditions are evaluated. The controller must decide again within this time. */
   public static final long HORIZON_SECONDS = 900;
 
-  /** The maximum distance between evaluated times. A shorter-lived condition can be missed. */
+  /** The longest gap between evaluated times. A condition that holds only briefly can be missed. */
   private static final long MAX_STEP_SECONDS = 30;
 
-  /** The number of trial decisions that a cluster of any size may use for one search. */
+  /** The minimum budget of trial decisions for one search, regardless of cluster size. */
   private static final int MIN_TRIALS = 12;
 
-  /** Limits the product of trial decisions and resources, because events wait for the search. */
+  /** The limit on trial decisions times resources. The controller is blocked during a search. */
   private static final int MAX_TRIAL_RESOURCES = 10_000;
 
   private final Cluster cluster;
@@ -51,8 +51,8 @@ public final class WakeUp {
   /**
    * Returns the time of the next required decision in epoch seconds, or 0 if none is required
    * within the horizon. Must be called before the CIB changes and before the scheduler session is
-   * used again. Comparisons are evaluated only for a decision without actions, so that they never
-   * delay a failover; the controller decides again when the actions are complete.
+   * used again. If the decision has actions, only Drools timers are checked, so that the search
+   * never delays a failover. The controller decides again when the actions are complete.
    */
   public static long after(Decision decision, TimeDependence dependence) {
     if (!dependence.exists()) {
@@ -83,7 +83,7 @@ public final class WakeUp {
       long time =
           resolution == 1 ? Math.min(end, idle + step) : (idle / resolution + 1) * resolution;
       if (time <= end && trialsLeft <= 0) {
-        return idle; // The decision at that time continues the search.
+        return idle; // Out of trials: decide again at this time and resume the search there.
       }
       if (time <= end && actsAt(time)) {
         return resolution == 1 ? bisect(idle, time) : time;

@@ -13,7 +13,9 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import java.util.List;
 
-/** Creates the pseudo-actions that mark the beginning and end of a collective's operations. */
+/**
+ * Creates the pseudo-actions that mark the beginning and end of a group, clone or bundle operation.
+ */
 final class CollectiveActions {
   private CollectiveActions() {}
 

@@ -24,10 +24,7 @@ final class NotificationEvents {
 
   /** The four notification pseudo-actions of one task. */
   record Set(Action before, Action beforeDone, Action after, Action afterDone) {
-    /**
-     * Marks all four pseudo-actions as required. Called if the task is planned for at least one
-     * instance.
-     */
+    /** Marks all four pseudo-actions as required. */
     void require() {
       before.require();
       beforeDone.require();

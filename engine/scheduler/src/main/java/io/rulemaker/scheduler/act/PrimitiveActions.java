@@ -68,9 +68,9 @@ final class PrimitiveActions {
   }
 
   /**
-   * Requests a pending promotion again, so that dependents do not start before it completes. The
-   * pending promotion already counts as the Promoted role, so the plan would otherwise contain no
-   * action to wait for. The node runs the two promotions in sequence.
+   * Repeats a promotion that is still in progress, so that dependents wait for it. A resource with
+   * a pending promotion already counts as Promoted, so the plan would otherwise have no promote
+   * action for them to wait for. The node runs the two promotions in sequence.
    */
   private void repeatPendingPromotion() {
     if (resource.seen.pendingTask() == Task.PROMOTE

@@ -202,8 +202,8 @@ final class RecurringOperations {
   }
 
   /**
-   * Returns the placeholder action of a recurring operation that is running on the node, or null if
-   * it is not running there (AC-30).
+   * Returns the action that represents a recurring operation already running on the node, or null
+   * if the operation is not running there (AC-30).
    */
   private Action runningOn(String key, Node node) {
     KeyedActions known = resource.plan.keyed(key);

@@ -88,8 +88,8 @@ final class RoleActions {
   }
 
   /**
-   * Returns whether this is the node on which a resource keeps running while {@code
-   * multiple-active=stop_unexpected} stops it on all other nodes (AC-22).
+   * Returns whether {@code multiple-active=stop_unexpected} keeps the resource running on this node
+   * while stopping it on all other nodes (AC-22).
    */
   private boolean isExpected(Node node) {
     return resource.plan.hasUnexpectedStop()

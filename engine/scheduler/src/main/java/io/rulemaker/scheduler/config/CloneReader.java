@@ -201,7 +201,9 @@ final class CloneReader {
     return false;
   }
 
-  /** Implements {@link ResourceReader#createInstance}. Returns null if the child is invalid. */
+  /**
+   * Adds the next instance to a clone and returns it, or null if the cloned resource is invalid.
+   */
   static Resource createInstance(Cluster cluster, Clone clone, boolean removed) {
     String number = Integer.toString(clone.instances.size());
     Resource instance = ResourceReader.read(cluster, clone.settings.child(), clone, number);
@@ -221,10 +223,9 @@ final class CloneReader {
   }
 
   /**
-   * Marks instances as anonymous in a clone whose agents do not all support unique instances.
-   * Earlier instances are marked entirely. In {@code latest}, only primitives with such an agent
-   * are marked, and the others stay unique until the next instance is created. History matching and
-   * status output depend on this difference.
+   * Makes instances anonymous because some agent in the clone cannot be globally unique. All
+   * existing instances become anonymous. In the new instance, {@code latest}, only the primitives
+   * that use such an agent do. History matching and status output rely on this difference.
    */
   private static void propagateAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {

@@ -25,13 +25,13 @@ public record FailureTimeout(long ms) {
   /** The interval at which a node feeds its watchdog, in ms. */
   public static final long WATCHDOG_FEED_INTERVAL_MS = 1_000;
 
-  /** The minimum time that a node without quorum is given to stop its resources, in ms. */
+  /** The lower bound of {@link #selfFencingGraceMs}, in ms. */
   private static final long MIN_GRACE_MS = 3_000;
 
   /**
-   * The maximum time that a healthy member can be without a quorate leader, in leader lease
-   * periods. The slowest election takes three witness lease periods of two leader lease periods
-   * each: one for the previous leader's witness lease to expire, and two for voting.
+   * The duration of the slowest election, as a multiple of the failure timeout. That election takes
+   * three witness leases: one for the previous leader's lease to expire, and two for voting. Each
+   * witness lease lasts two failure timeouts.
    */
   private static final int ELECTION_LEASES = 6;
 
@@ -64,8 +64,9 @@ public record FailureTimeout(long ms) {
   }
 
   /**
-   * Returns how long a node that runs resources keeps feeding its watchdog without a quorate
-   * leader, in ms. This period plus the device timeout is long enough for an election to finish.
+   * Returns how long, in ms, a node with active resources keeps feeding its watchdog after it loses
+   * contact with a quorate leader. This period plus the device timeout is long enough for an
+   * election to finish.
    *
    * @param deviceMs the timeout of the watchdog device
    */

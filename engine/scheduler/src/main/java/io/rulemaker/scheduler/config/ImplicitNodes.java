@@ -13,8 +13,8 @@ import java.util.Set;
 
 /**
  * Creates the nodes that resources define implicitly: remote nodes through their connections, and
- * guest nodes through the resources that launch them (CF-31, CF-32, BR-27, BR-33). This happens
- * before any resource is read.
+ * guest nodes through the resources that launch them (CF-31, CF-32, BR-27, BR-33). Runs before the
+ * resources are read.
  */
 final class ImplicitNodes {
   private final Cluster cluster;

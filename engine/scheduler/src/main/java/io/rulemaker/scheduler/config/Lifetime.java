@@ -7,8 +7,8 @@ public final class Lifetime {
   private Lifetime() {}
 
   /**
-   * Returns the unparsed end date of a constraint's rule, or null if there is no end date or the
-   * constraint does not have exactly one rule.
+   * Returns the unparsed end date of a constraint's rule, or null unless the constraint has exactly
+   * one rule and that rule has an end date.
    */
   public static String end(Element constraint) {
     Element rule = constraint.child("rule");

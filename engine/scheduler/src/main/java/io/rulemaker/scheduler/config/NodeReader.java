@@ -56,11 +56,7 @@ public final class NodeReader {
     node.remaining.putAll(node.utilization);
   }
 
-  /**
-   * Sets the built-in attributes of a configured node, or of a node whose status is being read
-   * (CF-30). A guest node gets the kind {@code container} only once its connection is linked to its
-   * launcher.
-   */
+  /** Sets a node's built-in attributes, such as {@code #uname} and {@code #kind} (CF-30). */
   public static void addBuiltIns(Cluster cluster, Node node) {
     node.attributes.put("#uname", node.name);
     node.attributes.put("#id", node.id);

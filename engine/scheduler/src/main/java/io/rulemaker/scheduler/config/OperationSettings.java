@@ -62,8 +62,8 @@ public final class OperationSettings {
   }
 
   /**
-   * Returns the parameters defined on an operation itself, evaluated for a node. The node may be
-   * null (AC-13).
+   * Returns the parameters defined on an operation itself, evaluated for a node (AC-13). The node
+   * may be null.
    */
   public static Map<String, String> parameters(
       Cluster cluster, Primitive resource, OperationDefinition definition, Node node) {
@@ -95,9 +95,10 @@ public final class OperationSettings {
   }
 
   /**
-   * Returns the reaction that a demote without its own {@code on-fail} inherits from a policy about
-   * the monitor (CF-55). Otherwise a failed demote during recovery would replace that reaction. A
-   * failed demote is never ignored in this way, because the instance may still be promoted.
+   * Returns the {@code on-fail} value that a demote inherits when a user policy sets one for the
+   * monitor (CF-55). Without this, a demote that fails during recovery would override the policy.
+   * {@code ignore} and {@code demote} are not inherited, because the instance may still be
+   * promoted.
    */
   private static Optional<String> inheritedPolicyOnFail(
       Cluster cluster, Primitive resource, String task, OperationDefinition definition) {

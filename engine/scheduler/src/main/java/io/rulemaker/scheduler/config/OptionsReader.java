@@ -58,7 +58,9 @@ public final class OptionsReader {
     return policy;
   }
 
-  /** Sets the no-quorum policy that the rules derive from a requested one, given in lower case. */
+  /**
+   * Sets the effective no-quorum policy, which the rules derive from the lower-case {@code policy}.
+   */
   public static void applyQuorumPolicy(Cluster cluster, String policy) {
     boolean everQuorate = Integers.parse(cluster.cib.get("no-quorum-panic"), 0) != 0;
     QuorumPosture posture =

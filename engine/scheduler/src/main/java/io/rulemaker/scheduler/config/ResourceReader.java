@@ -28,7 +28,8 @@ public final class ResourceReader {
   /**
    * Creates and registers a top-level primitive for a history entry whose resource is no longer
    * configured (ST-21). A configured resource with the same ID keeps precedence in lookups. The
-   * caller must ban the primitive and, if it is a connection, create its remote node.
+   * caller must ban the primitive from all nodes or make it unmanaged, and must create the remote
+   * node of a connection.
    *
    * @return the primitive, or null if the entry specifies no agent
    */

@@ -82,7 +82,7 @@ final class TemplateExpansion {
   }
 
   /**
-   * Returns the key on which a resource's operation overrides a template's: the name and role. The
+   * Returns the key that matches a resource's operation to a template's: its name and role. The
    * interval is ignored (chapter 01, trap 6). Started, Unpromoted and an absent role are
    * equivalent.
    */

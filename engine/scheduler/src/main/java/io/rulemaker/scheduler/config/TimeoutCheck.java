@@ -34,7 +34,7 @@ public final class TimeoutCheck {
   /**
    * Returns the errors and warnings of a CIB.
    *
-   * @param minMs the shortest failure timeout that the cluster's bus supports
+   * @param minMs the shortest failure timeout that the cluster's transport supports, in ms
    */
   public static List<Problem> problems(Element cib, long minMs) {
     Element configuration = cib.child("configuration");

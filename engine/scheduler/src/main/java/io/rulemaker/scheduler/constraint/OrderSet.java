@@ -16,8 +16,8 @@ import java.util.List;
  * @param id the set ID, also used in the name of the pseudo-action for {@code require-all=false}
  * @param members the resources, in order
  * @param action the ordered action, such as {@code start}
- * @param sequential the attribute as written; null if absent, which counts as true within the set
- *     but as false between sets
+ * @param sequential the configured value, or null if it is absent; null means true for orderings
+ *     within the set, and false for orderings between sets
  * @param requireAll whether all members are required, rather than any one
  * @param semantics the kind and symmetry of the orderings within the set
  */

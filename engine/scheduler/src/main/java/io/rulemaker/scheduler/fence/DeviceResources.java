@@ -71,8 +71,9 @@ public final class DeviceResources {
   }
 
   /**
-   * Returns whether a node may use a device. Returns false if a location constraint gives the
-   * device, its group or its clone a negative score on that node.
+   * Returns whether a node may use a device. Returns false if a location constraint that names the
+   * node gives the device, its group or its clone a negative score. Constraints that use a rule, a
+   * pattern, a tag or a resource set are not considered.
    */
   public static boolean isUsableBy(Cluster cluster, Primitive device, String node) {
     Element constraints = cluster.document.configuration("constraints");

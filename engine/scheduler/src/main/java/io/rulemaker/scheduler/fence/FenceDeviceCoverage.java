@@ -170,9 +170,9 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns a remedy if the device replaces the configured fencing action or {@code off} with an
-   * action that does not fence. {@code off} is always checked, because a reboot uses it within a
-   * fencing level and when the agent cannot reboot.
+   * Returns a remedy if a {@code pcmk_*_action} parameter replaces fencing with a harmless action.
+   * {@code pcmk_off_action} is always checked, because a reboot can be carried out as {@code off}:
+   * within a fencing level, or when the agent cannot reboot.
    */
   private Optional<String> findNonFencingAction(Primitive device) {
     for (String requested : List.of(cluster.options().fencingAction, "off")) {

@@ -50,9 +50,10 @@ final class FencedResources {
   }
 
   /**
-   * Blocks the actions that are unsafe while a policy holds back the fencing of an unclean node:
-   * starting a resource whose state there is unknown, and promoting a clone that may have an
-   * instance there. A resource that is known to be active there is blocked by its own stop.
+   * Blocks the actions that are unsafe while a policy prevents an unclean node from being fenced:
+   * starting a resource whose state on that node is unknown, and promoting a clone that may have an
+   * instance on it. A resource known to be active on the node is already blocked, because its stop
+   * cannot run.
    */
   void blockUntilFenced(Node held) {
     for (AffectedResource affected : affected()) {
@@ -102,7 +103,7 @@ final class FencedResources {
   private void orderStarts(AffectedResource affected, Action fencing) {
     Node target = fencing.node();
     for (Action action : affected.actions) {
-      // Skip the costly node lookups if the action requires fencing: it waits in any case.
+      // An action that requires fencing always waits, so skip the costly node lookups for it.
       boolean always = needs(action) == ActionPrerequisite.FENCING;
       NeedyAction situation =
           new NeedyAction(
@@ -123,8 +124,8 @@ final class FencedResources {
 
   /**
    * Returns whether a resource's state on a node is unknown. The state of an anonymous clone
-   * instance counts as known if its clone's state is known (F-18). Members of a cloned group are
-   * excluded from this shortcut, because probing one member reveals nothing about the others.
+   * instance counts as known if its clone's state is known (F-18). This does not apply to members
+   * of a cloned group, because probing one member reveals nothing about the others.
    */
   private static boolean isUnknownOn(Primitive resource, Node node) {
     if (resource.seen.knownOn(node)) {

@@ -13,8 +13,8 @@ import java.util.Map;
 public record HostMap(Map<String, List<String>> ports) {
 
   /**
-   * Reads {@code pcmk_host_map}. Entries are separated by {@code ;} or white space. A backslash
-   * makes the next character part of the port.
+   * Reads {@code pcmk_host_map}. Entries are separated by {@code ;} or white space. In a port, a
+   * backslash escapes any character except a comma.
    *
    * @throws IllegalArgumentException with a message for the user if an entry names no port
    */

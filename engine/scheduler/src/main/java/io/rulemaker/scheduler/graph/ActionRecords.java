@@ -81,8 +81,8 @@ final class ActionRecords {
   }
 
   /**
-   * Returns the action's key based on the instance's history name, or null if the instance has no
-   * separate history name.
+   * Returns the action's key as written to the operation history, or null if the history uses the
+   * resource's own id.
    */
   static String historyKey(Action action) {
     String name = action.resource == null ? null : action.resource.seen.historyName();
@@ -99,7 +99,7 @@ final class ActionRecords {
     return name + "_" + operation + "_" + (interval == null ? "0" : interval);
   }
 
-  /** Returns the node of the shutdown lock to pass to the executor, or null if there is none. */
+  /** Returns the node to which the resource is locked, or null if the action carries no lock. */
   private static Node lockedTo(Action action) {
     Lock lock = action.resource.placement.lock();
     return lock == null || (lock.node().shuttingDown() && !action.is(Task.STOP))

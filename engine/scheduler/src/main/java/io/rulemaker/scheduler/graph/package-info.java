@@ -1,2 +1,2 @@
-/** The transition graph and its XML and DOT forms (chapter 07 §9-10). */
+/** Builds the transition graph of a finished plan, and writes it as DOT (chapter 07 §9-10). */
 package io.rulemaker.scheduler.graph;

@@ -27,7 +27,7 @@ public final class Action {
    */
   public final Resource resource;
 
-  /** Interval in ms, from the key; 0 for one-time operations. */
+  /** Interval in ms, as given in the key; 0 for non-recurring operations. */
   public final long intervalMs;
 
   private Task task;
@@ -220,7 +220,7 @@ public final class Action {
   }
 
   /**
-   * Returns whether the action requires quorum, fencing or nothing. Only starts and promotions have
+   * Returns the action's prerequisite: quorum, fencing or nothing. Only starts and promotions have
    * a prerequisite, because no other task can make a resource active on multiple nodes (CF-58).
    */
   public ActionPrerequisite needs() {

@@ -47,7 +47,7 @@ public final class Cluster {
   /** The conclusions of the built-in placement rules. */
   public final Conclusions placeConclusions = new Conclusions();
 
-  /** Maps each conclusion of a built-in rule that the user overrode to its derivation. */
+  /** Maps each conclusion of an overridden built-in rule to the rule that produced it. */
   public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
 
   /** The {@code on-fail} values set by user policies, keyed by {@code resource/operation}. */
@@ -143,7 +143,7 @@ public final class Cluster {
     }
   }
 
-  /** Records a conflict between policies. Only the first one of each pair of rules is kept. */
+  /** Records a conflict between two rules, unless one is already recorded for the same rules. */
   public void report(Conflict conflict) {
     if (conflicts.putIfAbsent(List.of(conflict.safer(), conflict.other()), conflict) == null) {
       warn(null, conflict.toString(), "make the conditions of the rules mutually exclusive");
@@ -193,7 +193,7 @@ public final class Cluster {
     return nodes.withId(cib.get("dc-uuid"));
   }
 
-  /** Returns the per-run state of a scheduler component, creating it on first use. */
+  /** Returns this run's single instance of a helper, such as a cache, creating it on first use. */
   @SuppressWarnings("unchecked")
   public <T> T part(Class<T> type, Function<Cluster, T> factory) {
     T part = (T) parts.get(type);
@@ -210,9 +210,9 @@ public final class Cluster {
   }
 
   /**
-   * Resolves a resource name in a constraint (CL-13). Returns the resource with that id, or a clone
-   * whose instance has that name in the operation history, or null. Call only after the history has
-   * been read.
+   * Returns the resource that a constraint names, or null if there is none (CL-13). The name is a
+   * resource id, or the history name of a clone instance, which resolves to the clone. Call only
+   * after the history has been read.
    */
   public Resource named(String id) {
     Resource exact = resource(id);

@@ -35,9 +35,9 @@ public record Colocation(
 
   /**
    * Returns whether the dependent's preferences influence the placement of {@code target}, which is
-   * the primary or one of its instances (PL-25). Always true for an inactive target, because
-   * placing it causes no move. Always false for a healthy, running bundle container if the
-   * dependent is its connection (BR-13).
+   * the primary or one of its instances (PL-25). They always influence an inactive target, because
+   * no move is needed. A bundle connection never influences its own healthy, running container
+   * (BR-13).
    */
   public boolean influences(Resource target) {
     boolean isRunningContainer =

@@ -9,7 +9,8 @@ import io.rulemaker.cib.Element;
  * @param resource the connection
  * @param node the node where the operation was recorded
  * @param operation the history entry
- * @param lastFailure whether a change only clears the fail count instead of causing a restart
+ * @param lastFailure true if the entry is a failure, so that a parameter change clears the fail
+ *     count instead of causing a restart
  */
 public record DeferredCheck(
     Primitive resource, Node node, Element operation, boolean lastFailure) {}

@@ -33,7 +33,7 @@ public final class Kind {
    */
   public static final int RESTART = 1 << 5;
 
-  /** A user-configured asymmetric mandatory ordering. */
+  /** A mandatory ordering constraint with {@code symmetrical=false}. */
   public static final int ASYM = 1 << 6;
 
   /** The two actions must not run concurrently. */

@@ -51,7 +51,8 @@ public final class Link {
    * Returns whether either action has changed since this link was last applied. If so, marks the
    * link as applied now.
    *
-   * @param changedAt when either action last changed, in ticks of the fixed-point iteration
+   * @param changedAt the logical time at which either action last changed
+   * @param now the current logical time, which counts the changes to action flags
    */
   public boolean isDue(int changedAt, int now) {
     boolean due = changedAt > appliedAt;

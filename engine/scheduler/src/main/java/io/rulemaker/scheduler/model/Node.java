@@ -213,8 +213,8 @@ public final class Node {
   }
 
   /**
-   * Returns whether no status has been read for this node. An unseen remote node may turn out not
-   * to need fencing.
+   * Returns whether no status has been read for this node. An unseen remote node is not fenced if
+   * its connection can be started.
    */
   public boolean unseen() {
     return unseen;

@@ -89,8 +89,8 @@ public final class Observation {
   }
 
   /**
-   * Returns the instance's name in the operation history, or null if that name equals its id
-   * (ST-20).
+   * Returns the id under which a clone instance appears in the operation history, such as {@code
+   * db} for {@code db:1}, or null if that equals its own id (ST-20).
    */
   public String historyName() {
     return historyName;
@@ -189,7 +189,9 @@ public final class Observation {
     return failureTimeoutMs;
   }
 
-  /** Prevents failures from expiring, as required for a blocking failure (ST-41). */
+  /**
+   * Disables the failure timeout, because failures with {@code on-fail=block} never expire (ST-41).
+   */
   public void preventFailureExpiry() {
     failureTimeoutMs = 0;
   }

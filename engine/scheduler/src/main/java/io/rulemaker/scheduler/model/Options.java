@@ -10,8 +10,8 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 
 /**
- * The effective cluster options (CF-25): the validated values and all raw values. The behaviour
- * without quorum depends on additional factors; see {@link Cluster#noQuorumPolicy}.
+ * The validated cluster options, with defaults applied (CF-25). For the effective no-quorum policy,
+ * see {@link Cluster#noQuorumPolicy}.
  */
 public final class Options {
   public static final Options DEFAULT = new Options(Map.of(), (problem, remedy) -> {});

@@ -136,8 +136,8 @@ public final class Placement {
   }
 
   /**
-   * Returns what bans the resource from promotion on all nodes, such as a ticket, or null if there
-   * is no such ban (CL-33 step 3).
+   * Returns the reason why the resource must not be promoted on any node, such as a lost ticket, or
+   * null if there is none (CL-33 step 3).
    */
   public String promotionVeto() {
     return promotionVeto;

@@ -94,8 +94,8 @@ public final class Plan {
   }
 
   /**
-   * Returns whether a resource that is active on several nodes is stopped only on the nodes to
-   * which it is not assigned (AC-14).
+   * Returns whether {@code multiple-active=stop_unexpected} applies: the resource is stopped on
+   * every node except its assigned node (AC-14).
    */
   public boolean hasUnexpectedStop() {
     return stopsUnexpected;

@@ -31,7 +31,9 @@ public final class Primitive extends Resource {
     return List.of();
   }
 
-  /** Returns whether this is a connection to a remote node that has no launcher. */
+  /**
+   * Returns whether this is the connection to a remote node, rather than a guest or bundle node.
+   */
   public boolean isRemoteNodeConnection() {
     return connectsTo != null && launcher() == null && config.remoteConnection();
   }

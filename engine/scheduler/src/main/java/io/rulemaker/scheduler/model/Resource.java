@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A primitive or a collective of resources. Its state is split by the phase that produces it:
- * configuration, observed status, placement, and planned actions.
+ * A primitive or a collective resource (a group, clone or bundle). Its state is split by the phase
+ * that produces it: configuration, observed status, placement, and planned actions.
  */
 public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
   /** The resource id. The id of a clone instance includes the instance number ({@code X:1}). */
@@ -17,7 +17,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   private Resource launcher;
 
-  /** The resources that this one launches. */
+  /** The resources that this one launches; see {@link #launcher}. */
   public final List<Resource> launched = new ArrayList<>();
 
   public final ResourceConfig config;
@@ -145,7 +145,10 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return plan.migrationAbandoned ? null : seen.migrationTarget;
   }
 
-  /** Returns the resource that launches this one (meta-attribute {@code container}), or null. */
+  /**
+   * Returns the virtual machine or container that this resource names in its {@code container}
+   * meta-attribute, or null if there is none.
+   */
   public Resource launcher() {
     return launcher;
   }

@@ -18,8 +18,8 @@ import java.util.Map;
  * @param notifies whether its agents are notified of actions on other instances
  * @param migratable whether it supports live migration
  * @param promotable whether it is, or is inside, a clone with {@code promotable=true}
- * @param unique whether it is globally unique, like all resources outside clones (CF-43); see
- *     {@link Resource#isUnique}
+ * @param unique whether it is globally unique; always true outside clones (CF-43); see {@link
+ *     Resource#isUnique}
  * @param managed whether it is managed, according to {@code is-managed} and {@code
  *     maintenance-mode} (CF-40)
  * @param needs the prerequisite for starting it (CF-41)
@@ -67,7 +67,10 @@ public record ResourceConfig(
     return needs == ActionPrerequisite.FENCING;
   }
 
-  /** Returns whether the resource is counted and shown as disabled. */
+  /**
+   * Returns whether {@code target-role} is Stopped or Unpromoted, which the status shows as
+   * disabled.
+   */
   public boolean disabled() {
     return requestedRole != null;
   }

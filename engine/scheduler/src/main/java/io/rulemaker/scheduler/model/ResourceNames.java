@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The names by which policies refer to resources. Besides the ids of the working set, these are the
- * configured ids of cloned resources: {@code db} stands for the instances {@code db:0} and {@code
+ * Resolves the names by which policies refer to resources. A name is either a resource id or the
+ * configured id of a cloned resource: {@code db} stands for the instances {@code db:0} and {@code
  * db:1}.
  */
 public final class ResourceNames {
@@ -22,7 +22,10 @@ public final class ResourceNames {
     return names;
   }
 
-  /** Returns the other names that include a resource, from the most to the least specific. */
+  /**
+   * Returns the broader names that also cover a resource, innermost first: for {@code db:0}, {@code
+   * db} and then the id of its clone.
+   */
   public static List<String> enclosing(Resource resource) {
     return resource.parent == null ? List.of() : enclosing(resource.id, resource.parent);
   }

@@ -7,29 +7,29 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Identifies the resource or node that the built-in rules are evaluated for, so that overrides can
- * match it by name.
+ * Binds the policies to the resource or node that is being evaluated, so that an override of a
+ * built-in rule can match that resource or node by name.
  */
 public final class Subjects {
   private Subjects() {}
 
-  /** Returns the policies for a question about a node. */
+  /** Returns the policies bound to a node. */
   public static PolicySet about(Cluster cluster, Node node) {
     return cluster.policies.about(() -> List.of(new Subject("", node.name, false)));
   }
 
-  /** Returns the policies for a question about a resource on a node; the node may be null. */
+  /** Returns the policies bound to a resource on a node; the node may be null. */
   public static PolicySet about(Cluster cluster, Resource resource, Node node) {
     return cluster.policies.about(
         () -> subjects(resource.id, resource.parent, node == null ? "" : node.name));
   }
 
-  /** Returns the policies for a question about a resource whose settings are being read. */
+  /** Returns the policies bound to a resource that is still being read. */
   public static PolicySet aboutNew(Cluster cluster, String id, Resource parent) {
     return cluster.policies.about(() -> subjects(id, parent, ""));
   }
 
-  /** Returns the policies for a question about the resources that a constraint names. */
+  /** Returns the policies bound to all resources that a constraint names. */
   public static PolicySet aboutAll(Cluster cluster, Supplier<List<Resource>> resources) {
     return cluster.policies.about(
         () ->

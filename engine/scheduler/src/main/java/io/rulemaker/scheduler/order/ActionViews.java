@@ -19,7 +19,7 @@ import java.util.Map;
 /**
  * Computes the effective flags ("views") of actions for ordering purposes (OG-24). The view of a
  * collective's action is derived from the actions of its children, and computing it also updates
- * the collective's own action. Node-independent views are cached until something in the collective
+ * the collective's own action. Node-independent views are cached until an action in the collective
  * changes.
  */
 public final class ActionViews {

@@ -14,7 +14,7 @@ import io.rulemaker.scheduler.place.Instances;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Relates the actions of a collective to those of its children. */
+/** Relates the actions of a group, clone or bundle to those of its children. */
 final class Collectives {
   private Collectives() {}
 

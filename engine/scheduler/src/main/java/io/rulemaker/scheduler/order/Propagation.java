@@ -15,8 +15,8 @@ import java.util.List;
  * change immediately triggers further updates. The update order affects the result, because the
  * first recorded reason is kept.
  *
- * <p>Two optimizations leave the result unchanged. To save time, an input is skipped if nothing
- * that it depends on has changed since it was last applied. To avoid a stack overflow on long
+ * <p>Two optimizations leave the result unchanged. To save time, a link is skipped if neither of
+ * its actions has changed since the link was last applied. To avoid a stack overflow on long
  * chains, updates beyond a maximum depth are deferred until the stack has unwound.
  */
 final class Propagation {

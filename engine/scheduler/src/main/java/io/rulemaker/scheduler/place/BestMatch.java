@@ -37,9 +37,9 @@ final class BestMatch {
   }
 
   /**
-   * Returns the score table of {@code source}. If {@code source} is a group member other than the
-   * first and the dependent of an explicit colocation, the result includes the group's location
-   * scores, which only the first member inherits (PL-12).
+   * Returns the score table of {@code source}. Only a group's first member inherits the group's
+   * location scores (PL-12), so they are added here if a later member is the dependent of an
+   * explicit colocation.
    */
   private static NodeTable tableOf(AssignmentRun run, Resource source, Colocation by) {
     NodeTable table = source.placement.allowed();

@@ -19,13 +19,13 @@ final class CapacityFacts {
 
   private final Map<Slot, Long> used = new HashMap<>();
 
-  /** The nodes whose capacity each primitive is using. */
+  /** The nodes to which each primitive's utilization is charged. */
   private final Map<Primitive, List<Node>> charged = new HashMap<>();
 
-  /** The facts that are currently in the session. They are removed by identity. */
+  /** The facts in the rule session, kept because the session removes facts by identity. */
   private final Map<Slot, NodeCapacity> published = new LinkedHashMap<>();
 
-  /** Starts from the current placement. */
+  /** Charges each primitive's utilization to the nodes on which it is currently active. */
   CapacityFacts(Cluster cluster) {
     cluster.primitives().forEach(primitive -> charge(primitive, primitive.seen.activeOn));
     for (Node node : cluster.nodes) {
@@ -41,7 +41,7 @@ final class CapacityFacts {
     return published.values();
   }
 
-  /** Makes a primitive use the capacity of exactly these nodes. */
+  /** Charges a primitive's utilization to these nodes, and releases its previous nodes. */
   void charge(Primitive primitive, List<Node> nodes) {
     List<Node> previous = charged.put(primitive, nodes);
     if (previous != null) {
@@ -57,7 +57,7 @@ final class CapacityFacts {
         .forEach((name, amount) -> used.merge(new Slot(node, name), sign * amount, Long::sum));
   }
 
-  /** Replaces the outdated facts in a session that holds {@link #facts}. */
+  /** Updates the changed facts in a rule session into which {@link #facts} were inserted. */
   void publish(PolicySession session) {
     List<NodeCapacity> removed = new ArrayList<>();
     List<NodeCapacity> added = new ArrayList<>();

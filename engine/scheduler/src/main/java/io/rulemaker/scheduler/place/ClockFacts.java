@@ -12,14 +12,17 @@ import java.time.ZonedDateTime;
 public final class ClockFacts {
   private ClockFacts() {}
 
-  /** Returns the fact for a time, with the calendar fields of a time zone. */
+  /** Returns the {@link DecisionTime} fact, with the hour, minute and weekday in the given zone. */
   public static DecisionTime decisionTime(long time, ZoneId zone) {
     ZonedDateTime local = Instant.ofEpochSecond(time).atZone(zone);
     return new DecisionTime(
         time, local.getHour(), local.getMinute(), local.getDayOfWeek().getValue());
   }
 
-  /** Returns the value that a fact of a cluster's decision has at a later time. */
+  /**
+   * Advances a fact from {@code cluster.now} to a later time. A fact that does not depend on the
+   * clock is returned unchanged.
+   */
   public static Object at(Object fact, Cluster cluster, long time) {
     long elapsed = time - cluster.now;
     if (fact instanceof NodeUptime uptime) {

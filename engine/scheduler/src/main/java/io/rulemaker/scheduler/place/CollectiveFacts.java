@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.function.BinaryOperator;
 
 /**
- * Summarizes the state of primitives under the names of their groups, clones and bundles, and under
- * the configured ids of cloned resources. The summaries are implied facts.
+ * Aggregates the facts about primitives into facts about their groups, clones and bundles, and
+ * about cloned resources such as {@code db} for {@code db:0}. The results are marked {@code
+ * implied}.
  */
 final class CollectiveFacts {
   private record Place(String resource, String node) {}
@@ -35,7 +36,7 @@ final class CollectiveFacts {
     this.top = top;
   }
 
-  /** Returns the facts that follow from the facts about the primitives of a top-level resource. */
+  /** Returns the aggregated facts of a top-level resource, given the facts about its primitives. */
   static List<Object> of(Cluster cluster, Resource top, List<?> ofPrimitives) {
     CollectiveFacts summary = new CollectiveFacts(cluster, top);
     for (Object fact : ofPrimitives) {
@@ -110,7 +111,7 @@ final class CollectiveFacts {
     return ResourceNames.enclosing(cluster.resource(primitive));
   }
 
-  /** Replaces the node inside a bundle replica with the node that hosts its container. */
+  /** Returns the host of a bundle node's container. Any other node is returned unchanged. */
   private String host(String node) {
     Bundle.Replica replica =
         top instanceof Bundle bundle ? bundle.replicaOn(cluster.nodes.named(node)) : null;

@@ -51,8 +51,8 @@ final class ConclusionApplier {
   }
 
   /**
-   * Returns the resources that a ban affects. Like {@link #resource}, except that a member of a
-   * cloned group stands for its own instances, so that the preceding members can run.
+   * Returns the resources that a ban affects. A ban on a member of a cloned group affects only that
+   * member's instances, not the whole clone, so that the preceding members can still run.
    */
   List<Resource> banned(String source, String id) {
     Resource resource = resource(source, id);
@@ -64,7 +64,7 @@ final class ConclusionApplier {
   }
 
   /**
-   * Returns the clone or instance whose promotion a conclusion about a resource affects. Reports a
+   * Returns the clone or instance that receives a resource's promotion score or veto. Reports a
    * warning and returns null if the resource cannot be promoted.
    */
   private Resource promotable(String source, Resource resource) {
@@ -116,7 +116,10 @@ final class ConclusionApplier {
     return rule != null ? rule : cluster.changedRules.get(conclusion);
   }
 
-  /** Rejects a rule that disables probes on its own, rather than for a configured constraint. */
+  /**
+   * Requires the {@code EndangersData} annotation on a user rule that restricts probes, unless the
+   * rule only passes on the {@code resource-discovery} setting of a configured constraint.
+   */
   private void checkProbes(LocationScore location) {
     Derivation rule = location.probes() == ProbeMode.ALWAYS ? null : userRule(location);
     if (rule != null

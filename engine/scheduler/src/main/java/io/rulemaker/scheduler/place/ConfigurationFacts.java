@@ -17,7 +17,8 @@ import java.util.function.Predicate;
 
 /**
  * Builds the facts about the configuration of resources. A setting yields one fact for the resource
- * on which it is configured, and implied facts for the other resources that it affects.
+ * on which it is configured, and facts marked {@code implied} for the other resources that it
+ * affects.
  */
 final class ConfigurationFacts {
   /** The meta-attribute that holds the number of an instance. */
@@ -27,7 +28,9 @@ final class ConfigurationFacts {
   private final Predicate<Class<? extends Record>> wanted;
   private final List<Object> facts;
 
-  /** Creates a builder that appends to {@code facts}, and may omit types that are not wanted. */
+  /**
+   * Creates a builder that appends to {@code facts}. It may skip types that {@code wanted} rejects.
+   */
   ConfigurationFacts(
       Cluster cluster, Predicate<Class<? extends Record>> wanted, List<Object> facts) {
     this.cluster = cluster;

@@ -46,7 +46,7 @@ final class EventFacts {
     return events;
   }
 
-  /** Returns the event for an entry, or null if policies do not see the entry. */
+  /** Returns the event for an entry, or null if its type is not exposed to policies. */
   private static ClusterEvent event(RecordedEvent entry, String name, boolean implied) {
     String node = entry.node();
     long at = entry.timeMs();
@@ -64,7 +64,9 @@ final class EventFacts {
     };
   }
 
-  /** Returns the configured names of the primitive and of the resources that share its event. */
+  /**
+   * Returns the additional resource ids, such as a group or clone, that an event also applies to.
+   */
   private static Set<String> otherNames(Cluster cluster, RecordedEvent entry) {
     Resource resource = cluster.resource(entry.resource());
     if (resource == null) {
@@ -80,7 +82,8 @@ final class EventFacts {
   }
 
   /**
-   * Returns whether a resource's event also counts for its parent. A group counts each event once.
+   * Returns whether a resource's event also counts for its parent. A group starts or is promoted
+   * with its last member, and stops or moves with its first.
    */
   private static boolean representsParent(Resource resource, RecordedEvent entry) {
     if (!(resource.parent instanceof Group group)) {

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 final class NegativePreferences {
   private static final String SOURCE = "offset so that policy penalties do not ban the node";
 
-  /** A member's score includes the penalties of its group, which must be offset before its own. */
+  /** Sorts groups and clones before their children, whose scores include the parent's penalties. */
   private static final Comparator<Resource> OUTERMOST_FIRST =
       Comparator.comparingInt((Resource resource) -> ResourceNames.enclosing(resource).size())
           .thenComparing(resource -> resource.id);

@@ -55,8 +55,9 @@ public final class NodeCriteria {
   }
 
   /**
-   * Returns the stickiness to apply, sorted. A group or clone passes its stickiness on to its
-   * parts, so it is omitted if the same rule also makes one of those parts stay on the node.
+   * Returns the stickiness to apply, sorted. Omits the stickiness of a group or clone if the same
+   * rule also sets stickiness on that node for one of its children, which would otherwise receive
+   * it twice.
    */
   private static List<Stickiness> withoutRepeatedStickiness(
       Cluster cluster, Conclusions conclusions) {
@@ -115,7 +116,7 @@ public final class NodeCriteria {
     String source = applier.source(ban, ban.source());
     for (Resource resource : applier.banned(source, ban.resource())) {
       Node node = ban.node().isEmpty() ? null : applier.node(source, ban.node());
-      // Rules often ban all nodes that lack an attribute, which includes a bundle's own nodes.
+      // Never ban a bundle from bundle nodes, which rules about missing attributes often match.
       boolean inside = node != null && node.isBundleNode() && resource instanceof Bundle;
       if (node != null && !inside || ban.node().isEmpty()) {
         NodeScores.ban(cluster, resource, node, source);

@@ -18,7 +18,9 @@ final class NodeOrder {
   private final Node current;
   private final List<Node> hashed;
 
-  /** Ranks the nodes in a resource's table; {@code current} is null if the resource is inactive. */
+  /**
+   * Creates a ranking of the nodes in a table. {@code current} is null for an inactive resource.
+   */
   NodeOrder(Cluster cluster, NodeTable table, Node current) {
     this.strategy = cluster.options().placementStrategy;
     this.table = table;

@@ -40,7 +40,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
   /** The {@code Running} facts in the session, by top-level resource. */
   private final Map<Resource, List<Object>> running = new HashMap<>();
 
-  /** Null if no rule matches the capacity of nodes. */
+  /** The free capacity of the nodes; null if no user rule uses it. */
   private final CapacityFacts capacity;
 
   private PlacementDependentConstraints(AssignmentRun run) {
@@ -60,7 +60,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     this.session = cluster.policies.openUser(facts);
   }
 
-  /** Returns the top-level resource that includes a name, or null if the name is unknown. */
+  /** Returns the top-level ancestor of the named resource, or null if the name is unknown. */
   private Resource topOf(String name) {
     Resource target = ResourceNames.target(cluster, name);
     return target == null ? null : target.rootIncludingBundle();
@@ -162,7 +162,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     charge(resource, true);
   }
 
-  /** Charges a resource's utilization to its assigned nodes, or to no node. */
+  /** Charges a resource's utilization to its nodes if {@code assigned}; otherwise releases it. */
   private void charge(Resource resource, boolean assigned) {
     if (capacity == null) {
       return;

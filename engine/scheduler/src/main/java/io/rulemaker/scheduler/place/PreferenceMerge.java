@@ -25,7 +25,8 @@ import java.util.function.ToIntFunction;
  */
 final class PreferenceMerge {
   /**
-   * Marks a node whose score would have turned negative during a merge that keeps scores positive.
+   * The temporary score of a node whose score would turn negative in a {@code positiveOnly} merge.
+   * It is replaced by 1 afterwards.
    */
   private static final int UNUSABLE = -100_000_000;
 

@@ -67,7 +67,7 @@ final class ResourceFacts {
         .toList();
   }
 
-  /** Returns the fact for a primitive that was lost with its node. */
+  /** Returns the fact for a primitive that was active on a node when that node was lost. */
   static Running lost(Primitive primitive, Node node, Role role) {
     List<String> partOf = ResourceNames.enclosing(primitive);
     return new Running(
@@ -90,8 +90,8 @@ final class ResourceFacts {
 
   /**
    * Returns the fail counts of all primitives of a top-level resource. The instances of an
-   * anonymous clone share one count per node, so the facts of all but one instance are implied. If
-   * an instance is active on the node, it is the one.
+   * anonymous clone share one count per node, so only one instance reports it directly, preferably
+   * the instance active on that node. The facts of the other instances are marked {@code implied}.
    */
   List<FailCount> failuresOfParts(Resource top) {
     if (failedOn.isEmpty()) {

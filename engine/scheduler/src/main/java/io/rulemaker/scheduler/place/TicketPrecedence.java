@@ -18,7 +18,8 @@ import java.util.function.Predicate;
 
 /**
  * Drops the user conclusions that would keep a resource active after its ticket is lost. Another
- * site takes the resource over without waiting for this one, so the loss policy must win.
+ * site may start the resource as soon as it gets the ticket, so the ticket's {@code loss-policy}
+ * must take precedence.
  */
 final class TicketPrecedence {
   private static final Set<String> LOSS_SOURCES =

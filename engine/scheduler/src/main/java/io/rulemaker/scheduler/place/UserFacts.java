@@ -33,7 +33,7 @@ import java.util.Set;
 
 /** Converts the state of a cluster to the facts that user policies match. */
 public final class UserFacts {
-  /** The fact types that are collected only if a user rule refers to them. */
+  /** The fact types from {@link PlaceFacts#constraints}, collected only if a user rule uses one. */
   private static final List<Class<? extends Record>> CONSTRAINTS =
       List.of(
           LocationConstraint.class,
@@ -70,8 +70,8 @@ public final class UserFacts {
   }
 
   /**
-   * Returns the facts, including status facts, of a cluster whose status has not been read yet. The
-   * status is read into a separate working set, with user policies disabled.
+   * Returns the configuration and status facts before the cluster's own status phase has run. To
+   * get them, reads the status into a temporary working set with user policies disabled.
    */
   public static List<Object> withPredictedStatus(Cluster cluster) {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());

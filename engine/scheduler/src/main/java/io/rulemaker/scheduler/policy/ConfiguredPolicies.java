@@ -43,7 +43,7 @@ public final class ConfiguredPolicies {
     return cib == null ? List.of() : in(cib.child("configuration"));
   }
 
-  /** Returns the active policies of a CIB, except those that it records as disabled. */
+  /** Returns the active policies of a CIB, except those that were disabled after a failure. */
   public static List<PolicySource> enabled(Element cib) {
     return PolicyRecord.of(cib).enabled(of(cib));
   }
@@ -157,7 +157,10 @@ public final class ConfiguredPolicies {
     put(configuration, POLICY, policy);
   }
 
-  /** Replaces the active policies with those of an earlier version, which are not validated. */
+  /**
+   * Replaces the active policies with those of an earlier version, and exempts them from
+   * validation.
+   */
   public static void restore(Element configuration, List<PolicySource> policies) {
     List<PolicySource> current = in(configuration);
     if (!current.equals(policies)) {

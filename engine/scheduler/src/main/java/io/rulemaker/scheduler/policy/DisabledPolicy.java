@@ -5,7 +5,8 @@ import io.rulemaker.rules.PolicySource;
 /**
  * A policy file that is not evaluated because it failed. Its last bans stay in effect.
  *
- * @param digest the digest of the text that failed; empty if the next decision may use the file
+ * @param digest the digest of the text that failed; empty if the next decision should retry the
+ *     file
  * @param local whether the file is on the leader's disk, rather than in the configuration
  * @param reason the failure, as one line for the operator
  */

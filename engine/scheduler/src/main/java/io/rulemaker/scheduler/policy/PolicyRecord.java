@@ -89,7 +89,7 @@ public record PolicyRecord(
     return values;
   }
 
-  /** Replaces the record in a CIB root. */
+  /** Writes this record to the attributes of a CIB root, replacing any previous record. */
   public void writeTo(Element cib) {
     write(
         cib,
@@ -117,7 +117,7 @@ public record PolicyRecord(
     }
   }
 
-  /** Returns the entry of a disabled file. */
+  /** Returns the entry for a file, or empty if the file is not disabled. */
   public Optional<DisabledPolicy> disabled(String file) {
     return disabled.stream().filter(each -> each.file().equals(file)).findFirst();
   }
@@ -129,7 +129,7 @@ public record PolicyRecord(
         .toList();
   }
 
-  /** Adds or replaces the entry of a disabled file. */
+  /** Returns a copy in which a file is disabled, replacing any earlier entry for that file. */
   public PolicyRecord with(DisabledPolicy policy) {
     List<DisabledPolicy> all = new ArrayList<>(disabled);
     all.removeIf(each -> each.file().equals(policy.file()));
@@ -137,7 +137,7 @@ public record PolicyRecord(
     return new PolicyRecord(all, report, undecided, unusableBy);
   }
 
-  /** Keeps only the entries and bans of the files that satisfy a condition. */
+  /** Returns a copy with only the entries and bans of the files that match the predicate. */
   public PolicyRecord retain(Predicate<String> file) {
     Map<String, String> bans = new HashMap<>(report.bans());
     bans.keySet().removeIf(file.negate());
@@ -151,7 +151,7 @@ public record PolicyRecord(
     return new PolicyRecord(disabled, PolicyReport.NONE.withBans(bans), null, new TreeMap<>());
   }
 
-  /** Records a successful decision with the given files, which are therefore not disabled. */
+  /** Returns a copy that records a successful decision, and re-enables the files that it used. */
   public PolicyRecord decided(Collection<String> files, PolicyReport latest) {
     PolicyRecord others = retain(file -> !files.contains(file));
     Map<String, String> bans = new HashMap<>(others.report.bans());
@@ -159,12 +159,14 @@ public record PolicyRecord(
     return new PolicyRecord(others.disabled, latest.withBans(bans), null, unusableBy);
   }
 
-  /** Records that a decision failed even with the built-in policies. */
+  /** Returns a copy that records why a decision failed even with only the built-in policies. */
   public PolicyRecord undecided(String why) {
     return new PolicyRecord(disabled, report, why, unusableBy);
   }
 
-  /** Records why a member cannot use a policy. A null problem clears the entry. */
+  /**
+   * Returns a copy that records why a member cannot use a policy; null clears that member's entry.
+   */
   public PolicyRecord usableBy(String node, String problem) {
     if (problem == null && !unusableBy.containsKey(node)) {
       return this;

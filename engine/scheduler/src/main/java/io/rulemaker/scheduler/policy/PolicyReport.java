@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a leader remembers about the user policies of a decision.
+ * The effects of the user policies on one decision, which the leader stores in the CIB.
  *
- * @param bans the bans of each file that has any, in the format of {@link RetainedBans}
+ * @param bans the bans by policy file, in the format of {@link RetainedBans}
  * @param conflicts the conflicting conclusions, one line each
  * @param unsafeRules the rules that are annotated with {@code EndangersData}, one line each
  */

@@ -50,7 +50,7 @@ final class ResourceDemands {
       if (prevails(new Setting(primitive, OnFailDemand.class, operation), demand.resource())) {
         cluster.policyOnFail.put(primitive.id + "/" + operation, demand.onFail());
         if (InstanceIds.stripInstanceNumber(demand.resource()).equals(demand.resource())) {
-          // Reading the status can add instances, which look up the id of the cloned primitive.
+          // Also store it under the cloned id, for instances created later from the status.
           String cloned = InstanceIds.stripInstanceNumber(primitive.id);
           cluster.policyOnFail.put(cloned + "/" + operation, demand.onFail());
         }
@@ -70,7 +70,7 @@ final class ResourceDemands {
     }
   }
 
-  /** Gives the amount to each instance of a clone, and to the first member of a group. */
+  /** Sets the utilization of each clone instance, or of a group's first member. */
   private void setUtilization(Resource resource, CapacityDemand demand) {
     if (resource.hasInstances()) {
       resource.parts().forEach(part -> setUtilization(part, demand));

@@ -37,7 +37,9 @@ public final class RetainedBans {
 
   private RetainedBans() {}
 
-  /** Returns the encoded bans of each file that concluded any in a completed decision. */
+  /**
+   * Returns the encoded bans of a completed decision by policy file, omitting files without bans.
+   */
   static Map<String, String> of(Cluster cluster, UserPolicies user) {
     Map<String, RetainedBans> byFile = new HashMap<>();
     user.sources().forEach(source -> byFile.put(source.file(), new RetainedBans()));

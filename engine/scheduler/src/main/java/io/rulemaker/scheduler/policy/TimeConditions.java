@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Looks ahead in the rule sessions of a completed decision. Valid only until the scheduler session
- * begins its next decision.
+ * Predicts how the conclusions of user policies will change over time after a decision. Valid only
+ * until the scheduler session begins its next decision.
  */
 public final class TimeConditions {
   private final Cluster cluster;
@@ -22,7 +22,7 @@ public final class TimeConditions {
 
   /**
    * Returns when a time window, a temporal operator or an effective date can next change a
-   * conclusion, in epoch seconds; a time in the distant future if never.
+   * conclusion, in epoch seconds. Returns a time in the distant future if no timer is pending.
    */
   public long nextTimer() {
     long timeMs =
@@ -30,7 +30,10 @@ public final class TimeConditions {
     return Math.max(cluster.now + 1, -Math.floorDiv(-timeMs, 1000));
   }
 
-  /** Returns the conclusions at a time before {@link #nextTimer}, given in epoch seconds. */
+  /**
+   * Returns the conclusions at a future time, in epoch seconds, which must precede {@link
+   * #nextTimer}.
+   */
   public List<Set<Object>> conclusionsAt(long time) {
     return evaluators.stream()
         .map(rules -> rules.preview(fact -> ClockFacts.at(fact, cluster, time)))

@@ -87,7 +87,8 @@ public final class UserPolicyRun {
   /**
    * Returns the safest conclusion of a type for each setting.
    *
-   * @throws PolicyFailure if one of them can cause split brain, but its rule is not annotated
+   * @throws PolicyFailure if a returned conclusion can cause split brain, but its rule lacks the
+   *     {@code EndangersData} annotation
    */
   private <T> List<T> safest(Class<T> type, Consumer<Conflict> conflicts) {
     List<T> winners = Conflict.resolve(conclusions.of(type), conclusions::derivationOf, conflicts);
@@ -102,7 +103,7 @@ public final class UserPolicyRun {
   private void applyQuorum() {
     List<Conflict> conflicts = new ArrayList<>();
     for (QuorumDemand demand : safest(QuorumDemand.class, conflicts::add)) {
-      // Without fencing, every other value leaves resources running while the majority starts them.
+      // Without fencing, only "stop" keeps the minority from running the majority's resources.
       boolean onlyStopIsSafe = !conflicts.isEmpty() && !cluster.options().fencingEnabled;
       String policy = onlyStopIsSafe ? "stop" : demand.policy().toLowerCase(Locale.ROOT);
       OptionsReader.applyQuorumPolicy(cluster, policy);
@@ -171,7 +172,10 @@ public final class UserPolicyRun {
     }
   }
 
-  /** Reports that a hold wins: the node's resources stay blocked, whereas fencing is final. */
+  /**
+   * Reports a conflict for each policy that holds the fencing of this node. The hold takes
+   * precedence, because fencing cannot be undone.
+   */
   private void reportHolds(FencingDemand demand, Node node) {
     for (FencingHold hold : conclusions.of(FencingHold.class)) {
       if (cluster.nodes.named(hold.node()) == node) {

@@ -1,2 +1,2 @@
-/** Runs user policies: collects their facts and applies their conclusions. */
+/** Stores and runs user policies, and applies their conclusions. */
 package io.rulemaker.scheduler.policy;

@@ -90,8 +90,9 @@ public final class ActionFactory {
   }
 
   /**
-   * Requests the cancellation of a recurring operation on a node (AC-34). The cancellation reuses
-   * the operation's placeholder action, including all its meta-attributes.
+   * Requests the cancellation of a recurring operation on a node (AC-34). If an action already
+   * represents the running operation, that action becomes the cancellation and keeps its
+   * meta-attributes.
    */
   public static Action cancel(
       Cluster cluster, Primitive resource, String operation, long intervalMs, Node node) {

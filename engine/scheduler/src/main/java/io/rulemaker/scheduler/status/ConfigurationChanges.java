@@ -21,8 +21,8 @@ import java.util.Set;
 /** Compares the operation history with the configuration (AC-24 to AC-27, F-29). */
 public final class ConfigurationChanges {
   /**
-   * The attribute that marks a promote or demote history entry of a resource that was started with
-   * an outdated agent or outdated parameters. Only Rulemaker writes this attribute.
+   * The attribute on a promote or demote history entry that shows that the resource was started
+   * with an outdated agent or outdated parameters. Only Rulemaker writes this attribute.
    */
   public static final String STARTED_WITH_OLD_DEFINITION = "started-otherwise";
 

@@ -90,8 +90,9 @@ public final class Digests {
 
   /**
    * Returns the restart digest of an entry, or null if it has none. For an expired failure, returns
-   * a digest that never matches, so that the operation is reissued (ST-47). The mismatch goes
-   * undetected if the cached digests came from an earlier entry that had no restart digest.
+   * a digest that never matches, so that the operation is reissued (ST-47). This takes effect only
+   * if the cached digests for the operation include a restart digest, which depends on the first
+   * entry compared.
    */
   private static String recordedRestartDigest(Primitive resource, OperationEntry entry) {
     if (entry.xml().has("op-digest") && resource.seen.expiredResults.contains(entry.xml())) {

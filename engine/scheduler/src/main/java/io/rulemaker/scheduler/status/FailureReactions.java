@@ -37,8 +37,8 @@ final class FailureReactions {
   }
 
   /**
-   * Marks the resource as failed if it is active, is to be demoted, or was lost together with its
-   * container or connection.
+   * Marks the resource as failed if it is active, or if the reaction is to demote it, restart its
+   * container or reset its connection.
    */
   private static void markFailed(Primitive resource, OnFail reaction, boolean active) {
     boolean lost = reaction == OnFail.RESTART_CONTAINER || reaction == OnFail.RESET_REMOTE;

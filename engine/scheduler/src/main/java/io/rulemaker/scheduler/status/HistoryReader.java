@@ -39,7 +39,7 @@ final class HistoryReader {
         new IdleProbes(cluster, (resource, node) -> replay(resource, node, ONLY_IDLE_PROBE));
   }
 
-  /** Reads all histories (S2 to S5). */
+  /** Reads the histories of all nodes (chapter 02, steps S2 to S5). */
   void readAll(List<Element> nodeStates) {
     while (readPass(nodeStates, false)) {
       // Each pass may find active connections, so the next pass can read their nodes' histories.

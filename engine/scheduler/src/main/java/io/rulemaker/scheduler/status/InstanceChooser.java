@@ -67,10 +67,9 @@ final class InstanceChooser {
   }
 
   /**
-   * Returns whether a node's history may be mapped to the chosen instance. Returns false for an
-   * offline or unclean node if the instance does not require fencing, because the instance may be
-   * needed on another node. Guest nodes, and clones with as many instances as there are nodes, are
-   * exempt from this check.
+   * Returns whether a node's history may be mapped to the chosen instance. An instance that does
+   * not require fencing is not mapped to an offline or unclean node, so that it stays free to start
+   * elsewhere. Guest nodes are exempt, as are clones with one instance per node.
    */
   private boolean mayUse(Primitive chosen, Clone clone, Node node) {
     return chosen.config.needsFencing()

@@ -40,7 +40,7 @@ public final class LastKnownLocations {
   private Map<String, StateChange> starts;
   private final Map<String, Node> lostWhilePromoted = new HashMap<>();
 
-  /** When each node last joined, in epoch seconds. */
+  /** The time at which each node last joined, in epoch seconds. */
   private final Map<Node, Long> joins = new HashMap<>();
 
   public LastKnownLocations(Cluster cluster) {
@@ -64,7 +64,7 @@ public final class LastKnownLocations {
           .map(StateChange::node)
           .orElse(null);
     }
-    // The instances of an anonymous clone share a name. Each inactive one takes one lost node.
+    // Anonymous instances share a name, so match the nth inactive instance to the nth lost node.
     List<Primitive> instances =
         resource.top().primitives().stream().filter(p -> name(p).equals(name(resource))).toList();
     return all.stream()
@@ -77,20 +77,23 @@ public final class LastKnownLocations {
         .orElse(null);
   }
 
-  /** Returns whether a resource was still active after a change when its node went offline. */
+  /**
+   * Returns whether a change left the resource active on a node that is now offline and has not
+   * rejoined since the change.
+   */
   private boolean isLoss(StateChange last) {
     return last.active()
         && lost(last.node())
         && last.since() >= joins.getOrDefault(last.node(), 0L);
   }
 
-  /** Returns the role that a resource had when it was lost with a node. */
+  /** Returns the role that a resource had on a node when that node was lost. */
   public Role lostRole(Primitive resource, Node node) {
     read();
     return node == lostWhilePromoted.get(name(resource)) ? Role.PROMOTED : Role.STARTED;
   }
 
-  /** Returns the name of a resource in the histories, even if it has no operation history. */
+  /** Returns the id under which the operation and event histories record a resource. */
   private static String name(Primitive resource) {
     return resource.isUnique()
         ? resource.historyId()

@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
  * An entry of the event history, which is stored in the status section as {@code <events><event
  * type="start" time="…" node="n1" resource="db"/></events>}.
  *
- * @param timeMs the time in ms since 1970; unique within a history
+ * @param timeMs the time in epoch milliseconds; unique within the event history
  * @param resource the id of the resource's operation history; empty for a node event
- * @param detail the operation of a failure, the previous node of a move, or {@code PROMOTED} for a
- *     lost resource in that role; otherwise empty
+ * @param detail the failed operation for FAILURE, the previous node for MOVE, and {@code PROMOTED}
+ *     for RESOURCE_LOST if the resource was promoted; otherwise empty
  * @param failover whether a failure or the loss of a node caused a stop, demotion or move
  * @param term the term of the leader that recorded the entry; 0 if that leader had no quorum
  */
@@ -30,19 +30,19 @@ public record RecordedEvent(
     String detail,
     boolean failover,
     long term) {
-  /** The tag of the history in the status section. */
+  /** The name of the element that holds the event history in the status section. */
   public static final String SECTION = "events";
 
   /**
-   * How far an entry may be ahead of the clock, in ms. Timestamps are unique, so a burst of events
-   * runs ahead by one millisecond for each event.
+   * How far an entry may be ahead of the clock, in ms. Timestamps must be unique, so each event in
+   * a burst is recorded one millisecond after the previous one.
    */
   public static final long MAX_AHEAD_MS = 10_000;
 
   private static final Map<String, Type> TYPES =
       Arrays.stream(Type.values()).collect(Collectors.toMap(Type::text, Function.identity()));
 
-  /** What happened. */
+  /** The type of an event. */
   public enum Type {
     NODE_JOINED,
     NODE_LEFT,
@@ -55,12 +55,12 @@ public record RecordedEvent(
     MOVE,
     /** A resource was active on a node when that node was lost. */
     RESOURCE_LOST,
-    /** A resource gave up the promoted role, or lost it with its node. */
+    /** A promoted resource was demoted, or its node was lost. */
     DEMOTION,
     /** The cluster finished reacting to all earlier failures. */
     RECOVERY;
 
-    /** Returns whether policies see entries of this type. The others only identify failovers. */
+    /** Returns whether policies can match this type. Hidden types are used to detect failovers. */
     public boolean isVisible() {
       return this != RESOURCE_LOST && this != DEMOTION && this != RECOVERY;
     }
@@ -70,15 +70,15 @@ public record RecordedEvent(
     }
   }
 
-  /** Returns the history of a CIB, oldest first. Entries of an unknown type are skipped. */
+  /** Returns the event history of a CIB, oldest first. Entries of an unknown type are skipped. */
   public static List<RecordedEvent> in(Element cib) {
     Element status = cib.child("status");
     return status == null ? List.of() : parse(status.childrenOf(SECTION));
   }
 
   /**
-   * Returns the history element of a status, creating it if necessary. It precedes the node states,
-   * so that the status is the same on every member.
+   * Returns the {@code <events>} element of a status section, creating it if necessary. A new
+   * element is inserted first, so that its position is the same on every member.
    */
   public static Element sectionOf(Element status) {
     Element section = status.child(SECTION);

@@ -11,12 +11,12 @@ import java.util.Map;
  * event changes only one of them, so caching them between scheduler runs avoids parsing the others
  * again. Entries are keyed by element identity and revision, so any change invalidates them.
  *
- * <p>Not thread-safe; confined to one thread.
+ * <p>Not thread-safe.
  */
 public final class RecordedHistories {
   /**
-   * The maximum number of interned names beyond one per history. The name table is reset when this
-   * limit is exceeded, because names of deleted resources accumulate.
+   * How far the number of interned names may exceed the number of histories before the name table
+   * is reset. Without a reset, the names of deleted resources would accumulate.
    */
   private static final int MAX_INTERNED_NAMES = 100_000;
 

@@ -71,7 +71,7 @@ final class ResourceMapping {
   }
 
   /**
-   * Creates a removed resource, that is, one that exists only in the history (ST-21, M-5).
+   * Creates a resource that is in the history but no longer in the configuration (ST-21, M-5).
    *
    * @return the resource, or null if the entry specifies no agent
    */

@@ -15,10 +15,7 @@ import io.rulemaker.scheduler.model.Subjects;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 
-/**
- * Derives a resource's state from the final role and failure reaction of a history (chapter 02
- * §10).
- */
+/** Updates a resource's state once its history on a node has been replayed (chapter 02 §10). */
 final class ResourceState {
   private final Cluster cluster;
   private final FailureReactions reactions;

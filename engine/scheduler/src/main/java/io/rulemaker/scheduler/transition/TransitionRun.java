@@ -16,9 +16,9 @@ import java.util.function.Predicate;
  * which are in progress, and the outcome. This class executes nothing itself, so the live cluster,
  * replay and simulation all use it.
  *
- * <p>Actions are processed in passes over the graph. When an action's last input completes, the
- * action starts in the current pass if that pass has not reached it yet, and otherwise in the next
- * pass.
+ * <p>Actions are processed in passes over the graph. An action becomes ready when its last input
+ * completes. It starts in the current pass if it comes later in the graph, and otherwise in the
+ * next pass.
  */
 public final class TransitionRun {
 
@@ -89,8 +89,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Executes a whole transition sequentially. After a failure, only pseudo-actions and completion
-   * actions run.
+   * Executes a whole transition sequentially. After a failure, only pseudo-actions and actions with
+   * priority INFINITY run.
    *
    * @param executor executes an action and returns whether it succeeded; pseudo-actions always
    *     succeed
@@ -118,8 +118,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Returns the actions that can start now. Pseudo-actions are included and confirmed immediately;
-   * all others are marked as in progress.
+   * Marks the actions that can start now as in progress, and returns them. Pseudo-actions are
+   * included, but complete immediately.
    */
   public List<GraphAction> begin() {
     List<GraphAction> begun = new ArrayList<>();
@@ -182,8 +182,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Marks an in-progress action as failed. Its dependent actions do not run, except for completion
-   * actions.
+   * Marks an in-progress action as failed. Its dependent actions do not run, except for those with
+   * priority INFINITY, such as post-notifications.
    */
   public void fail(int action) {
     Item item = remove(action);
@@ -226,8 +226,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Unblocks the probes if all remaining actions are deadlocked. This is safe because probes have
-   * no side effects.
+   * Breaks a deadlock by letting the waiting probes run. This is safe because probes have no side
+   * effects.
    *
    * @return whether any probe was unblocked
    */
