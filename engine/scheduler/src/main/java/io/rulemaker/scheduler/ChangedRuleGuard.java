@@ -29,7 +29,7 @@ final class ChangedRuleGuard {
       BuiltInChange culprit =
           cluster
               .policies
-              .findFailingOverride(policies -> decides(policies, snapshot))
+              .findFailingOverride(policies -> canSchedule(policies, snapshot))
               .orElse(null);
       if (culprit == null) {
         throw e; // No changed rule is at fault, so this is a bug in Rulemaker.
@@ -47,7 +47,7 @@ final class ChangedRuleGuard {
     }
   }
 
-  private static boolean decides(PolicySet policies, ClusterSnapshot snapshot) {
+  private static boolean canSchedule(PolicySet policies, ClusterSnapshot snapshot) {
     try {
       new Scheduler(policies).attempt(snapshot);
       return true;

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Generates the IP addresses of a bundle's replicas (BR-7). */
 final class BundleAddresses {
-  private static final int LAST = 253;
+  private static final int MAX_INCREMENTABLE_OCTET = 253;
 
   private BundleAddresses() {}
 
@@ -38,9 +38,9 @@ final class BundleAddresses {
       }
       octets[i] = Integer.parseInt(parts[i]);
     }
-    if (octets[3] <= LAST) {
+    if (octets[3] <= MAX_INCREMENTABLE_OCTET) {
       octets[3]++;
-    } else if (octets[2] <= LAST) {
+    } else if (octets[2] <= MAX_INCREMENTABLE_OCTET) {
       octets[2]++;
       octets[3] = 1;
     } else {

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /** Selects the resource parameters from which digests are calculated (AC-26). */
 public final class DigestedParameters {
-  private static final Set<String> NEVER =
+  private static final Set<String> EXCLUDED_NAMES =
       Set.of("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip");
 
   private DigestedParameters() {}
@@ -23,7 +23,7 @@ public final class DigestedParameters {
   }
 
   public static boolean isExcludedFromDigest(String name) {
-    return NEVER.contains(name) || name.startsWith("CRM_meta_");
+    return EXCLUDED_NAMES.contains(name) || name.startsWith("CRM_meta_");
   }
 
   /** Removes the {@code pcmk_} parameters, which the fencer does not pass to the agent. */

@@ -140,10 +140,10 @@ public final class OperationSettings {
    * failed promotion (CF-57).
    */
   private static Role roleAfterFailure(Primitive resource, String task, OnFail onFail) {
-    boolean staysDown =
+    boolean staysStopped =
         onFail == OnFail.STOP
             || (onFail == OnFail.RESET_REMOTE && resource.config.reconnectIntervalMs() > 0);
-    return staysDown
+    return staysStopped
         ? Role.STOPPED
         : Task.of(task) == Task.PROMOTE ? Role.UNPROMOTED : Role.STARTED;
   }

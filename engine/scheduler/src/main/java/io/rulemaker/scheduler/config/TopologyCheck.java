@@ -9,7 +9,7 @@ import io.rulemaker.scheduler.model.Cluster;
  * decisions.
  */
 final class TopologyCheck {
-  private static final int LEVELS = 9;
+  private static final int MAX_LEVEL = 9;
 
   private TopologyCheck() {}
 
@@ -20,11 +20,11 @@ final class TopologyCheck {
     }
     for (Element level : topology.children("fencing-level")) {
       long index = Integers.parse(level.get("index")).orElse(0);
-      if (index < 1 || index > LEVELS) {
+      if (index < 1 || index > MAX_LEVEL) {
         cluster.error(
             level,
             "invalid fencing level index '" + level.get("index") + "'",
-            "use 1 to " + LEVELS);
+            "use 1 to " + MAX_LEVEL);
       }
       if (!level.has("target") && !level.has("target-pattern") && !level.has("target-attribute")) {
         cluster.error(

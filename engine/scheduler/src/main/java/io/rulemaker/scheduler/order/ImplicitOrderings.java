@@ -111,16 +111,16 @@ public final class ImplicitOrderings {
       addAll(m);
       // The first member of an ordered group stops last, which completes the group's stop.
       boolean last = g.ordered && previous == null;
-      int down = last ? GRAPH_FIRST | ORDER : GRAPH_FIRST;
-      int isDown = last ? FORCE : GRAPH_THEN;
+      int beginKinds = last ? GRAPH_FIRST | ORDER : GRAPH_FIRST;
+      int completionKinds = last ? FORCE : GRAPH_THEN;
       if (promotable) {
-        order(g, Task.DEMOTE, m, Task.DEMOTE, down);
-        order(m, Task.DEMOTE, g, Task.DEMOTED, isDown);
+        order(g, Task.DEMOTE, m, Task.DEMOTE, beginKinds);
+        order(m, Task.DEMOTE, g, Task.DEMOTED, completionKinds);
         order(m, Task.PROMOTE, g, Task.PROMOTED, BLOCK | FORCE | GRAPH_THEN);
         order(g, Task.PROMOTE, m, Task.PROMOTE, GRAPH_FIRST);
       }
-      order(g, Task.STOP, m, Task.STOP, down);
-      order(m, Task.STOP, g, Task.STOPPED, isDown);
+      order(g, Task.STOP, m, Task.STOP, beginKinds);
+      order(m, Task.STOP, g, Task.STOPPED, completionKinds);
       order(g, Task.START, m, Task.START, GRAPH_FIRST);
       order(m, Task.START, g, Task.RUNNING, BLOCK | FORCE | GRAPH_THEN);
       if (!g.ordered) {
@@ -138,17 +138,17 @@ public final class ImplicitOrderings {
 
   /** Orders member {@code m} of an ordered group relative to its predecessor {@code p}. */
   private void addSuccessor(Primitive p, Primitive m, Primitive earlierActive, boolean promotable) {
-    boolean alone = m.seen.active() && !p.seen.active();
+    boolean activeWithoutPredecessor = m.seen.active() && !p.seen.active();
     order(p, Task.START, m, Task.START, FORCE | BLOCK);
     order(m, Task.STOP, p, Task.STOP, ORDER | RESTART);
-    if (alone) {
+    if (activeWithoutPredecessor) {
       order(m, Task.STOP, p, Task.START, NEED | BLOCK);
     }
     if (promotable) {
       order(p, Task.PROMOTE, m, Task.PROMOTE, FORCE | BLOCK);
       order(m, Task.DEMOTE, p, Task.DEMOTE, ORDER);
     }
-    if (alone && earlierActive != null) {
+    if (activeWithoutPredecessor && earlierActive != null) {
       order(m, Task.STOP, earlierActive, Task.STOP, ORDER);
     }
   }

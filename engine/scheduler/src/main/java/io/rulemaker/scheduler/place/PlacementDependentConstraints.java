@@ -29,7 +29,7 @@ import java.util.Set;
  * move on every scheduler run.
  */
 public final class PlacementDependentConstraints implements AutoCloseable {
-  private static final Set<Class<?>> PLACING =
+  private static final Set<Class<?>> PLACEMENT_CONCLUSIONS =
       Set.of(LocationScore.class, NodeBan.class, Stickiness.class);
 
   private final AssignmentRun run;
@@ -69,7 +69,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
   /** Returns whether a user conclusion is applied during assignment rather than before it. */
   public static boolean appliesDuringAssignment(
       Cluster cluster, Object conclusion, Derivation rule) {
-    return PLACING.contains(conclusion.getClass())
+    return PLACEMENT_CONCLUSIONS.contains(conclusion.getClass())
         && cluster.policies.user().orElseThrow().placementDependentRules().contains(rule);
   }
 

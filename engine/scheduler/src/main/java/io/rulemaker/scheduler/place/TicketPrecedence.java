@@ -68,8 +68,8 @@ final class TicketPrecedence {
   private void keepManaged(
       Object loss, String action, String resource, Predicate<Primitive> affected) {
     for (LeaveAlone leave : List.copyOf(user.of(LeaveAlone.class))) {
-      List<Primitive> left = primitives(leave.resource());
-      if (primitives(resource).stream().filter(affected).anyMatch(left::contains)) {
+      List<Primitive> unmanaged = primitives(leave.resource());
+      if (primitives(resource).stream().filter(affected).anyMatch(unmanaged::contains)) {
         drop("resource " + resource, loss, action, leave, "leave alone");
       }
     }

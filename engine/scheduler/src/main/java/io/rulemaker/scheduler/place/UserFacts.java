@@ -61,7 +61,7 @@ public final class UserFacts {
     this.observed = observed;
     this.lastKnown = new LastKnownLocations(cluster);
     this.failures = observed ? new ResourceFacts(cluster) : null;
-    this.configuration = new ConfigurationFacts(cluster, this::matched, facts);
+    this.configuration = new ConfigurationFacts(cluster, this::isUsedByPolicy, facts);
   }
 
   /** Returns the facts of a cluster for which only the configuration has been read. */
@@ -111,7 +111,7 @@ public final class UserFacts {
 
   private List<Object> collect() {
     collectCommon();
-    if (observed && (all || CONSTRAINTS.stream().anyMatch(this::matched))) {
+    if (observed && (all || CONSTRAINTS.stream().anyMatch(this::isUsedByPolicy))) {
       facts.addAll(PlaceFacts.constraints(cluster));
     }
     return facts;
@@ -121,7 +121,7 @@ public final class UserFacts {
     addClusterFacts();
     cluster.nodes.forEach(this::addNode);
     cluster.resources.forEach(this::addTree);
-    if (observed && matched(NodeCapacity.class)) {
+    if (observed && isUsedByPolicy(NodeCapacity.class)) {
       facts.addAll(new CapacityFacts(cluster).facts());
     }
     return facts;
@@ -133,7 +133,7 @@ public final class UserFacts {
     if (policies != null) {
       facts.addAll(EventFacts.of(cluster, TimeDependence.eventTypes(policies)));
     }
-    if (matched(ClusterOption.class)) {
+    if (isUsedByPolicy(ClusterOption.class)) {
       cluster.options().texts.forEach((name, value) -> facts.add(new ClusterOption(name, value)));
     }
     facts.addAll(tickets(cluster));
@@ -147,10 +147,10 @@ public final class UserFacts {
 
   private void addNode(Node node) {
     facts.add(node(node));
-    if (observed && matched(NodeUptime.class) && node.online() && node.memberSince() > 1) {
+    if (observed && isUsedByPolicy(NodeUptime.class) && node.online() && node.memberSince() > 1) {
       facts.add(new NodeUptime(node.name, Math.max(0, cluster.now - node.memberSince())));
     }
-    if (matched(NodeAttribute.class)) {
+    if (isUsedByPolicy(NodeAttribute.class)) {
       node.attributes.forEach(
           (name, value) -> facts.add(new NodeAttribute(node.name, name, value)));
     }
@@ -211,14 +211,14 @@ public final class UserFacts {
       facts.add(ResourceFacts.lost(primitive, lost, lastKnown.lostRole(primitive, lost)));
     }
     LastKnownLocations.StateChange start =
-        matched(LastStart.class) ? lastKnown.lastStart(primitive) : null;
+        isUsedByPolicy(LastStart.class) ? lastKnown.lastStart(primitive) : null;
     if (start != null) {
       long ago = Math.max(0, cluster.now - start.since());
       facts.add(new LastStart(primitive.id, start.node().name, ago));
     }
   }
 
-  private boolean matched(Class<? extends Record> fact) {
+  private boolean isUsedByPolicy(Class<? extends Record> fact) {
     return all || policies.match(fact);
   }
 }

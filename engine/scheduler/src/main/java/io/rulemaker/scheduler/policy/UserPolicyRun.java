@@ -46,12 +46,12 @@ public final class UserPolicyRun {
     if (cluster.policies.user().isEmpty()) {
       return;
     }
-    boolean ahead = cluster.policies.user().get().needsStatusPass();
+    boolean needsStatus = cluster.policies.user().get().needsStatusPass();
     UserPolicyRun run =
         new UserPolicyRun(
             cluster,
             UserRules.of(cluster).afterConfiguration(),
-            ahead ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
+            needsStatus ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
     run.applyQuorum();
     ResourceDemands demands = new ResourceDemands(cluster, run.conclusions);
     run.safest(FailureLimit.class, cluster::report).forEach(demands::apply);

@@ -60,9 +60,9 @@ final class MigrationHistory {
     }
     String id = history.resource.id;
     OperationEntry arrival = index.only(id, route.target, route::isArrival);
-    boolean movedOn = hasStateChangedSince(id, route.source, departure);
+    boolean sourceChanged = hasStateChangedSince(id, route.source, departure);
     boolean targetChanged = hasNewerState(id, route.target, arrival == null ? departure : arrival);
-    if (movedOn && (arrival != null || targetChanged)) {
+    if (sourceChanged && (arrival != null || targetChanged)) {
       return;
     }
     if (arrival != null && arrival.ended(ExitCode.OK)) {
@@ -91,7 +91,7 @@ final class MigrationHistory {
       if (source != null && source.online()) {
         history.resource.seen.migrate(source, target);
       }
-    } else if (!movedOn) {
+    } else if (!sourceChanged) {
       disallowMigration(history);
     }
   }

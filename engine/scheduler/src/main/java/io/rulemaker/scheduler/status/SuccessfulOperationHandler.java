@@ -42,7 +42,7 @@ final class SuccessfulOperationHandler {
         }
         default -> {
           history.raiseToActive();
-          clearsFailure = entry.is(Task.MONITOR) && repeatsFailure(history, entry);
+          clearsFailure = entry.is(Task.MONITOR) && isSameOperationAsLastFailure(history, entry);
         }
       }
     }
@@ -51,7 +51,7 @@ final class SuccessfulOperationHandler {
     }
   }
 
-  private static boolean repeatsFailure(ResourceHistory history, OperationEntry entry) {
+  private static boolean isSameOperationAsLastFailure(ResourceHistory history, OperationEntry entry) {
     return history.lastFailure != null && history.lastFailure.key().equals(entry.key());
   }
 

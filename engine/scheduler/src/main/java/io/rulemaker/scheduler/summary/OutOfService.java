@@ -38,7 +38,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
               stopped));
     }
     List<Node> up = cluster.nodes.stream().filter(Node::online).toList();
-    if (up.isEmpty() || !up.stream().allMatch(OutOfService::isHeld)) {
+    if (up.isEmpty() || !up.stream().allMatch(OutOfService::isDisabledByOperator)) {
       return Optional.empty();
     }
     boolean all = up.size() == cluster.nodes.size();
@@ -56,7 +56,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
   }
 
   /** Returns whether the node was taken out of service by an operator rather than by a failure. */
-  private static boolean isHeld(Node node) {
+  private static boolean isDisabledByOperator(Node node) {
     return node.standby() ? !node.standbyOnFail() : node.maintenance();
   }
 
