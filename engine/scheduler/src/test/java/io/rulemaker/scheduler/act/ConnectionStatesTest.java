@@ -72,7 +72,7 @@ class ConnectionStatesTest {
     "stops failed reconnects fenced leaves, FAILED",
     "unassigned failed reconnects fenced, FAILED"
   })
-  void derivesConnectionState(String words, ConnectionStates.State expected) {
+  void derivesConnectionStateFromAssignmentAndHost(String words, ConnectionStates.State expected) {
     given(words);
     assertEquals(expected, ConnectionStates.state(node));
   }

@@ -71,7 +71,7 @@ class RecurringOperationsTest {
     "Promoted, UNPROMOTED, UNPROMOTED, stays, running, cancelled",
     "Promoted, STOPPED, STARTED, stays, running, cancelled"
   })
-  void keepsSchedulesOrCancelsMonitorOfActiveResource(
+  void runsMonitorOnlyIfItMatchesNextRole(
       String role, Role now, Role next, String start, String monitor, String expected) {
     a.placement.assign(node, 0);
     ActionFactory.request(cluster, a, Task.START, node, start.equals("stays"));

@@ -94,7 +94,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void createsBundleNodesAndAllowedNodeTables() {
+  void reservesEachBundleNodeForItsOwnInstance() {
     Cluster cluster =
         cluster(
             "<nodes><node id='n1' uname='n1'/><node id='web-1' uname='web-1'"
@@ -179,7 +179,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void incrementsReplicaAddresses() {
+  void incrementsIpv4AddressUntilRangeIsExhausted() {
     assertEquals("10.0.0.254", BundleAddresses.next("10.0.0.253"));
     assertEquals("10.0.1.1", BundleAddresses.next("10.0.0.254"));
     assertNull(BundleAddresses.next("10.0.254.254"));

@@ -82,7 +82,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void malformedConditionsFailAndAreReported() {
+  void treatsMalformedConditionAsFalseWithOneError() {
     for (String malformed :
         List.of(
             expression("cpu", "resembles", "value='1'"),
@@ -199,7 +199,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void evaluatesBeforeAndAfterDateConditions() {
+  void beforeAndAfterConditionsExcludeTheGivenDate() {
     String after = date("gt", "start='2020-06-15'/>");
     assertFalse(dateAt("2020-06-15T00:00:00Z", after));
     assertEquals(Instant.parse("2020-06-15T00:00:01Z").getEpochSecond(), cluster.recheckAt());
@@ -211,7 +211,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void evaluatesDateSpec() {
+  void dateSpecPassesOnlyIfAllFieldsAreInRange() {
     String office =
         date("date_spec", "><date_spec id='s' hours='9-16' weekdays='1-5'/></date_expression>");
     assertTrue(dateAt("2020-06-15T09:00:00Z", office));
@@ -232,7 +232,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void selfReferencingRuleFailsAndTerminates() {
+  void selfReferencingRuleEvaluatesToFalse() {
     assertFalse(passes("<rule id-ref='r'/>"));
   }
 }

@@ -53,7 +53,7 @@ class NvSetsTest {
   }
 
   @Test
-  void firstPairInBlockWinsAndExistingValuesAreKept() {
+  void neverOverwritesValueThatIsAlreadySet() {
     assertEquals("{s=1}", merged(block("a", "", "s", "1", "s", "2"), null));
     assertEquals("{s=0, t=2}", merged(block("a", "", "s", "1", "t", "2"), null, "s", "0"));
   }

@@ -101,7 +101,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void normalizesTimeouts() {
+  void replacesInvalidOrExcessiveTimeout() {
     assertEquals(
         "20000", metaOf(with(op("start", "0", "timeout='PT1M'")), "start", 0).get("timeout"));
     assertEquals("20000", metaOf(with(op("start", "0", "timeout='0'")), "start", 0).get("timeout"));

@@ -96,7 +96,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void sortsNodesAndMarksThemInitiallyUnclean() {
+  void initializesNodesFromConfiguration() {
     Cluster cluster =
         cluster(
             "<cib dc-uuid='N2'><configuration>"
@@ -113,7 +113,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void preservesBuiltInAttributesAndIgnoresNodesAfterUnknownNodeType() {
+  void readsNodeSettingsUntilFirstUnknownNodeType() {
     Cluster cluster =
         cluster(
             "<nodes><node id='1' uname='a' score='-5'>"

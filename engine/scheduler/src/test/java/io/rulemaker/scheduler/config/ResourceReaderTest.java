@@ -101,7 +101,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void parsesNumericSettingsAndUsesDefaultsForInvalidValues() {
+  void usesDefaultsOnlyForInvalidNumericSettings() {
     Cluster cluster =
         cluster(
             resources(
@@ -146,7 +146,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void readsCloneLimitsAndCreatesInstances() {
+  void createsInstancesAccordingToCloneSettings() {
     Cluster cluster =
         cluster(
             nodes("n1", "n2")
@@ -255,7 +255,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void dropsEmptyGroupsAndDuplicateIds() {
+  void dropsInvalidResourceDefinitions() {
     Cluster cluster =
         cluster(
             resources(
@@ -302,7 +302,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void inheritsParametersAndEvaluatesThemPerNodeOnlyIfRulesExist() {
+  void evaluatesInheritedParametersPerNodeOnlyIfRulesExist() {
     String rule =
         "<rule id='r'><expression id='e' attribute='#uname' operation='eq' value='n1'/></rule>";
     Cluster cluster =
@@ -373,7 +373,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void validatesFencingTopologyLevels() {
+  void reportsInvalidFencingLevels() {
     Cluster cluster =
         cluster(
             resources("<primitive id='f' class='stonith' type='x'/>")

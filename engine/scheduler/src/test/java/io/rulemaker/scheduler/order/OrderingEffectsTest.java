@@ -24,7 +24,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void readsCloneMinWithSign() {
+  void enforcesCloneMinWrittenWithPlusSign() {
     String meta =
         "<meta_attributes id='m'><nvpair id='n' name='clone-min' value='+3'/></meta_attributes>";
     String clone = "<clone id='c'>" + meta + primitive("A") + "</clone>";

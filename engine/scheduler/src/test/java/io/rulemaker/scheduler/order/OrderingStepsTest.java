@@ -118,7 +118,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void supportsOrderingsOnPromoteAndStopActions() {
+  void startWaitsForPromoteOrStopThatItIsOrderedAfter() {
     assertSteps(
         """
         start db on a, start db on b

@@ -117,7 +117,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void lastMemberInheritsFirstGroupColocationTwiceAndSecondNotAtAll() {
+  void repeatsFirstInheritedColocationForPacemakerCompatibility() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))

@@ -116,7 +116,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void treatsStartedAsAnyRoleAndIgnoresColocationWithInvalidRole() {
+  void mapsConfiguredRoleToColocationRole() {
     for (String[] role :
         new String[][] {{"Started", "UNKNOWN"}, {"Promoted", "PROMOTED"}, {"x", ""}}) {
       String constraint =

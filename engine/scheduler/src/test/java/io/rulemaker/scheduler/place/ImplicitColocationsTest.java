@@ -51,7 +51,7 @@ class ImplicitColocationsTest {
   }
 
   @Test
-  void restrictsVmToClusterNodesAndLaunchedResourcesToGuestNode() {
+  void keepsVmOnClusterNodesWhileItsResourcesRunOnGuestNode() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(

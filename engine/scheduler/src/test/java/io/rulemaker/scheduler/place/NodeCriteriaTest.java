@@ -55,7 +55,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void groupLocationGivesScoreZeroToMembersAfterTheFirst() {
+  void groupLocationScoreAppliesOnlyToFirstMember() {
     PlacementRun run =
         new PlacementRun(2)
             .option("symmetric-cluster", "false")

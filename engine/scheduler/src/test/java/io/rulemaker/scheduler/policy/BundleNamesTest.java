@@ -43,7 +43,7 @@ class BundleNamesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"box", "db"})
-  void bansAndFactsReferToHosts(String name) throws Exception {
+  void policyAboutBundleAppliesToContainerHost(String name) throws Exception {
     String policy =
         """
         import io.rulemaker.rules.fact.*;

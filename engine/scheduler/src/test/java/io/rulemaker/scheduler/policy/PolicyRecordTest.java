@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PolicyRecordTest {
   /** A leader would write forever if it read back a different record than it wrote. */
   @Test
-  void roundTripsThroughCibAndLeavesNoStaleAttributes() throws CibException {
+  void roundTripsThroughCibWithoutLeavingStaleAttributes() throws CibException {
     String file = "/etc/my policies/100%41,$1:\t.drl";
     PolicyReport report =
         new PolicyReport(Map.of(file, "run:db:n1"), List.of("a\nb"), List.of("c"));

@@ -53,7 +53,7 @@ class UnknownNamesTest {
         "NodeBan( \"nosuch\", \"n1\", \"t\" )",
         "NodeBan( $r, \"nosuch\", \"t\" )"
       })
-  void ignoresUnknownNameAndReportsRule(String demand) throws Exception {
+  void reportsRuleWhoseConclusionHasUnknownName(String demand) throws Exception {
     Decision decision = decide("ConfiguredResource( $r : id, id == \"db\" )", demand);
     String problems = decision.cluster().problems.toString();
     assertTrue(problems.contains("rule \"r\" (x.drl)") && problems.contains("'nosuch'"), problems);

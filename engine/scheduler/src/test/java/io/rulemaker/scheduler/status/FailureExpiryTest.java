@@ -78,7 +78,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void clearsExpiredFailureAndMarksOperationForReissue() {
+  void expiredFailureNoLongerCountsAgainstResource() {
     meta(observed.primitive("a"), "failure-timeout", "60s");
     observed.record("n1", "a", "start", 0, 0);
     Element failure = failedMonitor(61).set("op-digest", "any");

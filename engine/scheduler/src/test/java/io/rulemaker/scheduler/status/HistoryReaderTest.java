@@ -25,7 +25,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void notRunningProbeMarksResourceKnownAndStopped() {
+  void probeReportingNotRunningMarksResourceAsStopped() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 0, 7);
     Primitive a = read("a");
@@ -156,7 +156,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void blocksOrBansMultiplyActiveResource() {
+  void appliesMultipleActiveSettingToResourceOnTwoNodes() {
     meta(observed.primitive("a"), "multiple-active", "block");
     meta(observed.primitive("b"), "multiple-active", "stop_only");
     for (String node : new String[] {"n1", "n2"}) {

@@ -64,7 +64,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void schedulesRecheckAndMarksNodeUncleanAtPendingTimeout() {
+  void pendingNodeBecomesUncleanAtPendingTimeout() {
     Observed observed = Observed.cluster("n1").option("node-pending-timeout", "60s");
     observed
         .state("n1")

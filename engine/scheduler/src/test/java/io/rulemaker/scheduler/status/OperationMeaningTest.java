@@ -205,7 +205,7 @@ class OperationMeaningTest {
   }
 
   @Test
-  void failureInsideGuestStopsGuest() {
+  void restartContainerReactionStopsLauncher() {
     Observed.primitive(cluster, "host").launch(web);
     appliesFailureReaction(OnFail.RESTART_CONTAINER, Role.STOPPED, "failed needs-stop host_stop_0");
   }

@@ -35,7 +35,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void ignoresRecordedInstanceNumberAndClearsHistoryNameIfInactive() {
+  void keepsNumberedHistoryNameOnlyForActiveInstance() {
     observed.cloneOf("a");
     observed.record("n1", "a:7", "start", 0, 0);
     observed.record("n2", "a:1", "monitor", 0, 7);
@@ -68,7 +68,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void locatesMigratedInstanceOnMigrationTarget() {
+  void treatsSecondInstanceOnMigrationTargetAsRemoved() {
     meta(observed.cloneOf("a"), "clone-max", "2");
     observed.record("n1", "a:0", "start", 0, 0);
     observed

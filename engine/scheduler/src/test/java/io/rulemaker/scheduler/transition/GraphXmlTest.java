@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
+/** Tests that a transition graph is unchanged after it is written as XML and read back. */
 class GraphXmlTest {
 
   @Test

@@ -141,7 +141,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void failureBlocksDependentsButNotCompletionActions() {
+  void failureBlocksDependentsUnlessTheyHaveTopPriority() {
     action(1, "n1", 0);
     action(2, "n1", 0, 1);
     event(3, Score.INFINITY, 1);
@@ -157,7 +157,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void abortPreventsNewActionsAndWaitsForActionsInProgress() {
+  void abortFinishesOnlyActionsAlreadyInProgress() {
     action(1, "n1", 0);
     action(2, "n1", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
@@ -171,7 +171,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void terminatesTransitionOnDeadlock() {
+  void reportsTerminatedOutcomeOnDeadlock() {
     action(1, "n1", 0, 2);
     action(2, "n1", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
@@ -196,7 +196,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void runsOnlyPseudoAndCompletionActionsAfterSimulatedFailure() {
+  void walkRunsOnlyPseudoActionsAfterFailure() {
     action(1, "n1", 0);
     action(2, "n1", 0);
     event(3, 0);
