@@ -13,9 +13,7 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import java.util.List;
 
-/**
- * Creates the pseudo-actions that mark the beginning and end of a group, clone or bundle operation.
- */
+/** Creates the begin and completion pseudo-actions of groups, clones and bundles. */
 final class CollectiveActions {
   private CollectiveActions() {}
 

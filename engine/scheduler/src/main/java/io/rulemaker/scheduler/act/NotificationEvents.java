@@ -24,7 +24,6 @@ final class NotificationEvents {
 
   /** The four notification pseudo-actions of one task. */
   record Set(Action before, Action beforeDone, Action after, Action afterDone) {
-    /** Marks all four pseudo-actions as required. */
     void require() {
       before.require();
       beforeDone.require();

@@ -29,7 +29,6 @@ final class ProbeCreation {
     this.primitives = new PrimitiveProbes(cluster);
   }
 
-  /** Creates the probes for all nodes, one node at a time. */
   static void create(Cluster cluster) {
     ProbeCreation probes = new ProbeCreation(cluster);
     for (Node node : cluster.nodes) {

@@ -24,7 +24,6 @@ final class RoleActions {
     this.resource = resource;
   }
 
-  /** Requests the actions for one start, stop, promote or demote step. */
   void perform(Task task, boolean optional) {
     switch (task) {
       case START -> start(optional);

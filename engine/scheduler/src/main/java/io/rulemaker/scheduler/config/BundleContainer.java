@@ -46,7 +46,6 @@ final class BundleContainer {
     return entries.toString();
   }
 
-  /** Returns the container definition of a replica. */
   Element toXml(int replica) {
     String id = ImplicitDefinitions.xmlId(bundle + "-" + spec.technology + "-" + replica);
     boolean inner = spec.primitive != null;

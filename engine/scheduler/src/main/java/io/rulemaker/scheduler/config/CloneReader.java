@@ -29,7 +29,6 @@ final class CloneReader {
   private int nodeMax;
   private boolean forcedAnonymous;
 
-  /** Counts the instances created so far across all clones. */
   private static final class InstanceCounter {
     private int instances;
   }
@@ -183,7 +182,6 @@ final class CloneReader {
     max = Math.min(max, cluster.nodes.size());
   }
 
-  /** Caps the number of instances so that an excessive value cannot exhaust memory. */
   private void limitInstances() {
     int useful = (int) Math.min(MAX_INSTANCES, (long) cluster.nodes.size() * nodeMax);
     int room = MAX_TOTAL_INSTANCES - counter(cluster).instances;
@@ -201,9 +199,7 @@ final class CloneReader {
     return false;
   }
 
-  /**
-   * Adds the next instance to a clone and returns it, or null if the cloned resource is invalid.
-   */
+  /** Adds and returns the next instance of a clone; null if the cloned resource is invalid. */
   static Resource createInstance(Cluster cluster, Clone clone, boolean removed) {
     String number = Integer.toString(clone.instances.size());
     Resource instance = ResourceReader.read(cluster, clone.settings.child(), clone, number);

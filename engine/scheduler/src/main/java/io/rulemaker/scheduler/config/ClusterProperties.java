@@ -31,7 +31,6 @@ public final class ClusterProperties {
     return properties;
   }
 
-  /** Merges the cluster's property sets into a map. */
   static void merge(Cluster cluster, Map<String, String> into) {
     Element section = cluster.document.section("crm_config");
     NvSets.merge(

@@ -58,9 +58,7 @@ public final class OptionsReader {
     return policy;
   }
 
-  /**
-   * Sets the effective no-quorum policy, which the rules derive from the lower-case {@code policy}.
-   */
+  /** Sets the effective no-quorum policy, derived by the rules from a lower-case value. */
   public static void applyQuorumPolicy(Cluster cluster, String policy) {
     boolean everQuorate = Integers.parse(cluster.cib.get("no-quorum-panic"), 0) != 0;
     QuorumPosture posture =

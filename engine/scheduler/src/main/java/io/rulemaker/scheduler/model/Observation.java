@@ -189,9 +189,7 @@ public final class Observation {
     return failureTimeoutMs;
   }
 
-  /**
-   * Disables the failure timeout, because failures with {@code on-fail=block} never expire (ST-41).
-   */
+  /** Disables the failure timeout, as required after an {@code on-fail=block} failure (ST-41). */
   public void preventFailureExpiry() {
     failureTimeoutMs = 0;
   }

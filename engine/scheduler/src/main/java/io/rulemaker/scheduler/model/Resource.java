@@ -76,7 +76,6 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return seen.stopIfFailed || plan.resetsNode;
   }
 
-  /** Returns the current role. */
   public Role role() {
     return placement.countsAsUnpromoted && seen.role == Role.STARTED ? Role.UNPROMOTED : seen.role;
   }

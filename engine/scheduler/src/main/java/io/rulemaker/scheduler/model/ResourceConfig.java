@@ -67,10 +67,7 @@ public record ResourceConfig(
     return needs == ActionPrerequisite.FENCING;
   }
 
-  /**
-   * Returns whether {@code target-role} is Stopped or Unpromoted, which the status shows as
-   * disabled.
-   */
+  /** Returns whether {@code target-role} is Stopped or Unpromoted; both are shown as disabled. */
   public boolean disabled() {
     return requestedRole != null;
   }

@@ -36,7 +36,6 @@ final class Changes {
     return Math.max(action.id < changedAt.length ? changedAt[action.id] : 0, globalChangeAt);
   }
 
-  /** Records that the flags of an action changed. */
   void changed(Action action) {
     if (action.id >= changedAt.length) {
       changedAt = Arrays.copyOf(changedAt, 2 * action.id);

@@ -81,7 +81,6 @@ final class StoredOrderings {
     return Collections.max(resource.primitives().stream().map(Resource::role).toList());
   }
 
-  /** Returns the actions on the {@code then} side of an ordering. */
   static List<Action> findThenActions(Ordering ordering) {
     return ordering.then() != null
         ? List.of(ordering.then())

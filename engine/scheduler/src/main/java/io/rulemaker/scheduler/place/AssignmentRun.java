@@ -58,7 +58,6 @@ final class AssignmentRun implements AutoCloseable {
     }
   }
 
-  /** Completes the pass after all resources have been assigned. */
   void finish() {
     if (planned != null) {
       planned.reportUnknownNames();

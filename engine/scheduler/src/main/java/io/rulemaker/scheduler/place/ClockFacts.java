@@ -12,7 +12,7 @@ import java.time.ZonedDateTime;
 public final class ClockFacts {
   private ClockFacts() {}
 
-  /** Returns the {@link DecisionTime} fact, with the hour, minute and weekday in the given zone. */
+  /** Returns the current-time fact, with the hour, minute and weekday in the given zone. */
   public static DecisionTime decisionTime(long time, ZoneId zone) {
     ZonedDateTime local = Instant.ofEpochSecond(time).atZone(zone);
     return new DecisionTime(

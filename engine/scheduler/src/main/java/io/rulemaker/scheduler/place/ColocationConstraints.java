@@ -116,7 +116,6 @@ final class ColocationConstraints {
     }
   }
 
-  /** Adds the colocations between the members of a sequential set. */
   private void addWithinSet(ColocationSet set) {
     if (!set.sequential()) {
       return;

@@ -28,9 +28,7 @@ final class ConfigurationFacts {
   private final Predicate<Class<? extends Record>> wanted;
   private final List<Object> facts;
 
-  /**
-   * Creates a builder that appends to {@code facts}. It may skip types that {@code wanted} rejects.
-   */
+  /** Creates a builder that appends to {@code facts} and may skip types not in {@code wanted}. */
   ConfigurationFacts(
       Cluster cluster, Predicate<Class<? extends Record>> wanted, List<Object> facts) {
     this.cluster = cluster;

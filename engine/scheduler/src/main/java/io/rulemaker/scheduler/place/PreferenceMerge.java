@@ -32,7 +32,6 @@ final class PreferenceMerge {
 
   private static final float FULL = Score.INFINITY;
 
-  /** The direction in which a merge follows colocations. */
   private enum Direction {
     TO_DEPENDENTS,
     TO_PRIMARIES
@@ -72,10 +71,6 @@ final class PreferenceMerge {
     this.positiveOnly = positiveOnly;
   }
 
-  /**
-   * Retries a merge with a decreasing path length limit until the merge stays within its step
-   * budget.
-   */
   private NodeTable withinBudget(Supplier<NodeTable> attempt) {
     NodeTable result = null;
     for (int limit : PATH_LIMITS) {

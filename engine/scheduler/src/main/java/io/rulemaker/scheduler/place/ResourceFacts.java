@@ -132,7 +132,6 @@ final class ResourceFacts {
     return !Actions.withTask(primitive, Task.CLEAR_FAILCOUNT, node).isEmpty();
   }
 
-  /** Converts the role of an active resource to the role type used in rule facts. */
   private static ResourceRole role(Primitive primitive, Role role) {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;

@@ -157,10 +157,7 @@ public final class ConfiguredPolicies {
     put(configuration, POLICY, policy);
   }
 
-  /**
-   * Replaces the active policies with those of an earlier version, and exempts them from
-   * validation.
-   */
+  /** Restores the active policies of an earlier version, and exempts them from validation. */
   public static void restore(Element configuration, List<PolicySource> policies) {
     List<PolicySource> current = in(configuration);
     if (!current.equals(policies)) {

@@ -164,9 +164,7 @@ public record PolicyRecord(
     return new PolicyRecord(disabled, report, why, unusableBy);
   }
 
-  /**
-   * Returns a copy that records why a member cannot use a policy; null clears that member's entry.
-   */
+  /** Returns a copy that records why a member cannot use a policy; null clears the entry. */
   public PolicyRecord usableBy(String node, String problem) {
     if (problem == null && !unusableBy.containsKey(node)) {
       return this;

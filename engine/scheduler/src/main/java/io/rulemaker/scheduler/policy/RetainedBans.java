@@ -37,9 +37,7 @@ public final class RetainedBans {
 
   private RetainedBans() {}
 
-  /**
-   * Returns the encoded bans of a completed decision by policy file, omitting files without bans.
-   */
+  /** Returns the encoded bans of a decision by policy file, omitting files without bans. */
   static Map<String, String> of(Cluster cluster, UserPolicies user) {
     Map<String, RetainedBans> byFile = new HashMap<>();
     user.sources().forEach(source -> byFile.put(source.file(), new RetainedBans()));

@@ -30,10 +30,7 @@ public final class TimeConditions {
     return Math.max(cluster.now + 1, -Math.floorDiv(-timeMs, 1000));
   }
 
-  /**
-   * Returns the conclusions at a future time, in epoch seconds, which must precede {@link
-   * #nextTimer}.
-   */
+  /** Returns the conclusions at a time in epoch seconds, which must precede {@link #nextTimer}. */
   public List<Set<Object>> conclusionsAt(long time) {
     return evaluators.stream()
         .map(rules -> rules.preview(fact -> ClockFacts.at(fact, cluster, time)))

@@ -112,7 +112,6 @@ final class HistoryTable {
     return idle[at];
   }
 
-  /** Returns the full history at an index. */
   RecordedHistory history(int at) {
     if (histories[at] == null) {
       histories[at] = new RecordedHistory(entries[at]);

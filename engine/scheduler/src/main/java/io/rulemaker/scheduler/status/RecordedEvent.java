@@ -60,7 +60,7 @@ public record RecordedEvent(
     /** The cluster finished reacting to all earlier failures. */
     RECOVERY;
 
-    /** Returns whether policies can match this type. Hidden types are used to detect failovers. */
+    /** Returns whether policies can match this type. The other types help detect failovers. */
     public boolean isVisible() {
       return this != RESOURCE_LOST && this != DEMOTION && this != RECOVERY;
     }

@@ -25,7 +25,6 @@ final class ResourceState {
     this.reactions = reactions;
   }
 
-  /** Applies the final result of one resource's history on one node. */
   void conclude(ResourceHistory history) {
     Primitive resource = history.resource;
     Node node = history.node;

@@ -86,7 +86,6 @@ final class ResultClassifier {
     }
   }
 
-  /** Maps a degraded exit code to its healthy equivalent. */
   private static int normalizeDegradedCode(int exitCode) {
     return switch (exitCode) {
       case ExitCode.DEGRADED -> ExitCode.OK;
