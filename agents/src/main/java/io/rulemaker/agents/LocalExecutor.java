@@ -235,7 +235,12 @@ public final class LocalExecutor {
           try {
             agents.perform(call.apply(performed), answer);
           } catch (RuntimeException e) {
-            LOG.error("Internal error during '{}' on {}", request.key(), action.node(), e);
+            LOG.error(
+                "Internal error in operation '{}' on node {}; reporting the operation as"
+                    + " failed",
+                request.key(),
+                action.node(),
+                e);
             String reason = "internal error: " + e.getMessage();
             answer.accept(OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason));
           }

@@ -38,7 +38,9 @@ public final class AcceptLoop {
       } catch (IOException e) {
         if (!server.isClosed()) {
           LOG.warn(
-              "Cannot accept a connection on port {}: {}", server.getLocalPort(), e.getMessage());
+              "Cannot accept a connection on port {}; retrying: {}",
+              server.getLocalPort(),
+              e.getMessage());
           LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_DELAY_MS));
         }
       }

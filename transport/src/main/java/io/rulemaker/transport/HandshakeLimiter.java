@@ -110,7 +110,8 @@ public final class HandshakeLimiter {
     try {
       connection.close();
     } catch (IOException e) {
-      LOG.debug("Failed to close a connection: {}", e.getMessage());
+      LOG.debug(
+          "Cannot close the connection with {}: {}", connection.getInetAddress(), e.getMessage());
     }
   }
 

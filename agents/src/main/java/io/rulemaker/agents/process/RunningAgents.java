@@ -49,7 +49,9 @@ public final class RunningAgents {
         String[] fields = Files.readString(file).split(" ", 3);
         if (fields.length == 3 && fields[0].equals(startTime(pid))) {
           LOG.warn(
-              "An agent process of '{}' survived the service restart; waiting for it to exit",
+              "Agent process {} survived the service restart; operations on resource '{}'"
+                  + " wait until it exits",
+              pid,
               fields[2]);
           orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
         } else {
@@ -89,7 +91,11 @@ public final class RunningAgents {
     try {
       Files.writeString(file(pid), startTime(pid) + " " + deadlineNanos + " " + resource);
     } catch (IOException e) {
-      LOG.warn("Cannot record the agent process of '{}': {}", resource, e.toString());
+      LOG.warn(
+          "Cannot record the agent process of resource '{}'; if the service restarts, it will"
+              + " not wait for that process: {}",
+          resource,
+          e.toString());
     }
   }
 
@@ -98,7 +104,10 @@ public final class RunningAgents {
     try {
       Files.deleteIfExists(file(pid));
     } catch (IOException e) {
-      LOG.warn("Cannot delete '{}': {}", file(pid), e.toString());
+      LOG.warn(
+          "Cannot delete '{}', the record of an agent process that has exited: {}",
+          file(pid),
+          e.toString());
     }
   }
 

@@ -301,7 +301,8 @@ public final class NodeService {
   }
 
   private void useFailureTimeout(FailureTimeout timeout) {
-    LOG.info("The failure timeout ({}) is {}", FailureTimeout.PROPERTY, timeout);
+    LOG.info(
+        "Using a failure timeout of {} (cluster property '{}')", timeout, FailureTimeout.PROPERTY);
     int configuredMs = config.lossDetectionMs();
     if (configuredMs != timeout.ms() && configuredMs != config.bus().lossDetectionMs()) {
       LOG.warn(
@@ -359,7 +360,11 @@ public final class NodeService {
     } else if (output instanceof MemberOutput.Alert alert) {
       alerts.dispatch(alert.event());
     } else if (output instanceof MemberOutput.Failed failure) {
-      LOG.error("Internal error '{}' during {}", failure.id(), failure.during(), failure.cause());
+      LOG.error(
+          "Internal error '{}' while the member processed a {} input",
+          failure.id(),
+          failure.during(),
+          failure.cause());
     } else if (output instanceof MemberOutput.Leave leave) {
       onLeave(leave);
     } else {
@@ -386,7 +391,7 @@ public final class NodeService {
 
   /** Stops the service after an internal error in the member, which must take no further action. */
   private void abort(Throwable cause) {
-    LOG.error("Internal error; shutting down the service", cause);
+    LOG.error("Internal error in the member state machine; shutting down the node service", cause);
     worker.refuse("the node service failed");
     stop(ExitCodes.INTERNAL);
   }

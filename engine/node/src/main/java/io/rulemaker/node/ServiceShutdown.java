@@ -60,7 +60,9 @@ final class ServiceShutdown {
         reply -> {
           if (reply instanceof Reply.Refused refused) {
             if (attempt % REJECTIONS_PER_LOG_LINE == 1) {
-              LOG.warn("Cannot leave the cluster yet, retrying: {}", refused.text());
+              LOG.warn(
+                  "Cannot move resources off this node yet; retrying the shutdown request: {}",
+                  refused.text());
             }
             timers.after(
                 REQUEST_RETRY_INTERVAL_MS, () -> requestShutdown(node, loop, timers, attempt + 1));
@@ -87,7 +89,10 @@ final class ServiceShutdown {
     try {
       component.close();
     } catch (Exception e) {
-      LOG.warn("Error during shutdown: {}", e.getMessage());
+      LOG.warn(
+          "Cannot close {}; continuing the shutdown: {}",
+          component.getClass().getSimpleName(),
+          e.getMessage());
     }
   }
 

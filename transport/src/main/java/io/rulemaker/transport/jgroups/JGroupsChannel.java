@@ -137,7 +137,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
         initialHosts.add(theirs.get(0));
         theirs.forEach(address -> hosts.add(address.getAddress()));
       } catch (LinkException e) {
-        LOG.warn("Cannot connect to a member because its address is unusable: {}", e.getMessage());
+        LOG.warn("Cannot connect to member '{}': {}", peer.getKey(), e.getMessage());
       }
     }
     peers = Map.copyOf(others);
@@ -230,7 +230,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void viewAccepted(View view) {
     for (ViewTracker.Members seen : tracker.next(view.getMembers())) {
       members = seen;
-      LOG.info("Connected nodes: {}", seen.view().members());
+      LOG.info("New JGroups view with the nodes {}", seen.view().members());
       arrivalListener.accept(new Arrival.View(seen.view()));
     }
   }
@@ -268,7 +268,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     try {
       channel.send(new BytesMessage(address, authentication.sign(name, body)));
     } catch (Exception e) { // JGroups declares the generic Exception; delivery is best effort.
-      LOG.warn("Failed to send a message to member '{}': {}", name, e.getMessage());
+      LOG.warn("Dropped a message that could not be sent to node '{}': {}", name, e.getMessage());
     }
   }
 
@@ -281,8 +281,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
     leaving.await(lossDetectionMs + LEAVE_TIMEOUT_MS);
     if (leaving.isAlive()) {
-      LOG.warn(
-          "Timed out leaving the cluster: the leave message could not be delivered to a member");
+      LOG.warn("Timed out sending the leave message; some members may see this node as failed");
     }
   }
 }

@@ -66,7 +66,8 @@ final class LinkQueue {
       writer.send(packet);
       backingOff = false;
     } catch (Exception e) { // JGroups declares the generic Exception.
-      LOG.debug("Cannot send a packet; discarding the queue of this link: {}", e.toString());
+      LOG.debug(
+          "Cannot send a packet; discarding the packets queued for this link: {}", e.toString());
       backoffUntilNs = System.nanoTime() + BACKOFF_NS;
       backingOff = true;
       sender.getQueue().clear();

@@ -91,7 +91,8 @@ final class PeriodicLinkChecker {
       reportIfChanged();
       servers.retryFailedBinds();
     } catch (RuntimeException e) { // An uncaught exception would cancel all later checks.
-      LOG.error("Periodic link check failed", e);
+      LOG.error(
+          "Internal error while checking the links to other nodes; retrying at the next check", e);
     }
   }
 

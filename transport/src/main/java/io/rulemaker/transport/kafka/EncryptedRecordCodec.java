@@ -217,7 +217,8 @@ final class EncryptedRecordCodec {
         }
       }
     } catch (IOException e) {
-      warnings.warn("Malformed record from member '{}': {}", label.from(), e.getMessage());
+      warnings.warn(
+          "Ignoring a malformed heartbeat from node '{}': {}", label.from(), e.getMessage());
     }
     return Optional.empty();
   }
@@ -263,8 +264,8 @@ final class EncryptedRecordCodec {
   private Optional<byte[]> open(ConsumerRecord<byte[], byte[]> record, Label label) {
     if (!header(record, "format").equals(FORMAT)) {
       warnings.warn(
-          "A record in topic '{}' has format '{}', but this version reads '{}'; upgrade this node,"
-              + " or restrict write access to the topic",
+          "Ignoring a record in topic '{}' with format '{}', because this version reads"
+              + " format '{}'; upgrade this node, or restrict write access to the topic",
           record.topic(),
           printable(header(record, "format")),
           FORMAT);
@@ -274,8 +275,9 @@ final class EncryptedRecordCodec {
         record.value() == null ? Optional.empty() : decryptRecord(record, label);
     if (body.isEmpty()) {
       warnings.warn(
-          "A record from '{}' in topic '{}' was not encrypted with key '{}': copy cluster.key from"
-              + " one member to all others, or restrict write access to the topic",
+          "Ignoring a record from '{}' in topic '{}' that was not encrypted with key '{}';"
+              + " copy cluster.key from one member to all others, or restrict write access to the"
+              + " topic",
           printable(label.from()),
           record.topic(),
           settings.key());

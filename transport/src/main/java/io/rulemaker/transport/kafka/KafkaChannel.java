@@ -205,7 +205,7 @@ public final class KafkaChannel implements MemberChannel {
       } catch (RetriableBrokerException e) {
         handleBrokersUnavailable(e);
       } catch (LinkException e) {
-        LOG.error("{}; retrying", e.getMessage());
+        LOG.error("Cannot connect to Kafka: {}; retrying", e.getMessage());
         reportView(List.of(settings.node()), true);
       } catch (KafkaException e) {
         warnings.warn(BrokerErrors.text(settings, e, AclOperation.READ));
@@ -215,7 +215,10 @@ public final class KafkaChannel implements MemberChannel {
         }
       } catch (RuntimeException e) {
         // Keep this thread alive; otherwise the node would stop receiving messages.
-        LOG.error("Unexpected error in the Kafka connection loop", e);
+        LOG.error(
+            "Internal error while exchanging records with brokers '{}'; retrying",
+            settings.brokers(),
+            e);
         backOff();
       }
     }
@@ -291,7 +294,7 @@ public final class KafkaChannel implements MemberChannel {
 
   /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
   private void handleBrokersUnavailable(RetriableBrokerException e) {
-    warnings.warn("{}; retrying", e.getMessage());
+    warnings.warn("Cannot connect to Kafka: {}; retrying", e.getMessage());
     reportView(List.of(settings.node()), true);
   }
 

@@ -221,7 +221,10 @@ final class MessageSender implements AutoCloseable {
     } catch (KafkaException e) {
       onWriteFailure(e);
     } catch (RuntimeException e) {
-      LOG.error("Unexpected error while sending messages", e);
+      LOG.error(
+          "Internal error while sending {} message(s) to Kafka; they may be lost",
+          writes.size(),
+          e);
       onWriteFailure(new KafkaException("an internal error occurred", e));
     }
   }
@@ -246,14 +249,14 @@ final class MessageSender implements AutoCloseable {
     if (BrokerErrors.isAuthFailure(failure)) {
       warnings.warn(BrokerErrors.text(settings, failure, AclOperation.WRITE));
     } else {
-      LOG.debug("Failed to deliver a message: {}", failure.getMessage());
+      LOG.debug("Dropped a message that the brokers did not acknowledge: {}", failure.getMessage());
     }
   }
 
   /** Handles a failed write. A follower drops the messages; a leader also steps down. */
   private void onWriteFailure(KafkaException e) {
     if (leaderProducer == null) {
-      LOG.debug("Failed to deliver messages: {}", e.getMessage());
+      LOG.debug("Dropped messages that could not be written to Kafka: {}", e.getMessage());
       return;
     }
     discardLeaderProducer();

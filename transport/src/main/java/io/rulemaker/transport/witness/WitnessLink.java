@@ -100,7 +100,7 @@ public final class WitnessLink implements AutoCloseable {
           responses.accept(response);
         }
       } catch (IOException e) {
-        LOG.debug("Lost the connection to the witness: {}", e.getMessage());
+        LOG.debug("Lost the connection to the witness at {}: {}", address, e.getMessage());
       }
       abort();
     }
@@ -220,7 +220,10 @@ public final class WitnessLink implements AutoCloseable {
     if (!same && obstacle == null) {
       LOG.info("Connected to the witness at {}", where);
     } else if (!same) {
-      LOG.warn("The witness at {} is unreachable: {}", where, obstacle);
+      LOG.warn(
+          "The witness at {} is unreachable, so this node cannot obtain its vote: {}",
+          where,
+          obstacle);
     }
   }
 

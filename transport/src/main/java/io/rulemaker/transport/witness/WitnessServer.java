@@ -114,7 +114,8 @@ public final class WitnessServer implements AutoCloseable {
         lines.send(respond(cluster, request));
       }
     } catch (IOException | UncheckedIOException e) {
-      LOG.debug("Lost the witness connection from '{}': {}", raw.getInetAddress(), e.getMessage());
+      LOG.debug(
+          "Lost the connection from member host {}: {}", raw.getInetAddress(), e.getMessage());
     } finally {
       HandshakeLimiter.close(raw);
       open.remove(raw);

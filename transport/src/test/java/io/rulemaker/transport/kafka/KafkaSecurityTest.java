@@ -119,7 +119,7 @@ class KafkaSecurityTest {
           0, one -> one.startsWith("REFUSED") && refusals.incrementAndGet() == 2, "a retry");
       Thread.sleep(3_000); // Let further retries and log lines accumulate.
       long attempts = member.since(0).stream().filter(one -> one.startsWith("REFUSED")).count();
-      long logCount = member.since(0).stream().filter(("LOG " + line)::equals).count();
+      long logCount = member.since(0).stream().filter(text -> text.endsWith(line)).count();
       // Retries follow after 0.25 s, 0.5 s, 1 s, 2 s and 4 s; there are fewer on a busy machine.
       assertTrue(attempts <= 7, attempts + " attempts");
       assertEquals(1, logCount);

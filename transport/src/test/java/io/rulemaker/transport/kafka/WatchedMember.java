@@ -130,8 +130,9 @@ final class WatchedMember implements AutoCloseable {
 
   /** Waits for the log line that reports a broker problem and returns it. */
   String awaitLinkError(int mark) throws InterruptedException {
-    String line = await(mark, text -> text.startsWith("LOG brokers"), "a broker error");
-    return line.substring("LOG ".length());
+    String prefix = "LOG Cannot connect to Kafka: ";
+    String line = await(mark, text -> text.startsWith(prefix + "brokers"), "a broker error");
+    return line.substring(prefix.length());
   }
 
   private void detachAppender() {

@@ -75,7 +75,7 @@ final class ClientConnection {
     } catch (ProtocolException e) {
       close(e.getMessage());
     } catch (IOException e) {
-      LOG.debug("Local client connection failed: {}", e.getMessage());
+      LOG.debug("Lost the local connection of user '{}': {}", user, e.getMessage());
       close(null);
     }
   }
@@ -116,7 +116,10 @@ final class ClientConnection {
     try {
       write();
     } catch (IOException e) {
-      LOG.debug("Failed to send a reply to a local client: {}", e.getMessage());
+      LOG.debug(
+          "Cannot send a reply to local user '{}'; closing the connection: {}",
+          user,
+          e.getMessage());
       close(null);
     }
   }
@@ -138,7 +141,7 @@ final class ClientConnection {
     reply = null;
     pendingSinceNanos = System.nanoTime(); // Restart the transfer timeout for the next request.
     if (closeAfterReply) {
-      close("it sent an invalid request");
+      close("the client sent an invalid request");
     } else {
       nextRequest();
     }
@@ -154,19 +157,19 @@ final class ClientConnection {
     if (transferring
         && (nowNanos - lastProgressNanos > IDLE_TIMEOUT_NANOS
             || nowNanos - pendingSinceNanos > TRANSFER_TIMEOUT_NANOS)) {
-      close("it was idle or too slow");
+      close("the client took too long to send a request or read a reply");
     }
   }
 
   private void close(String reason) {
     if (reason != null) {
-      LOG.warn("Closed the connection of a local client: {}", reason);
+      LOG.warn("Closed the local connection of user '{}': {}", user, reason);
     }
     key.cancel();
     try {
       channel.close();
     } catch (IOException e) {
-      LOG.debug("Failed to close a local client connection: {}", e.getMessage());
+      LOG.debug("Cannot close the local connection of user '{}': {}", user, e.getMessage());
     }
   }
 }

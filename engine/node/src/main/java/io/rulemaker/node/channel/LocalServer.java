@@ -124,9 +124,12 @@ public final class LocalServer implements AutoCloseable {
         }
         clients().forEach(client -> client.closeIfStalled(System.nanoTime()));
       } catch (IOException e) {
-        LOG.error("I/O error on local socket '{}': {}", path, e.getMessage());
+        LOG.error(
+            "I/O error on local socket '{}'; still serving the other clients: {}",
+            path,
+            e.getMessage());
       } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
-        LOG.error("Internal error in the local socket server", e);
+        LOG.error("Internal error on local socket '{}'; still serving the other clients", path, e);
       }
     }
   }
@@ -214,7 +217,11 @@ public final class LocalServer implements AutoCloseable {
     try {
       member.ask(command, reply -> respond(client, number, reply));
     } catch (RuntimeException e) {
-      LOG.error("Internal error while dispatching a local client's command", e);
+      LOG.error(
+          "Internal error while dispatching a {} command of user '{}'; rejecting the command",
+          command.getClass().getSimpleName(),
+          client.user(),
+          e);
       respond(client, number, invalid("internal error, nothing was changed; see the log"));
     }
   }

@@ -50,8 +50,8 @@ public record MembersFile(Path file, NodeConfig config) {
       LOG.info("Updated the member list in {}: {}", file, members.names());
     } catch (IOException | ConfigException e) {
       LOG.warn(
-          "Cannot update {} with the current members {}; add them manually so that this node can"
-              + " start even if its data directory is lost: {}",
+          "Cannot update the member list in {}; set it to {} manually, or this node may not"
+              + " find the cluster after losing its data directory: {}",
           file,
           members.names(),
           e.getMessage());

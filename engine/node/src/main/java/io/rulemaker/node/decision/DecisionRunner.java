@@ -76,7 +76,9 @@ public final class DecisionRunner implements AutoCloseable {
     List<PolicySource> policies = expected;
     String problem = WarmUp.run(snapshot -> decide(snapshot, policies));
     if (problem != null && !policies.isEmpty()) {
-      LOG.warn("Cannot preload the custom policies: {}", problem);
+      LOG.warn(
+          "Cannot preload the custom policies; warming up with the built-in policies only: {}",
+          problem);
       expected = List.of();
       return warmUp();
     }
@@ -100,7 +102,8 @@ public final class DecisionRunner implements AutoCloseable {
       LOG.warn("The worker process for decisions has exited; restarting it");
       String problem = warmUp();
       if (problem != null) {
-        LOG.error("This node cannot compute decisions: {}", problem);
+        LOG.error(
+            "This node cannot compute decisions; retrying in {} ms: {}", RETRY_DELAY_MS, problem);
         results.accept(new MemberInput.DeciderUnavailable(problem));
         restartAfter(RETRY_DELAY_MS);
         return;

@@ -48,7 +48,7 @@ public final class InputSeries implements AutoCloseable {
           new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
           InputSeries::newThread,
           (task, pool) ->
-              LOG.warn("Dropped a scheduler input: the queue of inputs to save is full"));
+              LOG.warn("The input of a decision was not saved: the write queue is full"));
 
   /**
    * Creates a series in a directory. The callback runs on the writer thread after each file is
@@ -96,7 +96,11 @@ public final class InputSeries implements AutoCloseable {
           "Decision {}{}: scheduler input saved to {}", input.decision(), logSuffix(series), file);
       onSaved.accept(input, file);
     } catch (IOException e) {
-      LOG.warn("Decision {}: cannot save the scheduler input: {}", input.decision(), e.toString());
+      LOG.warn(
+          "Decision {}: cannot save the scheduler input, so it will not be available to"
+              + " 'rulemaker explain': {}",
+          input.decision(),
+          e.toString());
     }
   }
 

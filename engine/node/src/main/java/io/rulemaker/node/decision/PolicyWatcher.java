@@ -81,7 +81,7 @@ public final class PolicyWatcher {
 
   private synchronized void reload(Consumer<MemberInput> member) {
     if (reloadIfChanged()) {
-      LOG.info("Reloaded the policies");
+      LOG.info("Reloaded the custom policies after a change: {} file(s) are usable", valid.size());
       member.accept(loaded);
     }
   }
@@ -110,7 +110,7 @@ public final class PolicyWatcher {
     compilerUnavailable = false;
     List<String> problems = new ArrayList<>(unreadable.values());
     int rules = compile(all, problems);
-    problems.forEach(problem -> LOG.error("Cannot use a policy: {}", problem));
+    problems.forEach(problem -> LOG.error("Cannot use a custom policy on this node: {}", problem));
     String problem = problems.isEmpty() ? null : formatOneLine(problems);
     loaded = new MemberInput.PoliciesLoaded(local, unreadable, rules, problem);
     return true;

@@ -117,7 +117,10 @@ public final class SurvivalRunner {
     if (failure == null) {
       results.accept(new MemberInput.SurvivalFound(summary));
     } else {
-      LOG.warn("Failure tolerance analysis failed: {}", failure.getMessage());
+      LOG.warn(
+          "Cannot analyze which failures the cluster survives; retrying after the next"
+              + " change: {}",
+          failure.getMessage());
     }
     begin(changes);
   }

@@ -31,7 +31,11 @@ public final class EventLogger {
       boolean wasUp = last.map(other -> !other.down()).orElse(true);
       if (link.awaited()) {
         if (!link.obstacle().equals(last.map(PeerLink::obstacle).orElse(null))) {
-          LOG.warn("Waiting for {} at {}: {}", link.node(), link.address(), link.obstacle());
+          LOG.warn(
+              "Waiting for a connection to {} at {}: {}",
+              link.node(),
+              link.address(),
+              link.obstacle());
         }
       } else if (wasUp && !link.up()) {
         LOG.warn(
@@ -46,11 +50,11 @@ public final class EventLogger {
   }
 
   public static void started(Effect.PerformOperation operation) {
-    LOG.info("{}: started", describe(operation.request()));
+    LOG.info("Running operation '{}'", describe(operation.request()));
   }
 
   public static void started(Effect.FenceNode fencing) {
-    LOG.warn("{}: started", describe(fencing.request()));
+    LOG.warn("Started fencing {}", describe(fencing.request()));
   }
 
   public static void finished(Event event) {
@@ -60,12 +64,15 @@ public final class EventLogger {
       FencingResult result = finished.result();
       String fencing = describe(finished.request());
       if (result.succeeded()) {
-        LOG.warn("{}: completed by device {}", fencing, result.device());
+        LOG.warn("Fenced {} with device {}", fencing, result.device());
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
           && !result.remaining().isEmpty()) {
-        LOG.info("{}: fence devices {} cannot run on this node", fencing, result.remaining());
+        LOG.info(
+            "Cannot fence {} from this node: devices {} cannot run here",
+            fencing,
+            result.remaining());
       } else {
-        LOG.error("{}: failed: {}", fencing, result.reason());
+        LOG.error("Failed to fence {}: {}", fencing, result.reason());
       }
     }
   }
@@ -77,7 +84,7 @@ public final class EventLogger {
             ? ""
             : ", " + result.status().name().toLowerCase(Locale.ROOT);
     LOG.info(
-        "{}: returned {}{} after {} ms{}",
+        "Operation '{}' returned exit code {}{} after {} ms{}",
         describe(request),
         result.exitCode(),
         status,
@@ -92,7 +99,7 @@ public final class EventLogger {
   }
 
   private static String describe(FencingRequest request) {
-    return "Fencing (" + request.action() + ") of " + request.target();
+    return request.target() + " (" + request.action() + ")";
   }
 
   public static void effect(Effect effect) {

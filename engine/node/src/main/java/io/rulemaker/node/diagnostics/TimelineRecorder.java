@@ -134,7 +134,11 @@ public final class TimelineRecorder implements AutoCloseable {
           oldest = stored; // The oldest incident's timeline also covers the later incidents.
         }
       } catch (IOException e) {
-        LOG.error("Cannot read incident report '{}': {}", file, e.getMessage());
+        LOG.error(
+            "Cannot read incident report '{}'; if that incident is ongoing, it is no longer"
+                + " tracked: {}",
+            file,
+            e.getMessage());
       }
     }
     if (oldest != null) {
@@ -171,7 +175,7 @@ public final class TimelineRecorder implements AutoCloseable {
         Thread.sleep(POLL_INTERVAL_MS);
       }
     } catch (IOException | RuntimeException e) {
-      LOG.error("Cannot record the cluster timeline", e);
+      LOG.error("Cannot record the cluster timeline; retrying in {} ms", POLL_INTERVAL_MS, e);
       Thread.sleep(POLL_INTERVAL_MS);
     }
   }
@@ -254,7 +258,10 @@ public final class TimelineRecorder implements AutoCloseable {
           new RemedyAnalysis(
               lastIdleCib, incident.fromMs() / 1000, policies.get(), incident.subject()));
     } catch (AdminException e) {
-      LOG.warn("Cannot find a remedy for incident {}: {}", incident.id(), e.getMessage());
+      LOG.warn(
+          "Cannot compute a remedy for incident {}; saving the report without one: {}",
+          incident.id(),
+          e.getMessage());
       return null;
     }
   }
@@ -282,7 +289,10 @@ public final class TimelineRecorder implements AutoCloseable {
           .sorted(Comparator.reverseOrder())
           .toList();
     } catch (IOException e) {
-      LOG.error("Cannot list the incident reports in '{}': {}", directory, e.getMessage());
+      LOG.error(
+          "Cannot list the incident reports in '{}'; stored incidents are not shown: {}",
+          directory,
+          e.getMessage());
       return List.of();
     }
   }

@@ -89,7 +89,7 @@ public final class AgentLog implements Executor {
                 .formatted(request.task(), result.exitCode(), result.execTimeMs()));
     for (String line : result.output().lines().toList()) {
       if (!line.isBlank()) {
-        LOG.info("{}: {}", operation, line);
+        LOG.info("Output of '{}': {}", operation, line);
         text.append("  ").append(line).append('\n');
       }
     }
@@ -101,7 +101,11 @@ public final class AgentLog implements Executor {
       }
       Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      LOG.warn("Cannot write the output of {} to '{}': {}", operation, file, e.toString());
+      LOG.warn(
+          "Cannot write the output of '{}' to '{}'; it is only in the service log: {}",
+          operation,
+          file,
+          e.toString());
     }
   }
 

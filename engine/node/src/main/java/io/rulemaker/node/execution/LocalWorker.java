@@ -107,7 +107,10 @@ public final class LocalWorker implements AutoCloseable {
     try {
       Files.createDirectories(AGENT_STATE);
     } catch (IOException e) {
-      LOG.warn("Cannot create the agent state directory '{}': {}", AGENT_STATE, e.toString());
+      LOG.warn(
+          "Cannot create '{}'; resource agents that keep their state there will fail: {}",
+          AGENT_STATE,
+          e.toString());
     }
   }
 

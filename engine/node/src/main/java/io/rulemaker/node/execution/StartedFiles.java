@@ -46,7 +46,11 @@ public final class StartedFiles implements StartedResourceStore {
         read(file, all);
       }
     } catch (IOException e) {
-      LOG.warn("Cannot read the resource start records in '{}': {}", directory, e.toString());
+      LOG.warn(
+          "Cannot read the saved start parameters in '{}'; resources that are already running"
+              + " will be stopped with their configured parameters instead: {}",
+          directory,
+          e.toString());
     }
     return all;
   }
@@ -58,7 +62,11 @@ public final class StartedFiles implements StartedResourceStore {
         all.add(operation.request());
       }
     } catch (IOException | WireFormat.WireException e) {
-      LOG.warn("Cannot read resource start record '{}': {}", file, e.toString());
+      LOG.warn(
+          "Cannot read the saved start parameters in '{}'; that resource will be stopped with"
+              + " its configured parameters instead: {}",
+          file,
+          e.toString());
     }
   }
 
@@ -86,7 +94,10 @@ public final class StartedFiles implements StartedResourceStore {
     try {
       Files.deleteIfExists(file(resource));
     } catch (IOException e) {
-      LOG.warn("Cannot delete resource start record '{}': {}", file(resource), e.toString());
+      LOG.warn(
+          "Cannot delete '{}', the saved start parameters of a stopped resource: {}",
+          file(resource),
+          e.toString());
     }
   }
 

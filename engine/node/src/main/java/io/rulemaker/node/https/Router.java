@@ -97,7 +97,10 @@ final class Router extends Handler.Abstract {
     } catch (IOException e) {
       callback.failed(e); // the client has disconnected
     } catch (RuntimeException e) {
-      LOG.error("Failed to handle the HTTPS request '{}'", request.getHttpURI().getPath(), e);
+      LOG.error(
+          "Internal error in the HTTPS request for '{}'; responding with status 500",
+          request.getHttpURI().getPath(),
+          e);
       String message = "Internal error; see the log of the node service.";
       Response.writeError(request, response, callback, INTERNAL_SERVER_ERROR_500, message);
     }

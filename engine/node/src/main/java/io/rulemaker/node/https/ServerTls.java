@@ -66,7 +66,8 @@ final class ServerTls {
     expiresAtMs = certificate.expiresAtMs();
     if (expiresAtMs - System.currentTimeMillis() < EXPIRY_WARNING_MS) {
       LOG.warn(
-          "The certificate '{}' expires at {}; renew it",
+          "The HTTPS certificate '{}' expires at {}; renew it, or clients will reject the"
+              + " server",
           file.path(),
           Instant.ofEpochMilli(expiresAtMs));
     }

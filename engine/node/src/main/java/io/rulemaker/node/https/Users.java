@@ -50,7 +50,7 @@ final class Users {
       LOG.info("Loaded {} HTTPS users from '{}'", snapshot.users().size(), file.path());
     } catch (IOException e) {
       snapshot = new Snapshot(Map.of());
-      LOG.error("Rejecting all HTTPS logins: {}", e.getMessage());
+      LOG.error("Cannot load the users file; rejecting all HTTPS logins: {}", e.getMessage());
     }
   }
 

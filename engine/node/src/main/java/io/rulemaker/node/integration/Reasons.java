@@ -66,7 +66,10 @@ public final class Reasons {
     try {
       return analyzer.run(new Explain(cib.copy(), policies.get(), decided.summary()));
     } catch (AdminException e) {
-      LOG.warn("Cannot explain decision {}: {}", decided.transition(), e.getMessage());
+      LOG.warn(
+          "Cannot explain decision {}; sending it to integrations without its reasons: {}",
+          decided.transition(),
+          e.getMessage());
       return List.of();
     }
   }

@@ -82,7 +82,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
           try {
             check.run();
           } catch (RuntimeException e) {
-            LOG.error("Cannot check the permissions of user '{}'", user, e);
+            LOG.error("Cannot check the permissions of user '{}'; denying the request", user, e);
             callback.accept(
                 denied("cannot check the permissions of '" + user + "'; see the service log"));
           }

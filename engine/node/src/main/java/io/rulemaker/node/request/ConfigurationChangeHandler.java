@@ -114,7 +114,9 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
         .exceptionally(
             failure -> {
               LOG.warn(
-                  "Cannot analyze the failure tolerance after a change: {}", failure.getMessage());
+                  "Cannot analyze which failures the cluster survives after a configuration"
+                      + " change; replying without warnings: {}",
+                  failure.getMessage());
               return List.of();
             })
         .thenAccept(warnings -> callback.accept(new Reply.Done(done.text(), warnings)));

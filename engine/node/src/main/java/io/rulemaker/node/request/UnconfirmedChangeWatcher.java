@@ -78,7 +78,11 @@ public final class UnconfirmedChangeWatcher {
       List<Reply.StoredVersion> found = store.history(version);
       return found.isEmpty() ? null : found.get(0).configuration();
     } catch (StoreException e) {
-      LOG.warn("Cannot read configuration version {}: {}", version, e.getMessage());
+      LOG.warn(
+          "Cannot read configuration version {}, which is needed to revert the unconfirmed"
+              + " change: {}",
+          version,
+          e.getMessage());
       return null;
     }
   }

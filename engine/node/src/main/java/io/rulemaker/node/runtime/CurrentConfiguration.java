@@ -141,7 +141,10 @@ public final class CurrentConfiguration {
       return Optional.ofNullable(cib)
           .map(each -> new ClusterSnapshot(Cibs.upgraded(each), clock.nowSeconds()));
     } catch (AdminException e) {
-      LOG.error("Cannot upgrade the configuration to the latest schema: {}", e.getMessage());
+      LOG.error(
+          "Cannot upgrade the configuration to the latest schema; ignoring its alerts, SBD"
+              + " devices and storage fencing: {}",
+          e.getMessage());
       return Optional.empty();
     }
   }

@@ -141,13 +141,13 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
       return null;
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       String id = "service-" + failures.incrementAndGet();
-      LOG.error("Internal error '{}' during {}", id, what, e);
+      LOG.error("Internal error '{}' while handling {}; the service keeps running", id, what, e);
       return id;
     }
   }
 
   private void notifyLeadershipChange(boolean leads) {
-    attempt("leadership", () -> leadership.accept(leads));
+    attempt("a leadership change", () -> leadership.accept(leads));
   }
 
   private List<MemberOutput> advance(MemberInput input, long nowMs) {
@@ -190,7 +190,10 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
     if (tookMs > SLOW_STEP_THRESHOLD_MS) {
       LOG.warn(
-          "Slow event loop: processing {} took {} ms", input.getClass().getSimpleName(), tookMs);
+          "Processing a {} input took {} ms, which delayed all other cluster events on this"
+              + " node",
+          input.getClass().getSimpleName(),
+          tookMs);
     }
   }
 

@@ -84,7 +84,10 @@ public final class ServiceManager {
       if (!failureLogged) {
         failureLogged = true;
         LOG.warn(
-            "Cannot send notification '{}' to systemd at '{}': {}", state, socket, e.toString());
+            "Cannot send '{}' to systemd at '{}'; systemd may treat the service as hung: {}",
+            state,
+            socket,
+            e.toString());
       }
     }
   }

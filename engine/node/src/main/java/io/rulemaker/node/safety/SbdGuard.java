@@ -131,7 +131,7 @@ public final class SbdGuard implements AutoCloseable {
       if (report instanceof SbdReport.Unprotected unprotected) {
         LOG.error("SBD cannot fence this node: {}", unprotected.reason());
       } else if (report != null) {
-        LOG.info("Verified the sbd daemon: {}", report.encode());
+        LOG.info("Verified that the sbd daemon can fence this node: {}", report.encode());
       }
     }
     return report;
@@ -165,7 +165,11 @@ public final class SbdGuard implements AutoCloseable {
       // A daemon that exits gracefully disarms the watchdog. Any byte except 'V' arms it again.
       Files.write(daemon.watchdog(), new byte[] {0}, StandardOpenOption.WRITE);
     } catch (IOException e) {
-      LOG.error("Cannot arm watchdog {}: {}", daemon.watchdog(), e.toString());
+      LOG.error(
+          "Cannot arm watchdog {}; reset this machine manually, because other nodes may"
+              + " assume that SBD has fenced it: {}",
+          daemon.watchdog(),
+          e.toString());
     }
   }
 

@@ -62,7 +62,10 @@ public final class StorageProbe implements AutoCloseable {
     if (problem == null) {
       LOG.info("The data directory is writable again");
     } else {
-      LOG.error("The data directory is not writable: {}", problem);
+      LOG.error(
+          "The data directory is not writable, so this node cannot store changes or follow a"
+              + " new leader: {}",
+          problem);
     }
   }
 

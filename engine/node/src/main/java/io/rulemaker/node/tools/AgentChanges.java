@@ -117,7 +117,11 @@ final class AgentChanges {
             }
           });
     } catch (AdminException e) {
-      LOG.warn("Cannot update node attribute '{}': {}", update.name(), e.getMessage());
+      LOG.warn(
+          "Dropped a delayed update of attribute '{}' on node {}: {}",
+          update.name(),
+          update.node(),
+          e.getMessage());
     }
   }
 

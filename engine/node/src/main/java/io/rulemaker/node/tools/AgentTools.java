@@ -160,7 +160,10 @@ public final class AgentTools implements AutoCloseable {
       }
     } catch (IOException e) {
       LOG.warn(
-          "Failed to send the result of a cluster tool to the calling agent: {}", e.getMessage());
+          "Cannot send the result of a tool call to agent process {}; the call will time out:"
+              + " {}",
+          process,
+          e.getMessage());
     }
   }
 

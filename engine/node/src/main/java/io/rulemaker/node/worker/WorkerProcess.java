@@ -55,7 +55,9 @@ final class WorkerProcess {
     this.limits = limits;
     this.timers = timers;
     ConfinedProcess child = kind.jvm(limits.heapMb()).start(kind.toString());
-    child.gaps().stream().filter(REPORTED_GAPS::add).forEach(gap -> LOG.warn("{}", gap));
+    child.gaps().stream()
+        .filter(REPORTED_GAPS::add)
+        .forEach(gap -> LOG.warn("The {} worker process is not fully confined. {}", kind, gap));
     this.process = child.process();
     this.in = new DataInputStream(process.getInputStream());
     this.out = new DataOutputStream(process.getOutputStream());
@@ -172,11 +174,12 @@ final class WorkerProcess {
           new String(buffer, 0, count, StandardCharsets.UTF_8)
               .lines()
               .map(line -> line.replaceAll("\\p{Cntrl}", " "))
-              .forEach(line -> LOG.warn("Worker process {}: {}", process.pid(), line));
+              .forEach(line -> LOG.warn("Output of worker process {}: {}", process.pid(), line));
         }
       }
     } catch (IOException e) {
-      LOG.debug("Cannot read the errors of worker process {}: {}", process.pid(), e.toString());
+      LOG.debug(
+          "Cannot read the standard error of worker process {}: {}", process.pid(), e.toString());
     }
   }
 
