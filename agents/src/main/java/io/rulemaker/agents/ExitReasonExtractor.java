@@ -54,7 +54,7 @@ final class ExitReasonExtractor {
     return reason.contains(error) ? reason : reason + ": " + error;
   }
 
-  /** Appends {@code next} unless {@code reason} contains it. The first often causes the second. */
+  /** Appends a later exit reason to an earlier one, unless the earlier one contains it. */
   private static String joined(String reason, String next) {
     return reason.contains(next) ? reason : reason + "; " + next;
   }

@@ -105,7 +105,7 @@ public final class LocalExecutor {
     locked(() -> newestTerm = Math.max(newestTerm, term));
   }
 
-  /** Returns true if no resource that another node could start is active on this node. */
+  /** Returns whether this node runs no resource that could fail over to another node. */
   public boolean isIdle() {
     AtomicBoolean idle = new AtomicBoolean();
     locked(() -> idle.set(started.isIdle()));
@@ -181,9 +181,7 @@ public final class LocalExecutor {
   }
 
   /**
-   * Calls an agent after the lock is released. If an instance started with another agent or other
-   * parameters may still be active, a probe checks that instance first, and a start stops that
-   * instance first. If the agent cannot be called, the operation fails.
+   * Calls an agent after the lock is released. The resource may still be running with its previous agent or parameters. In that case a probe first checks the old instance, and a start first stops it. If the agent cannot be called, the operation fails.
    *
    * @param whenDone receives the action, with the request as actually executed, and the result
    */
@@ -247,7 +245,7 @@ public final class LocalExecutor {
         });
   }
 
-  /** Schedules a task to run after a delay while holding the lock. */
+  /** Schedules a task after a delay. The task runs under the lock. */
   TaskTimer.Timer after(long delayMs, Runnable task) {
     return timers.after(delayMs, () -> locked(task));
   }

@@ -65,7 +65,7 @@ record LsbExecutor(AgentSettings settings, ProcessRunner processes) implements E
   private static int mapStatusExitCode(int exitCode) {
     return switch (exitCode) {
       case 0 -> ExitCode.OK;
-      // LSB: dead with PID file, dead with lock file, stopped.
+      // In LSB, 1 and 2 mean dead with a leftover PID file or lock file, and 3 means stopped.
       case 1, 2, 3 -> ExitCode.NOT_RUNNING;
       case 150 -> ExitCode.NOT_INSTALLED;
       case 151 -> ExitCode.NO_PERMISSION;

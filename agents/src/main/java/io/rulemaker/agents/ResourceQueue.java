@@ -87,7 +87,7 @@ final class ResourceQueue {
         continue; // The leader changed while the action was queued.
       }
       if (!READ_ONLY_TASKS.contains(entry.action.request().task())) {
-        cancelRecurring(); // A monitor would mistake this operation's effect for a failure.
+        cancelRecurring(); // A monitor could report the state change as a failure.
       }
       busy = true;
       owner.call(entry.action, (done, result) -> finished(entry, done, result));

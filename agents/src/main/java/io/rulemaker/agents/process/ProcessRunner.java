@@ -52,8 +52,7 @@ public final class ProcessRunner implements AutoCloseable {
   }
 
   /**
-   * Creates a runner that delays a resource's agent until any agent orphaned by a previous run of
-   * the service has exited.
+   * Creates a runner that also waits for orphaned agents: an agent does not start while one that a previous run of the service started for the same resource is still running.
    */
   public ProcessRunner(long killGraceMs, int threads, RunningAgents agents) {
     this.agents = Optional.ofNullable(agents);

@@ -20,8 +20,7 @@ public final class RunningAgents {
   private static final String RESOURCE_VARIABLE = "OCF_RESOURCE_INSTANCE";
 
   /**
-   * The index of the process start time in {@code /proc/PID/stat}, where the state field has index
-   * 0.
+   * The index of the process start time in the result of {@link ProcessGroup#status}.
    */
   private static final int START_TIME_FIELD = 19;
 

@@ -63,7 +63,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   }
 
   /**
-   * Sends the message that a member output requests. Returns false if the output is not a message.
+   * Sends the message in a member output. Returns false if the output contains no message.
    */
   boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Send send) {

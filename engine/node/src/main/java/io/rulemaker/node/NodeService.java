@@ -293,8 +293,7 @@ public final class NodeService {
   }
 
   private void sendStepHeartbeat() {
-    // Cap the interval so that the next heartbeat is on time even after the failure timeout is
-    // lowered.
+    // Cap the interval, so that a heartbeat is not late if the failure timeout is lowered.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
     timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();
@@ -330,7 +329,7 @@ public final class NodeService {
     watchdog.join();
     worker.onView(view);
     String status = "Disconnected from the brokers; reconnecting";
-    if (!view.cutOff()) { // The bus logs its own message when this node is isolated.
+    if (!view.cutOff()) { // Log only while connected, because the bus itself logs that this node is isolated.
       status = "Connected members: " + String.join(", ", view.members());
       EventLogger.LOG.info("{}", status);
     }

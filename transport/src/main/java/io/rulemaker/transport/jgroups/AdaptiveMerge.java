@@ -44,7 +44,7 @@ final class AdaptiveMerge extends MERGE3 {
   AdaptiveMerge(int intervalMs, int timeoutMs, Set<String> expected) {
     this.intervalMs = intervalMs;
     this.expected = Set.copyOf(expected);
-    // Message headers use the protocol ID of MERGE3.
+    // Reuse the ID of MERGE3, because JGroups looks up message headers by protocol ID.
     setId(ClassConfigurator.getProtocolId(MERGE3.class));
     setMinInterval(intervalMs / 4);
     setMaxInterval(intervalMs / 2);

@@ -28,7 +28,7 @@ import org.jgroups.util.SocketFactory;
  */
 final class JGroupsStack {
   /**
-   * The TCP connect timeout. The kernel of a running host accepts a connection within this time.
+   * The TCP connect timeout. It can be short, because even a busy host's kernel accepts quickly.
    */
   static final int CONNECT_TIMEOUT_MS = 1_000;
 

@@ -27,7 +27,7 @@ final class LinkServer extends TcpServer {
    * Binds to an address. Connections are accepted only after {@link #start}.
    *
    * @param identity the address that identifies this node
-   * @param receiveListener is called with the sender of each received packet
+   * @param receiveListener called with the sender of each received packet
    * @throws Exception as declared by JGroups; a BindException if the address cannot be used
    */
   LinkServer(

@@ -57,9 +57,9 @@ final class SenderAuthentication {
     }
     byte[] body = Arrays.copyOf(signed, length);
     byte[] received = Arrays.copyOfRange(signed, length, signed.length);
-    // During a membership change, nodes may disagree on who is a member. Therefore accept the
-    // members' secret for any sender, and also accept the secret named after this node, which a
-    // sender uses if it takes this node for an executor.
+    // During a membership change, nodes may disagree on who is a member. A member therefore accepts
+    // the members' secret from any sender. It also accepts the secret derived from its own name,
+    // which is used by a sender that still considers it an executor.
     List<String> candidates =
         !key.isMemberKey()
             ? List.of(self)

@@ -13,7 +13,7 @@ import org.jgroups.util.DefaultSocketFactory;
 
 /** Creates the transport's sockets, on which both ends authenticate with the cluster key. */
 final class TlsSockets extends DefaultSocketFactory {
-  /** The TLS handshake timeout in ms, sized for a LAN. It exceeds the default failure timeout. */
+  /** The TLS handshake timeout in ms, which is sufficient for a LAN. */
   private static final int HANDSHAKE_TIMEOUT_MS = 2_000;
 
   /** The timeout for connecting and completing the handshake, in ms. */

@@ -69,8 +69,7 @@ final class EncryptedRecordCodec {
 
   /**
    * Sets the offset at which this node starts reading a topic. Replays of records from before this
-   * offset are rejected; replays of later records are detected by sequence number. If called again,
-   * keeps the lower offset, which handles a recreated topic.
+   * offset are rejected; replays of later records are detected by sequence number. If called again, keeps the lower offset, because the offsets of a recreated topic restart at 0.
    */
   void setStartOffset(String topic, long offset) {
     startOffsets.merge(topic, offset, Math::min);

@@ -61,8 +61,7 @@ public final class KafkaChannel implements MemberChannel {
   private long backoffMs;
 
   /**
-   * Whether this node was connected before the brokers rejected it. If so, the brokers may have
-   * rejected the other nodes too.
+   * Whether the brokers have rejected this node after it was connected. In that case the other nodes may be reconnecting too.
    */
   private boolean previouslyConnected;
 

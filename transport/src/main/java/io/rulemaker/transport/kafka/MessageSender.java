@@ -160,8 +160,7 @@ final class MessageSender implements AutoCloseable {
   }
 
   /**
-   * Returns whether a task expired while the brokers were unavailable. If so, and this member is
-   * the leader, makes it step down, because no other member can notify it.
+   * Returns whether a task expired while the brokers were unavailable. An expired task also makes a leader step down, because it may have been replaced without being notified.
    */
   private boolean isObsolete(long atNs) {
     boolean late = isStale(atNs);

@@ -61,9 +61,8 @@ final class PresenceTracker {
       return;
     }
     long rank = presence.rank() < 0 ? offset : presence.rank();
-    // Two kinds of late heartbeat must not restore the old rank: one that was in flight while its
-    // member rejoined, and the first one from a paused member that has not yet noticed that it is
-    // considered failed.
+    // Ignore heartbeats that would restore an old rank: one that was in flight while its sender
+    // rejoined, or one from a paused node that has already timed out and must rejoin.
     boolean late =
         before != null && before.rank() == rank && atMs - before.atMs() >= lossDetectionMs;
     if (!late && (before == null || before.rank() <= rank)) {
@@ -71,7 +70,7 @@ final class PresenceTracker {
     }
   }
 
-  /** Advances the clock with the broker timestamp of a record from an untracked sender. */
+  /** Advances the clock to the broker timestamp of a record, without tracking its sender. */
   void tick(long brokerMs) {
     advanceClock(brokerMs);
   }

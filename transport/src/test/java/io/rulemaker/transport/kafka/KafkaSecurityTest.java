@@ -154,7 +154,7 @@ class KafkaSecurityTest {
         Thread.sleep(2_000); // Let further connection attempts accumulate.
       }
       double seconds = (System.nanoTime() - startNs) / 1e9;
-      // The client waits 50 ms, 100 ms … 500 ms between two attempts.
+      // The client doubles its delay between attempts from 50 ms up to 500 ms.
       assertTrue(
           connectionAttempts.get() <= 8 + 3 * seconds,
           connectionAttempts + " in " + seconds + " s");

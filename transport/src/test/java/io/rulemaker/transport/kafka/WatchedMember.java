@@ -128,7 +128,7 @@ final class WatchedMember implements AutoCloseable {
     await(mark, line -> line.startsWith("VIEW"), "a view");
   }
 
-  /** Waits for the log line that reports a broker problem and returns it. */
+  /** Waits for the log line that reports a broker problem, and returns it without its prefix. */
   String awaitLinkError(int mark) throws InterruptedException {
     String prefix = "LOG Cannot connect to Kafka: ";
     String line = await(mark, text -> text.startsWith(prefix + "brokers"), "a broker error");

@@ -12,8 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The child process of a {@link ConfinedPolicyCompiler}. It answers each policy text on its
- * standard input with an artifact on its standard output, both preceded by their length.
+ * The child process of a {@link ConfinedPolicyCompiler}. It reads policy texts from standard input and writes the compiled artifacts to standard output. Each message has a length prefix.
  */
 final class CompilerProcess {
   private static final int MAX_MESSAGE_BYTES = 32 << 20;
@@ -28,7 +27,7 @@ final class CompilerProcess {
   static void serve(PolicyCompiler compiler) throws IOException {
     DataInputStream in = new DataInputStream(System.in);
     DataOutputStream out = new DataOutputStream(System.out);
-    // Messages of libraries would corrupt the protocol, or fill a pipe that nobody reads.
+    // Discard library output, which would corrupt the protocol or fill a pipe that nobody reads.
     PrintStream errors = System.err;
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     System.setErr(System.out);

@@ -94,7 +94,7 @@ public final class ConfinedJvm {
     return this;
   }
 
-  /** Starts the JVM through a command that replaces itself with its arguments, such as chrt. */
+  /** Starts the JVM through a wrapper command, such as chrt, that must exec its arguments. */
   public ConfinedJvm wrapper(String... command) {
     wrapper = List.of(command);
     return this;
@@ -161,7 +161,7 @@ public final class ConfinedJvm {
     return command;
   }
 
-  /** Returns the command that confines itself and then becomes {@code command}. */
+  /** Returns the command line of a JVM that confines itself and then executes {@code command}. */
   private List<String> confining(List<String> command) {
     List<String> confining = new ArrayList<>(List.of(JAVA));
     confining.addAll(COMMON_OPTIONS);
@@ -201,7 +201,7 @@ public final class ConfinedJvm {
     return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Reads one line without consuming any of the output that follows; null at the end. */
+  /** Reads one line without consuming any later output. Returns null at the end of the stream. */
   private static String readLine(Process process) throws IOException {
     InputStream output = process.getInputStream();
     ByteArrayOutputStream line = new ByteArrayOutputStream();

@@ -94,7 +94,7 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
     }
   }
 
-  /** Runs one process, and returns the artifacts of at least the first text. */
+  /** Compiles texts in one process until it fails. Returns at least the first text's artifact. */
   private List<PolicyArtifact> compileSome(List<String> texts)
       throws IOException, InterruptedException {
     ConfinedProcess started =
@@ -114,7 +114,8 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
     try {
       exchange(process, texts, artifacts);
     } catch (IOException e) {
-      // A text is blamed only if it had the limits of the process to itself.
+      // Blame only the first text: a later one shared the CPU and memory limits with earlier texts,
+      // so it is retried in a new process.
       if (artifacts.isEmpty()) {
         artifacts.add(explainFailure(process, e));
       }

@@ -64,15 +64,16 @@ final class Privileges {
     }
   }
 
-  /** Returns the mask of the capability that was kept. */
+  /** Changes the user but keeps a capability to read files. Returns that capability's mask. */
   private int changeUserKeepingReadAccess() {
     int[] sets = new int[6];
     libc.capget(new int[] {CAPABILITY_VERSION_3, 0}, sets);
     int permitted = sets[1];
-    // Container engines usually grant only the broader capability.
+    // Container engines usually grant only CAP_DAC_OVERRIDE, so fall back to it.
     int capability =
         (permitted & (1 << CAP_DAC_READ_SEARCH)) != 0 ? CAP_DAC_READ_SEARCH : CAP_DAC_OVERRIDE;
-    // Changing the user clears the ambient set. The first call detects a failure before that.
+    // Changing the user clears the ambient capabilities, so they are raised again afterwards. The
+    // first call only checks that raising them works before the user is changed.
     keepAcrossExec(permitted, capability);
     libc.prctl(PR_SET_KEEPCAPS, 1L, 0L, 0L, 0L);
     changeUser();

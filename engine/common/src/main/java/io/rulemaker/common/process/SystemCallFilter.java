@@ -37,7 +37,7 @@ final class SystemCallFilter {
   private static final long ALLOW = instruction(RETURN, 0, 0, 0x7FFF0000);
   private static final long FAIL_WITH_EPERM = instruction(RETURN, 0, 0, 0x50000 | 1);
 
-  /** Makes the C library fall back from a newer call, such as clone3, to one in the list. */
+  /** Fails a call with ENOSYS, so that the C library falls back from, say, clone3 to clone. */
   private static final long FAIL_WITH_ENOSYS = instruction(RETURN, 0, 0, 0x50000 | 38);
 
   /** O_WRONLY, O_RDWR, O_CREAT and O_TRUNC. */
@@ -107,7 +107,7 @@ final class SystemCallFilter {
       case "tgkill" -> allowIf(0, ALL_BITS, libc.getpid());
       case "prlimit64" -> allowIf(0, ALL_BITS, 0);
       case "ioctl" -> allowIf(1, ALL_BITS, FIONREAD);
-      // Duplicating a descriptor, and its flags. Other commands take locks or send signals.
+      // Allow only F_DUPFD and getting or setting flags. Other commands can lock or send signals.
       case "fcntl" -> allowIf(1, ALL_BITS, 0, 1, 2, 3, 4);
       default -> List.of(ALLOW);
     };

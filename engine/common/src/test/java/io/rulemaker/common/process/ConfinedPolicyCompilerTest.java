@@ -43,7 +43,7 @@ class ConfinedPolicyCompilerTest {
     }
   }
 
-  /** A compiler that misbehaves as each text specifies. */
+  /** A compiler that exceeds a limit or crashes, depending on the policy text. */
   static final class FaultyCompiler {
     public static void main(String[] arguments) throws IOException {
       CompilerProcess.serve(texts -> List.of(compile(texts.get(0))));

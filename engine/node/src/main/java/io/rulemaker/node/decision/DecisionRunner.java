@@ -32,9 +32,10 @@ public final class DecisionRunner implements AutoCloseable {
   /** The share of the time limit after which custom rules are asked to stop. */
   private static final double CANCEL_AFTER = 0.8;
 
-  /** The delays before a process is replaced without a request for a decision. */
+  /** The delay before a worker process that has exited is restarted. */
   static final long RESTART_DELAY_MS = 1_000;
 
+  /** The delay before a failed restart is retried. */
   static final long RETRY_DELAY_MS = 15_000;
 
   private final long timeoutMs;
@@ -47,7 +48,7 @@ public final class DecisionRunner implements AutoCloseable {
   private volatile MemberOutput.Decide newest;
   private volatile List<PolicySource> expected = List.of();
 
-  // These fields are used for one decision at a time.
+  // These fields need no lock, because decisions are computed one at a time.
   private ElementEncoder encoder;
   private long encodedFor;
 
@@ -111,7 +112,7 @@ public final class DecisionRunner implements AutoCloseable {
     }
     restartPending.set(false);
     if (!worker.isRunning()) {
-      requestRestart(); // The process has exited while this restart was still pending.
+      requestRestart(); // The new process has already exited.
     }
   }
 

@@ -38,7 +38,7 @@ public final class Decisions implements AutoCloseable {
   private final Reasons reasons;
   private List<PolicySource> preloaded;
 
-  /** The thread that waits for the policy compiler, which the member's timers must not do. */
+  /** A dedicated thread for compiling policies, so that the member's timers are not delayed. */
   private final NodeTimers compilations = new NodeTimers(1);
 
   /**
@@ -89,7 +89,7 @@ public final class Decisions implements AutoCloseable {
     compilations.every(PRELOAD_INTERVAL_MS, this::preload);
   }
 
-  /** Loads changed policies into a follower's worker, so that a takeover does not wait for that. */
+  /** Loads changed policies into a follower's worker, so that it can decide promptly as leader. */
   private void preload() {
     List<PolicySource> active = userPolicies();
     if (!loop.leads() && !active.equals(preloaded)) {

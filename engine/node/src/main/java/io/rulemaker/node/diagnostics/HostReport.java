@@ -89,8 +89,7 @@ public final class HostReport {
         addInput(input);
       }
     }
-    // Add these files after the scheduler inputs, so that secrets found in the inputs are also
-    // redacted here.
+    // Add the CIB and logs last, so that secrets found in scheduler inputs are redacted there too.
     if (state.cib() != null) {
       out.add("cib.xml", secrets.without(state.cib()));
     }

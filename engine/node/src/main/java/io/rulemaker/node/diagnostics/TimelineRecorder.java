@@ -69,8 +69,7 @@ public final class TimelineRecorder implements AutoCloseable {
   private Element lastIdleCib;
 
   /**
-   * Whether incidents were reported after the last recorded step. If so, polling an idle cluster
-   * skips the incident analysis.
+   * Whether the incident analysis has run since the last recorded step, and can be skipped.
    */
   private boolean idleReported;
 

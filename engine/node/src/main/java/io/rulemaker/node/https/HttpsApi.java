@@ -58,7 +58,7 @@ record HttpsApi(
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
     query(router, V1 + "/recipes", VIEWER, http -> recipes());
-    // These paths are also served without the version prefix, for existing clients.
+    // These paths are served both with and without the version prefix.
     for (String prefix : List.of(V1, "")) {
       router.get(prefix + "/status", VIEWER, this::status);
       query(router, prefix + "/policies", VIEWER, http -> scheduler(http).conclusions());

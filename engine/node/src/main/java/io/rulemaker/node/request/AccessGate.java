@@ -75,7 +75,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     };
   }
 
-  /** Runs a slow check off the member and socket threads, and denies access if the check fails. */
+  /** Runs a slow permission check on a background thread, and denies access if it throws. */
   private static void checkAsync(String user, Consumer<Reply> callback, Runnable check) {
     CompletableFuture.runAsync(
         () -> {

@@ -20,9 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes a client's configuration change to the member, unless a {@link TrialDecision} on it
- * exceeds the worker's limits. Only a user to whom ACLs apply is rejected if the trial cannot
- * begin. Adds a warning to the reply for each failure that the cluster would no longer survive. No
+ * Tests a client's configuration change with a {@link TrialDecision}, and passes it to the member if the trial succeeds. If the trial cannot start, the change is applied untested, unless ACLs restrict the user. The reply has a warning for each failure that the cluster would no longer survive. No
  * method blocks.
  */
 record ConfigurationChangeHandler(MemberClient member, Worker worker) {

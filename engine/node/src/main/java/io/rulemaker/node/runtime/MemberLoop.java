@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberLoop implements MemberClient, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
 
-  /** Steps that take longer than this many ms are logged, because they delay everything else. */
+  /** The duration above which a step is logged as slow, because it delays all other inputs. */
   private static final long SLOW_STEP_THRESHOLD_MS = 500;
 
   private final Participant member;
@@ -170,8 +170,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     stepHeartbeats.recordStepStart(nowMs);
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
-    // Report gained leadership before dispatching the outputs and lost leadership afterwards, so
-    // that the outputs are sent as leader. If the bus revoked leadership, report that first.
+    // The outputs must be sent as leader, so notify the bus of gained leadership before sending
+    // them and of lost leadership afterwards, unless the bus itself revoked the leadership.
     if (member.supersedesOtherLeaders() && !leadershipReported) {
       leadershipReported = true;
       notifyLeadershipChange(true);
@@ -212,8 +212,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
 
   private void handleOutput(MemberOutput output) {
     if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
-      // The lock keeps a heartbeat with an outdated follower list from arriving after the response
-      // to a new follower. The follower would assume that it was dropped and discard its actions.
+      // Without the lock, a new follower could receive its response and then an older heartbeat
+      // that does not list it. It would assume that it had been removed and discard its actions.
       synchronized (stepHeartbeats) {
         stepHeartbeats.saw(output);
         attempt(output, () -> outputs.accept(output));

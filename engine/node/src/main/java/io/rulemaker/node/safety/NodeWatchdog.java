@@ -89,7 +89,7 @@ public final class NodeWatchdog {
     }
   }
 
-  /** Notes that this node was fenced; see {@link WatchdogFeeder#fenced}. */
+  /** Records that this node was fenced; see {@link WatchdogFeeder#fenced}. */
   public void fenced() {
     if (feeder != null) {
       feeder.fenced();

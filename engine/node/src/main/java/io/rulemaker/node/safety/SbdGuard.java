@@ -123,7 +123,7 @@ public final class SbdGuard implements AutoCloseable {
         release();
       }
     } else if (!(report instanceof SbdReport.Watching) || !devices.equals(checkedDevices)) {
-      // Verify the disks only until this succeeds: the daemon resets the machine if it loses them.
+      // One successful check suffices: the daemon resets the machine if it later loses the disks.
       report = SbdDaemon.find().map(sbd -> verify(sbd, devices)).orElse(SbdVerifier.NOT_RUNNING);
     }
     checkedDevices = devices;

@@ -51,7 +51,7 @@ final class Frame {
     FAILURE
   }
 
-  /** An {@link AdminException} in transit. */
+  /** The serialized form of an {@link AdminException}. */
   record Failure(AdminException.Kind kind, String message) {}
 
   /** Thrown if a frame exceeds the size limit of its receiver. */

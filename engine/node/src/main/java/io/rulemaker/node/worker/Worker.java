@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements Analyzer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-  /** How long an idle process is kept, unless it computes decisions. */
+  /** How long an idle process is kept. The process that computes decisions is kept indefinitely. */
   private static final long IDLE_MS = 30_000;
 
   private final WorkerKind kind;
@@ -38,7 +38,7 @@ public final class Worker implements Analyzer, AutoCloseable {
   private volatile WorkerProcess process;
   private volatile boolean closed;
 
-  // These fields are confined to the thread.
+  // These fields are accessed only by the executor thread.
   private long processes;
   private long analyses;
   private long readyNanos = System.nanoTime();
@@ -49,7 +49,7 @@ public final class Worker implements Analyzer, AutoCloseable {
   }
 
   /**
-   * Creates a worker that calls {@code onExit} after each exit of a process, until it is closed.
+   * Creates a worker that calls {@code onExit} whenever its process exits before {@link #close}.
    */
   public Worker(WorkerKind kind, WorkerLimits limits, TaskTimer timers, Runnable onExit) {
     this.kind = kind;
@@ -110,7 +110,7 @@ public final class Worker implements Analyzer, AutoCloseable {
   }
 
   private <R> R execute(LongFunction<Analysis<R>> analysis, long queuedNanos) {
-    // Waiting for a process to start does not count.
+    // Time spent waiting for a process to start does not count toward the queue timeout.
     long waitedNanos = Math.min(System.nanoTime() - queuedNanos, System.nanoTime() - readyNanos);
     if (kind == WorkerKind.REQUESTS
         && waitedNanos > TimeUnit.MILLISECONDS.toNanos(limits.timeoutMs())) {

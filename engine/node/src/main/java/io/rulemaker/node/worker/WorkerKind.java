@@ -16,16 +16,13 @@ public enum WorkerKind {
   BACKGROUND(19, "--idle", 16);
 
   /**
-   * Starts a command with a scheduling policy in a session of its own, which terminal signals for
-   * the service do not reach. The kernel may share the CPU between sessions first, so the session
-   * gets a positive nice value too. A negative one would let the worker starve the service.
+   * The shell script that sets the nice value of the worker's session and its scheduling policy. The worker has its own session, so that terminal signals for the service do not reach it. With autogroups, the kernel divides the CPU between sessions first, so a session with a negative nice value could starve the service.
    */
   private static final String WRAPPER =
       "{ echo %d > /proc/self/autogroup; } 2> /dev/null; exec chrt %s 0 \"$0\" \"$@\"";
 
   /**
-   * The nice value to use if the service runs as root. A worker would otherwise inherit the nice
-   * value used for decisions.
+   * The nice value of the process. It is set relative to the nice value for decisions, which the process inherits if the service runs as root.
    */
   private final int niceness;
 
@@ -46,7 +43,7 @@ public enum WorkerKind {
             .niceness(niceness - DECISIONS.niceness);
     // Relocating the class data archive would give each process a private copy of 30 MB.
     jvm.options("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
-    // Keep the resident worker's heap small; save the compilation time of the short-lived ones.
+    // Keep the long-running worker's heap small, and limit JIT compilation in the short-lived ones.
     return this == DECISIONS
         ? jvm.options("-Xms16m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30")
         : jvm.options("-Xms32m", "-XX:TieredStopAtLevel=1");

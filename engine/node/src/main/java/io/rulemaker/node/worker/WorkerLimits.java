@@ -3,7 +3,7 @@ package io.rulemaker.node.worker;
 /**
  * The limits of a worker process.
  *
- * @param timeoutMs the time for one analysis, without starting the process or compiling policies
+ * @param timeoutMs the time limit for one analysis, excluding process startup and policy compilation
  */
 public record WorkerLimits(int heapMb, long timeoutMs) {
 

@@ -32,7 +32,7 @@ final class WorkerProcess {
   /** The exit status of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int OUT_OF_MEMORY = 3;
 
-  /** The exit status of a process that a signal killed is this offset plus the signal number. */
+  /** A process killed by a signal has this offset plus the signal number as its exit status. */
   private static final int SIGNAL_OFFSET = 128;
 
   /** How much of a process's standard error is logged. */
@@ -116,7 +116,7 @@ final class WorkerProcess {
     R run(Deadline deadline) throws IOException;
   }
 
-  /** Talks to the process, and kills it at the deadline, which ends any blocked read or write. */
+  /** Exchanges messages with the process. Kills it on timeout, which unblocks any read or write. */
   private <R> R exchange(long timeoutMs, Exchange<R> exchange) {
     Deadline deadline = new Deadline(timers, timeoutMs, this::kill);
     try (deadline) {

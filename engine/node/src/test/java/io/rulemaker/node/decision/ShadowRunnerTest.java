@@ -65,7 +65,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
 
   private static final NodeTimers TIMERS = new NodeTimers(1);
 
-  /** Not a background worker, which would get no CPU time on a busy machine. */
+  /** A normal-priority worker, because a background worker would starve on a busy machine. */
   private static final Worker WORKER =
       new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), TIMERS);
 

@@ -255,8 +255,7 @@ class AgentToolsTest {
   }
 
   /**
-   * The agents of replicated databases parse the node and resource attributes that this test
-   * checks.
+   * Checks the XML attributes that the agents of replicated databases parse.
    */
   @Test
   void printsStatusXmlInTheFormatThatAgentsParse() throws Exception {
