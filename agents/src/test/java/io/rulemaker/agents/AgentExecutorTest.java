@@ -162,7 +162,7 @@ class AgentExecutorTest {
 
   /** Most containers have no systemd. If the stop failed there, the resource would be blocked. */
   @Test
-  void unitIsNotInstalledButStopSucceedsIfSystemdIsNotRunning() {
+  void treatsUnitAsNotInstalledIfSystemdIsNotRunning() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", "none"))) {
       OperationResult probe = agents.run("systemd:nginx", "monitor", Map.of());
       assertEquals(5, probe.exitCode());

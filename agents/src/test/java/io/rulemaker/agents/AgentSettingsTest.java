@@ -41,7 +41,7 @@ class AgentSettingsTest {
   }
 
   @Test
-  void ignoresNonExecutableFileDirectoryAndMissingFile() throws Exception {
+  void ignoresAnythingButExecutableFiles() throws Exception {
     file("notes", "rw-r--r--");
     Files.createDirectory(scripts.resolve("lib"));
     assertFalse(has("notes"));

@@ -63,7 +63,7 @@ class InstalledAgentsTest {
   }
 
   @Test
-  void readsMetadata() {
+  void readsMetadataOfInstalledAgent() {
     try (AgentFixture agents = AgentFixture.installed("ocf:heartbeat:IPaddr2")) {
       AgentMetadata metadata =
           new AgentMetadataSource(agents.executor())

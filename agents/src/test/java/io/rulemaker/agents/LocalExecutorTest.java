@@ -179,7 +179,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void cancelStopsRecurringOperationAndReportsCancellation() {
+  void cancelActionStopsRecurringOperation() {
     dispatch("web", "monitor", 10_000, Map.of());
     dispatch("web", "cancel", 10_000, Map.of("operation", "monitor"));
     assertEquals(ExecutionStatus.CANCELLED, reports.get(0).result().status());

@@ -144,7 +144,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void probeFindsAndReportsInstanceStartedWithOtherParameters() {
+  void probeFindsInstanceStartedWithOtherParameters() {
     dispatch("start", ADDRESS, ip(1));
     OperationFinished found = dispatch("monitor", OTHER, ip(2));
     assertEquals(ExitCode.OK, found.result().exitCode());

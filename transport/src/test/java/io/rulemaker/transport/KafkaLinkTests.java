@@ -190,7 +190,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(5)
-  void detectsMemberCrashLeaveAndRestart() throws Exception {
+  void updatesViewWhenMemberCrashesLeavesOrRestarts() throws Exception {
     Map<String, Integer> marks = marks();
     peer("c").close();
     peers.put("c", peer("c", key)); // Restart at once; the others must still see the crash.

@@ -38,7 +38,7 @@ class DurableFileTest {
   }
 
   @Test
-  void privateAccessOverridesExistingPermissions() throws IOException {
+  void privateWriteRestrictsPermissionsOfExistingFile() throws IOException {
     Path file = directory.resolve("file");
     DurableFile.create(file, NEW, Access.PUBLIC);
     assertEquals("rw-r--r--", mode(file));

@@ -20,7 +20,7 @@ class AddressesTest {
   }
 
   @Test
-  void rejectsMixOfLoopbackAndRemoteAddressesAndSuggestsFix() {
+  void rejectsMixOfLoopbackAndRemoteAddresses() {
     LinkException refused =
         assertThrows(LinkException.class, () -> check("127.0.1.1:7800", "10.0.0.2:7800"));
     assertTrue(
@@ -30,7 +30,7 @@ class AddressesTest {
   }
 
   @Test
-  void acceptsAddressesInSameNetwork() {
+  void acceptsAddressesThatAreAllRemoteOrAllLoopback() {
     assertDoesNotThrow(() -> check("10.0.0.1:7800", "10.0.0.2:7800"));
     assertDoesNotThrow(() -> check("127.0.0.1:7800", "127.0.0.1:7801"));
   }

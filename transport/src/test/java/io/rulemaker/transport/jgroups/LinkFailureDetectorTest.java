@@ -35,7 +35,7 @@ class LinkFailureDetectorTest {
   }
 
   @Test
-  void marksLinkDownWhileOnlyOtherLinksDeliverPackets() {
+  void marksSilentLinkDownWhileAnotherLinkDeliversPackets() {
     assertEquals(List.of(), pass(700, 0));
     assertTrue(watch.isUp(s2, 1));
     long downMs = nowMs + 100;

@@ -98,7 +98,7 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void logsWrongPasswordOnceAndRetriesWithBackoffUntilFixed() throws Exception {
+  void retriesWrongPasswordWithBackoffUntilItIsFixed() throws Exception {
     broker.setPassword("alice", "right");
     broker.allow(AclCommand.documented("alice", "password"));
     Map<String, String> client = new HashMap<>(broker.trusting("broker"));

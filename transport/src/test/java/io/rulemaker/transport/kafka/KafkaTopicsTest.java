@@ -237,7 +237,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void reportsUnknownHostAndInvalidPropertyInOneLine() {
+  void reportsUnknownHostOrInvalidClientProperty() {
     KafkaSettings unknown =
         new KafkaSettings(
             "a", "x", "no-such-host.invalid:9092", Map.of(), 1, Path.of("k"), 3_000, false);

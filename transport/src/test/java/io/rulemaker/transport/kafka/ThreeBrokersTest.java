@@ -91,7 +91,7 @@ class ThreeBrokersTest {
   }
 
   @Test
-  void toleratesOneBrokerFailureAndRecoversFromTwo() throws Exception {
+  void membersWorkWheneverMajorityOfBrokersIsUp() throws Exception {
     start();
     Path key = directory.resolve("key");
     ClusterKey.generate(key);

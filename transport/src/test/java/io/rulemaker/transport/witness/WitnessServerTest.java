@@ -158,7 +158,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void parsesValidAndRejectsInvalidAddresses() {
+  void acceptsOnlyWellFormedAddresses() {
     assertEquals("w1:7820", WitnessAddress.parse("w1").where());
     assertEquals("[fd00::1]:99", WitnessAddress.parse("[fd00::1]:99").toString());
     for (String wrong : new String[] {"", "a b", "w1:", "w1:70000", "w1/xyz"}) {

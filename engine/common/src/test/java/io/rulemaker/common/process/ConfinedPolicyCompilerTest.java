@@ -87,7 +87,7 @@ class ConfinedPolicyCompilerTest {
   }
 
   @Test
-  void codeThatRunsInTheCompilerHasNoEffect(@TempDir Path directory) throws IOException {
+  void policyCodeCannotEscapeTheCompilerProcess(@TempDir Path directory) throws IOException {
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
     Path secret = Files.writeString(directory.resolve("secret"), "password");
     Path proof = directory.resolve("proof");
@@ -131,7 +131,7 @@ class ConfinedPolicyCompilerTest {
   }
 
   @Test
-  void crashIsNotBlamedOnThePolicy() {
+  void reportsCrashAsCompilerFailureNotAsInvalidPolicy() {
     PolicyCompiler compiler = new ConfinedPolicyCompiler(FaultyCompiler.class, 60, gaps::add);
     String message =
         assertThrows(PolicyCompiler.Unavailable.class, () -> compiler.compile(List.of("crash")))

@@ -39,7 +39,7 @@ class ArchiveWriterTest {
   }
 
   @Test
-  void renamesCompletedArchiveAndNeverOverwrites() throws IOException {
+  void refusesToOverwriteCompletedArchive() throws IOException {
     write(false);
     assertThrows(FileAlreadyExistsException.class, () -> write(false));
     assertEquals(List.of("report.tar.gz"), fileNames());

@@ -134,7 +134,7 @@ class LocalServerTest {
   }
 
   @Test
-  void survivesRandomBytes() throws IOException {
+  void keepsServingAfterClientsSendRandomBytes() throws IOException {
     Random random = new Random(4711);
     for (int i = 0; i < 300; i++) {
       byte[] bytes = new byte[random.nextInt(500)];

@@ -224,7 +224,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void reportsMissingMembersOrFile() {
+  void rejectsMissingMemberListOrMissingFile() {
     assertTrue(
         assertThrows(ConfigException.class, () -> read("node: s1\ncluster: c\n"))
             .getMessage()

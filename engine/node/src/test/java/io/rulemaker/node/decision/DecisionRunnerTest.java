@@ -116,7 +116,7 @@ class DecisionRunnerTest {
   }
 
   @Test
-  void followsChangesToTheCibAfterWarmingUp() throws Exception {
+  void decisionReflectsCibChangesSincePreviousDecision() throws Exception {
     assertNull(RUNNER.warmUp(List.of()).get());
     TransitionPlan first = decide();
     loseNode();
@@ -135,7 +135,7 @@ class DecisionRunnerTest {
   }
 
   @Test
-  void failsDecisionWhoseProcessIsKilledAndDecidesInANewOne() throws Exception {
+  void replacesProcessThatIsKilledDuringDecision() throws Exception {
     decide();
     long pid = workerPid();
     signal("STOP", pid);

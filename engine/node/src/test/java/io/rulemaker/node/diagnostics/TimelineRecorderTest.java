@@ -67,7 +67,7 @@ class TimelineRecorderTest {
   }
 
   @Test
-  void persistsOngoingIncidentAndResolvesItAfterRestart() throws Exception {
+  void resolvesOngoingIncidentAfterServiceRestart() throws Exception {
     lines.add(segmentStart(BEGIN_MS));
     lines.add(
         new Recording.StepTaken(

@@ -61,7 +61,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void runsDistributionSampleAgent() throws IOException, InterruptedException {
+  void runsSampleAlertAgentFromTheDistribution() throws IOException, InterruptedException {
     assumeTrue(Files.exists(SAMPLE), "'" + SAMPLE + "' is not installed");
     Path agent = Files.copy(SAMPLE, directory.resolve("alert_file.sh"));
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
@@ -117,7 +117,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void limitsConcurrencyAndDeliversAllEvents() throws IOException, InterruptedException {
+  void deliversAllEventsWithinConcurrencyLimit() throws IOException, InterruptedException {
     int count = 12;
     Path out = directory.resolve("out");
     Path busy = Files.createDirectory(directory.resolve("busy"));

@@ -152,7 +152,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void sendsLeaderEventOncePerTerm() throws Exception {
+  void sendsBecameLeaderEventOncePerTerm() throws Exception {
     Integrations member = member("n1");
     recordFailure(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
     recordFailure(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);

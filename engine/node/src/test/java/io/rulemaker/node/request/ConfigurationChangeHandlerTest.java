@@ -81,17 +81,17 @@ class ConfigurationChangeHandlerTest {
   }
 
   @Test
-  void appliesChangeByRoot() throws Exception {
+  void appliesUntestedChangeByRootWithWarning() throws Exception {
     assertAppliedWithWarning(change(null, true));
   }
 
   @Test
-  void appliesChangeByUserIfAclsAreDisabled() throws Exception {
+  void appliesUntestedChangeByAnyUserIfAclsAreDisabled() throws Exception {
     assertAppliedWithWarning(change("bob", false));
   }
 
   @Test
-  void rejectsChangeByRestrictedUser() throws Exception {
+  void rejectsUntestedChangeByRestrictedUser() throws Exception {
     assertInstanceOf(Reply.Refused.class, change("bob", true));
     assertEquals(List.of(), forwarded);
   }

@@ -71,7 +71,7 @@ class DiskWriterTest {
   }
 
   @Test
-  void reportsWriteFailureAndRecovers() throws Exception {
+  void storesNextDocumentAfterReportingWriteFailure() throws Exception {
     full = true;
     diskReady.countDown();
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {

@@ -115,7 +115,7 @@ class MemberLoopTest {
    * result.
    */
   @Test
-  void reportsFailedOutputsToMemberAndKeepsRunning() throws Exception {
+  void notifiesMemberWhenOutputHandlersThrow() throws Exception {
     AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
     TransitionKey key = new TransitionKey(1, 1, 0, "c");
     OperationRequest start =

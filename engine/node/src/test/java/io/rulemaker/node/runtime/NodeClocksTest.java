@@ -21,7 +21,7 @@ class NodeClocksTest {
   }
 
   @Test
-  void reportsWallClockStepOnceAndKeepsMonotonicTime() {
+  void reportsEachWallClockStepOnce() {
     for (long offsetMs : new long[] {HOUR_MS, -HOUR_MS, 0}) {
       steppedMs = offsetMs;
       elapsedMs += 1_000;

@@ -229,7 +229,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void readsAttributes() throws Exception {
+  void printsValuesOfQueriedAttributes() throws Exception {
     assertEquals(new ToolOutput(0, "5\n"), run("crm_master", "-G", "-q"));
     assertEquals(
         new ToolOutput(0, "scope=nodes  name=rack value=r 1\n"),
@@ -285,7 +285,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void queriesAndUpdatesResources() throws Exception {
+  void crmResourceReadsAndUpdatesResources() throws Exception {
     assertEquals(
         new ToolOutput(0, "true\n"),
         run("crm_resource", "--resource", "db:0", "--meta", "--get-parameter", "notify"));

@@ -72,7 +72,7 @@ class WorkerTest {
   }
 
   @Test
-  void reportsExceptionsAndKeepsTheProcess() {
+  void keepsTheProcessWhenAnAnalysisThrows() {
     ProcessHandle before = process();
     assertFails(
         Kind.NOT_FOUND, "Resource 'x' does not exist.", WORKER.submit(new Misbehave("reject")));
@@ -104,7 +104,7 @@ class WorkerTest {
   }
 
   @Test
-  void decisionWorkerDoesNotOutrankTheSessionOfTheService() throws Exception {
+  void doesNotRaiseSessionPriorityOfDecisionWorker() throws Exception {
     assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "the kernel has no autogroups");
     WorkerLimits limits = new WorkerLimits(48, ManualTimers.TIMEOUT_MS);
     try (Worker decisions = new Worker(WorkerKind.DECISIONS, limits, new ManualTimers())) {
