@@ -101,7 +101,7 @@ public record BuiltInChange(String file, Change change) {
           "prevents a resource from being active on several nodes; add @EndangersData"
               + " after its name to override it anyway");
     }
-    // Further placement conclusions can only restrict resources.
+    // The PLACE phase is exempt, because an added conclusion there can only restrict resources.
     if (!change.endangers()
         && phase != Phase.PLACE
         && !disjoint(change.concludes(), protectedTypes)) {

@@ -32,7 +32,7 @@ final class BuiltInRules {
   private final Map<Phase, KieBase> overridden;
   private final Map<Question, Answers> answers;
 
-  /** The overrides' view of the cluster in the current decision; null outside decisions. */
+  /** Answers the queries that depend on facts about the cluster; null outside a decision. */
   private final InformedRules informed;
 
   private final Supplier<List<Subject>> subjects;

@@ -24,7 +24,7 @@ public final class IncrementalEvaluator {
   /** The facts of the previous decision. */
   private final Map<Object, TrackedFact> tracked = new LinkedHashMap<>();
 
-  /** The standing session; null before the first decision and after a failure. */
+  /** The reused session; null before the first decision and after a failure. */
   private PolicySession session;
 
   private int decision;
@@ -80,7 +80,7 @@ public final class IncrementalEvaluator {
   }
 
   /**
-   * Updates the tracked facts, collects the new ones in {@code added}, and returns the old ones.
+   * Updates the tracked facts. Adds the new facts to {@code added} and returns the removed facts.
    */
   private List<Object> track(Collection<?> facts, List<Object> added) {
     decision++;
@@ -109,15 +109,15 @@ public final class IncrementalEvaluator {
 
   /**
    * Returns when a time window, a temporal operator or a rule's effective date can next change the
-   * last conclusions, in ms since 1970; {@link Long#MAX_VALUE} if never.
+   * conclusions, in ms since 1970; {@link Long#MAX_VALUE} if never.
    */
   public long nextTimerMs() {
     return session == null ? Long.MAX_VALUE : session.nextTimerMs();
   }
 
   /**
-   * Returns the conclusions for the last facts with different values for those that change with the
-   * clock. The session's clock is not advanced, so the result holds only before {@link
+   * Predicts the conclusions at a later time, by updating the clock-dependent facts of the last
+   * decision. The session's clock is not advanced, so the result holds only before {@link
    * #nextTimerMs}. All previews share the evaluation budget of the last decision. Later decisions
    * are not affected.
    *

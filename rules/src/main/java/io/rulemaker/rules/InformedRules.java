@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Answers the questions of one decision in the phases whose overrides match facts about the
- * cluster. These answers cannot be cached across decisions. Each phase keeps one session with the
- * facts, in which the questions are inserted one at a time. Not thread-safe.
+ * Answers the {@link PolicySet#ask} queries of one decision, in the phases whose overrides match
+ * facts about the cluster. These answers cannot be cached across decisions. Each phase keeps one
+ * session with the cluster's facts, into which each query fact is inserted and then removed. Not
+ * thread-safe.
  */
 final class InformedRules {
   private final UserPolicies overrides;
@@ -29,7 +30,7 @@ final class InformedRules {
     this.source = source;
   }
 
-  /** Returns whether the answers of a phase depend on more than the question. */
+  /** Returns whether the answers of a phase depend on facts besides the query fact. */
   boolean covers(Phase phase) {
     return phase != Phase.CONTROL
         && informed.computeIfAbsent(
@@ -40,7 +41,7 @@ final class InformedRules {
   }
 
   /**
-   * Returns the conclusions of one type that follow from a question and the cluster's facts.
+   * Returns the conclusions of one type that follow from a query fact and the cluster's facts.
    *
    * @param open opens an empty session of the phase
    */
@@ -66,7 +67,8 @@ final class InformedRules {
     BuiltInRules.Answers result = BuiltInRules.Answers.of(session.conclusions(), answer);
     session.change(question, List.of());
     if (session.conclusions().size() != standing) {
-      // A rule used insert instead of insertLogical; its answer must not reach the next question.
+      // A rule used insert instead of insertLogical. Discard the session, so that the leftover fact
+      // cannot affect the next query.
       sessions.remove(phase).close();
     }
     return result;

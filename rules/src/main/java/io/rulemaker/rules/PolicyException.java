@@ -24,7 +24,7 @@ public final class PolicyException extends Exception {
     this.problems = List.of(cause.getMessage());
   }
 
-  /** Returns whether the compiler failed, so that the same policies may compile later. */
+  /** Returns whether the compiler itself failed, in which case a retry may succeed. */
   public boolean isCompilerUnavailable() {
     return getCause() instanceof PolicyCompiler.Unavailable;
   }

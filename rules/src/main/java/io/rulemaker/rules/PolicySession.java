@@ -132,7 +132,7 @@ public final class PolicySession implements AutoCloseable {
     handles.put(fact, session.insert(fact));
   }
 
-  /** Returns the events among facts, oldest first, because a length window keeps the last ones. */
+  /** Returns the events among the facts, oldest first, which is the order that windows expect. */
   private static List<ClusterEvent> inOrder(Collection<?> facts) {
     return facts.stream()
         .filter(ClusterEvent.class::isInstance)
@@ -142,8 +142,9 @@ public final class PolicySession implements AutoCloseable {
   }
 
   /**
-   * Returns whether a change gives the same result as a new session. Drools expects that the clock
-   * never goes back, and that events arrive in order and are not removed.
+   * Returns whether applying a change to this session gives the same result as a new session would.
+   * Drools expects that the clock never goes back, and that events arrive in order and are not
+   * removed.
    */
   boolean canFollow(long toMs, Collection<?> removed, Collection<?> added) {
     return toMs >= timeMs()
@@ -156,7 +157,7 @@ public final class PolicySession implements AutoCloseable {
     return clock().getCurrentTime();
   }
 
-  /** Returns when time can next change a conclusion, in ms; {@link Long#MAX_VALUE} if never. */
+  /** Returns when the next timer is due, in ms since 1970; {@link Long#MAX_VALUE} if never. */
   long nextTimerMs() {
     long delayMs = ((TimerService) clock()).getTimeToNextJob();
     return delayMs < 0 ? Long.MAX_VALUE : timeMs() + delayMs;

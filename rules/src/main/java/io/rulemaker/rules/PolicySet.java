@@ -174,7 +174,8 @@ public final class PolicySet {
   }
 
   /**
-   * Returns a copy in which {@link #ask} tells overrides what the question is about.
+   * Returns a copy in which {@link #ask} gives overrides the resource or node that a query
+   * concerns.
    *
    * @param subjects called only if an override matches {@link Subject}
    */
@@ -313,7 +314,7 @@ public final class PolicySet {
     return (List<T>) facts;
   }
 
-  /** Resolves the conflicts among answers, and rejects an override's answer that risks data. */
+  /** Resolves the conflicts among answers, and rejects an unannotated split-brain risk. */
   private List<?> safest(Record shape, BuiltInRules.Answers answers) {
     UserPolicies overrides = builtIn.overrides();
     List<?> facts = Conflict.resolve(answers.facts(), answers::ruleOf, this::report);

@@ -9,8 +9,9 @@ final class SessionTime {
   private SessionTime() {}
 
   /**
-   * Returns the time of the decision in ms since 1970, or that of the latest event if it is later,
-   * because a decision has a resolution of one second. Returns 0 if the facts contain neither.
+   * Returns the later of the decision time and the time of the latest event, in ms since 1970, or 0
+   * if the facts contain neither. An event can be later because the decision time is in whole
+   * seconds.
    */
   static long of(Collection<?> facts) {
     long timeMs = 0;

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * How the conclusions of user policies can change while nothing happens in the cluster. The
- * analysis is conservative: a word in a comment can cause unnecessary checks, but never hides a
- * dependence.
+ * analysis searches the source text and is conservative: a word in a comment can cause unnecessary
+ * checks, but never hides a dependence.
  *
  * @param eventTypes the event types that the policies match
  * @param resolutionSeconds conditions on the time can change only at multiples of this many

@@ -34,9 +34,9 @@ import org.kie.api.KieBase;
 import org.kie.api.definition.rule.Rule;
 
 /**
- * Policies written by an operator, which run in sessions separate from the built-in policies or
- * override rules of those. Immutable and thread-safe. The code of a policy is loaded only when a
- * session is opened.
+ * Policies written by an operator, which either override built-in rules or supplement them in a
+ * separate session. Immutable and thread-safe. The code of a policy is loaded only when a session
+ * is opened.
  */
 public final class UserPolicies {
   private final List<PolicySource> sources;
@@ -212,12 +212,12 @@ public final class UserPolicies {
     return !changes.isEmpty();
   }
 
-  /** Returns whether a rule belongs to these policies. */
+  /** Returns whether a rule belongs to these policies and is enabled. */
   boolean has(Derivation rule) {
     return rules.containsKey(rule) && rules.get(rule).enabled();
   }
 
-  /** Returns whether a rule belongs to these policies and does not override a built-in rule. */
+  /** Returns whether a rule is an enabled user rule that does not override a built-in rule. */
   public boolean isSupplementary(Derivation rule) {
     return supplementary.contains(rule);
   }
@@ -243,9 +243,10 @@ public final class UserPolicies {
   }
 
   /**
-   * Reports the rules that visibly risk split brain without {@code EndangersData}, as {@code
-   * file:line: problem; remedy}. Such a file must not be loaded into a cluster. It still compiles,
-   * so that it can be simulated, and it fails if the conclusion would take effect.
+   * Reports the rules whose constant conclusions risk split brain but that lack {@code
+   * EndangersData}, as {@code file:line: problem; remedy}. Such a file must not be loaded into a
+   * cluster. The file still compiles, so that it can be simulated, but the rule fails if its
+   * conclusion would take effect.
    */
   public List<String> missingAnnotations() {
     return messages(policy -> SplitBrainCheck.problems(policy.summary()));
@@ -333,6 +334,7 @@ public final class UserPolicies {
     return rules.containsKey(rule) ? rules.get(rule).line() : 1;
   }
 
+  /** Returns the number of enabled rules. */
   public int size() {
     return rules().size();
   }

@@ -286,7 +286,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     return parser -> action.apply(value(parser, type));
   }
 
-  /** Returns a parser that accepts either a mapping of the given type or the short form. */
+  /** Returns a parser that accepts a mapping of the given type, or else uses {@code shortForm}. */
   private static <T> Keyword either(
       Keyword shortForm, Class<T> type, Function<T, StepAction> action) {
     return parser ->

@@ -43,13 +43,13 @@ public sealed interface Expectation {
   /** Expects actions matching these patterns to have run in this step, in this order. */
   record Order(int line, List<ActionPattern> patterns) implements Expectation {}
 
-  /** Expects that only probes and monitors ran in this step, or the opposite. */
+  /** Expects no resource to change in this step, or some to change if {@code expected} is false. */
   record NothingMoved(int line, boolean expected) implements Expectation {}
 
-  /** Expects all actions other than probes and monitors to end within this time of the step. */
+  /** Expects all actions but probes and monitors to end within {@code ms} of the step's start. */
   record Within(int line, long ms) implements Expectation {}
 
-  /** Expects no action other than a probe or monitor to begin within this time of the step. */
+  /** Expects no action but probes and monitors to begin within {@code ms} of the step's start. */
   record NotBefore(int line, long ms) implements Expectation {}
 
   /** Expects the reasons given for a resource or node in this step to contain this text. */

@@ -32,7 +32,7 @@ public sealed interface Invariant {
     }
   }
 
-  /** No service keeps moving without an event, and no policy is disabled. */
+  /** No service moves repeatedly while nothing else happens, and the cluster disables no policy. */
   record NoOscillation(Source source) implements Invariant {}
 
   /**
@@ -58,17 +58,17 @@ public sealed interface Invariant {
   }
 
   /**
-   * At most {@code max} of the resources run in one place.
+   * At most {@code max} of the resources run on one node, or in one failure domain.
    *
-   * @param attribute the node attribute that defines a place, or null if each node is a place
+   * @param attribute the node attribute that defines the domain, such as a rack; null for nodes
    */
   record Apart(Source source, List<String> resources, String attribute, int max)
       implements Invariant {}
 
   /**
-   * A resource runs only in a place where at least one of its partners runs.
+   * A resource shares its node, or its failure domain, with at least one of its partners.
    *
-   * @param attribute the node attribute that defines a place, or null if each node is a place
+   * @param attribute the node attribute that defines the domain, such as a rack; null for nodes
    */
   record Together(Source source, String resource, List<String> partners, String attribute)
       implements Invariant {

@@ -70,7 +70,7 @@ public final class ScenarioReader {
     return yaml.bind(WrittenInvariants.class).toInvariants(new Position(file, yaml, ""));
   }
 
-  /** Binds a document that contains only the actions of a step, which gets the given line. */
+  /** Binds a document that contains only the actions of a step. Its errors cite {@code line}. */
   public static Step bindStep(YamlFile yaml, int line) throws YamlException {
     WrittenStep step = yaml.bind(WrittenStep.class);
     return new Step(line, step.title(), step.actions(), List.of());

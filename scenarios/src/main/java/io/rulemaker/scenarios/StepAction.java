@@ -35,7 +35,7 @@ public sealed interface StepAction {
   /** Adds latency, in ms, to each disk write on the given nodes. */
   record SlowDisks(List<String> nodes, long byMs) implements StepAction {}
 
-  /** Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, then isolates them. */
+  /** Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, and isolates again. */
   record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
 
   /** Takes a backup on a node, replacing the previous backup. */
@@ -57,13 +57,13 @@ public sealed interface StepAction {
   /** Runs {@code cluster recover} on a node. */
   record Recover(String node) implements StepAction {}
 
-  /** Starts nodes. */
+  /** Boots nodes and starts their cluster service. */
   record JoinNodes(List<String> nodes) implements StepAction {}
 
   /** Shuts down nodes gracefully, one after the other. */
   record LeaveNodes(List<String> nodes) implements StepAction {}
 
-  /** Shuts down each node gracefully and starts it again, before the next one's turn. */
+  /** Reboots nodes gracefully, one at a time. */
   record RebootNodes(List<String> nodes) implements StepAction {}
 
   /** Sets a permanent node attribute. An empty value removes it. */

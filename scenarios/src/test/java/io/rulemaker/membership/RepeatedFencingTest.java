@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the fencing limit with a resource whose start and stop fail on every node, even after a
- * reboot.
+ * Tests the limit on repeated fencing with a resource whose start and stop fail on every node, even
+ * after a reboot.
  */
 class RepeatedFencingTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(true);

@@ -288,7 +288,7 @@ final class ScriptedCluster implements Watcher {
     virtual.time().after(delayMs, task);
   }
 
-  /** Sets how long each disk takes to write, in ms. */
+  /** Sets the duration of a disk write on all machines, in ms. */
   void setDiskLatency(long ms) {
     machines.values().forEach(machine -> machine.simulated.disk().setExtraLatency(ms - 1));
   }

@@ -13,7 +13,7 @@ public record QuorumVerdict(Permission permission, String reason, boolean atMost
     RUN,
     /** The action is blocked. */
     BLOCK,
-    /** The previous verdict remains in effect. */
+    /** The policy neither allows nor blocks the action, which keeps its current state. */
     UNDECIDED
   }
 
@@ -32,7 +32,7 @@ public record QuorumVerdict(Permission permission, String reason, boolean atMost
     return new QuorumVerdict(Permission.BLOCK, reason, false);
   }
 
-  /** Returns a verdict that leaves the previous one in effect. */
+  /** Returns a verdict that leaves the action unchanged. */
   public static QuorumVerdict keep() {
     return new QuorumVerdict(Permission.UNDECIDED, null, false);
   }

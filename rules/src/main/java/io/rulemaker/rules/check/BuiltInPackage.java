@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** The built-in rules of the package that a file overrides. */
 final class BuiltInPackage {
-  /** A rule name this close to the name of a built-in rule is reported as a misspelling. */
+  /** A rule name within this edit distance of a built-in name is reported as a misspelling. */
   private static final int MAX_TYPO_DISTANCE = 3;
 
   /** Maps former names of built-in rules to current ones, so that overrides keep working. */
@@ -24,7 +24,7 @@ final class BuiltInPackage {
   private final Set<String> matched = new HashSet<>();
   private final Set<String> concluded = new HashSet<>();
 
-  /** Reads the concatenated files of a package. The text is empty for any other package. */
+  /** Parses the concatenated files of a built-in package. For a user package, the text is empty. */
   BuiltInPackage(String text) {
     SourceText source = new SourceText(asOneFile(text));
     ParsedPolicy parsed = PolicyParser.parse(source);

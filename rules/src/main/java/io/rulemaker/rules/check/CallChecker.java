@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.FunctionDescr;
 
-/** Checks a call of a method or function, and infers its result. */
+/** Checks a call of a method or function, and infers its result type. */
 record CallChecker(
     ExpressionChecker expressions, Expression call, String name, List<Expression> arguments) {
 
@@ -129,7 +129,7 @@ record CallChecker(
         callee);
   }
 
-  /** Returns whether the rule tests the form of a string, or the code handles the exception. */
+  /** Returns whether the rule validates its input with {@code matches}, or catches exceptions. */
   private boolean isGuarded() {
     return Stream.<Node>concat(
             Stream.of(call.findRootNode()),

@@ -44,7 +44,7 @@ import org.drools.mvel.parser.ast.expr.WithStatement;
 /**
  * Parses the code that is embedded in a policy with the parser that Drools' compiler uses. That
  * parser records no positions, and some of its nodes do not list their operands as children, so
- * this class completes its trees.
+ * this class adds the positions and the missing parent links.
  */
 final class CodeParser {
   private static final ParseStart<DrlxExpression> CONSTRAINT =
@@ -55,7 +55,7 @@ final class CodeParser {
                   Comparison.TEMPORAL.stream())
               .toList());
 
-  /** A unification, which Drools rewrites before it parses a constraint. */
+  /** Matches a unification ({@code $x := field}), which must be rewritten before parsing. */
   static final Pattern UNIFICATION = Pattern.compile("^(\\s*[\\w$]+\\s*):=");
 
   /** The maximum length of a fragment. Parsing time is quadratic in the length. */
@@ -140,8 +140,8 @@ final class CodeParser {
   }
 
   /**
-   * Gives each token its own string instance and records its position. That string is the only part
-   * of a token that the parser stores in the nodes.
+   * Records the position of each token, keyed by a new instance of the token's text. The text is
+   * the only part of a token that the parser stores in the nodes.
    */
   private void labelTokens(Object parser) throws ReflectiveOperationException {
     Method read = parser.getClass().getMethod("getToken", int.class);

@@ -30,7 +30,7 @@ record Comparison(Expression left, String operator, boolean negated, List<Expres
                   + " overlappedby starts startedby")
               .split(" "));
 
-  /** Returns the comparison that an expression is, or null if it is something else. */
+  /** Converts an expression to a comparison, or returns null if it is not a comparison. */
   static Comparison of(Expression expression) {
     if (expression instanceof BinaryExpr binary) {
       String operator = binary.getOperator().asString();

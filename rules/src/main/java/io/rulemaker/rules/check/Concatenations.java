@@ -13,7 +13,7 @@ import java.math.BigDecimal;
 final class Concatenations {
   private Concatenations() {}
 
-  /** Checks a {@code +} that has a string operand. Statements only get a warning. */
+  /** Checks a {@code +} on a string: an error in a condition, a warning in a statement. */
   static void check(RuleAnalysis rule, BinaryExpr sum, Type left, Type right) {
     if (!(left.is(Kind.NUMBER) || right.is(Kind.NUMBER)) || hasQuotedPart(whole(sum))) {
       return;
@@ -48,7 +48,7 @@ final class Concatenations {
         : sum;
   }
 
-  /** A string literal among the operands shows that the author wants a string. */
+  /** Returns whether an operand is a string literal, which shows that concatenation is intended. */
   private static boolean hasQuotedPart(Expression expression) {
     return Expressions.unwrap(expression) instanceof BinaryExpr sum
         ? hasQuotedPart(sum.getLeft()) || hasQuotedPart(sum.getRight())

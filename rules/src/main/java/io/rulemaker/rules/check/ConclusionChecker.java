@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 final class ConclusionChecker {
   private static final int INFINITY = 1_000_000;
 
-  /** Holds the arguments by parameter name, on the node that creates a fact. */
+  /** The key under which the syntax node that creates a fact stores its arguments, by name. */
   static final DataKey<Map<String, Expression>> ARGUMENTS = new DataKey<>() {};
 
   private final RuleAnalysis rule;

@@ -40,9 +40,10 @@ import org.drools.mvel.parser.ast.expr.OOPathChunk;
 /**
  * Checks the conditions of a rule, binds their variables and records their patterns.
  *
- * @param required whether every activation of the rule satisfies the conditions with a fact
+ * @param required whether the rule can fire only if facts match these conditions
  * @param negated whether a new fact that satisfies the conditions can deactivate the rule
- * @param queries the queries whose patterns are already recorded, with {@code negated}
+ * @param queries the query calls that are already recorded, each as its name and {@code negated}
+ *     value
  */
 record ConditionChecker(
     RuleAnalysis rule, Scope scope, boolean required, boolean negated, Set<String> queries) {
@@ -269,7 +270,7 @@ record ConditionChecker(
     }
   }
 
-  /** A query contributes its patterns to the caller, and binds the arguments that are new names. */
+  /** Checks a query call, binds its unbound arguments, and records the query's patterns. */
   private void checkQueryCall(PatternDescr call, QueryDescr query) {
     List<? extends BaseDescr> arguments = call.getDescrs();
     for (int i = 0; i < arguments.size(); i++) {

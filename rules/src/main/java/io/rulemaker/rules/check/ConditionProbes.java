@@ -10,8 +10,8 @@ import org.drools.drl.ast.descr.RuleDescr;
 
 /**
  * Extends a valid policy with probes, to find the condition that keeps a rule from firing. A probe
- * is a rule with the conditions of another rule up to some point. It concludes only a private fact,
- * whose text contains the values of the variables that are bound so far.
+ * is a generated rule that repeats the first few conditions of the probed rule. When it fires, it
+ * inserts a marker fact with the values of the variables that those conditions bind.
  */
 public final class ConditionProbes {
   private static final String TYPE = "ConditionProbe";
@@ -20,7 +20,7 @@ public final class ConditionProbes {
       Set.of("not", "exists", "forall", "accumulate", "acc", "eval");
 
   /**
-   * A point in the conditions of a rule.
+   * A generated rule that tests the conditions of the probed rule up to one constraint.
    *
    * @param name the name of the probe's own rule
    * @param rule the name of the probed rule
@@ -85,7 +85,7 @@ public final class ConditionProbes {
       }
     }
 
-    /** Adds the probes of the condition at a token, and returns the token after it. */
+    /** Adds the probes of the condition at a token index, and returns the next index. */
     private int addCondition(int start) {
       int open = start;
       while (!is(open, "(") && !is(open, "then")) {
@@ -100,7 +100,7 @@ public final class ConditionProbes {
         end = endOfContinuation(end);
       }
       boolean plain = open > start && IntStream.range(start, open).noneMatch(this::isQuantifier);
-      // A pattern without its source or its alternatives would match other facts.
+      // With 'from' or 'or', probe only the whole condition: a part would match other facts.
       if (plain
           && IntStream.range(close + 1, end)
               .noneMatch(at -> is(at, "from") || is(at, "or") || is(at, "||"))) {
@@ -130,7 +130,7 @@ public final class ConditionProbes {
       }
     }
 
-    /** Skips a window, a source or an alternative. A source need not contain parentheses. */
+    /** Returns the index of the token after the {@code over}, {@code from} or {@code or} clause. */
     private int endOfContinuation(int keyword) {
       int at = keyword + 1;
       if (is(keyword, "from") && source.token(at).text().startsWith("$")) {
@@ -174,7 +174,7 @@ public final class ConditionProbes {
         .substring(source.token(start).offset(), last.offset() + last.text().length());
   }
 
-  /** Returns the token that closes the parenthesis at a token. */
+  /** Returns the token index of the parenthesis that closes the one at {@code open}. */
   private int closing(int open) {
     int at = open;
     for (int depth = 1; depth > 0; ) {

@@ -179,7 +179,7 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
             ? creation.getArguments()
             : factory.isEmpty() ? List.of(fact) : fact.asMethodCallExpr().getArguments();
     boolean computed = values.stream().anyMatch(this::isComputed) && !isBounded(type);
-    // Unless the fact is created in place, it can be of any subtype.
+    // Unless the argument is a 'new' expression, the fact can be of any subtype.
     List<Type> types =
         type.declared() == null || fact instanceof ObjectCreationExpr
             ? List.of(type)

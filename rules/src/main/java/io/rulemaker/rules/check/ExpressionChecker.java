@@ -123,7 +123,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     return Expressions.literal(literal) == null ? Type.UNKNOWN : Type.NUMBER;
   }
 
-  /** Checks the expressions within any other node, and defines the variables that it declares. */
+  /** Checks the expressions inside a syntax node, and defines the variables that it declares. */
   void parts(Node node) {
     if (node instanceof VariableDeclarator variable) {
       Type initial = variable.getInitializer().map(this::type).orElse(Type.UNKNOWN);
@@ -246,7 +246,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     if (expression instanceof FieldAccessExpr access) {
       String prefix = typeName(access.getScope());
       String name = prefix + "." + access.getNameAsString();
-      // After a type name, only the name of a nested type continues it.
+      // A name that follows a type name is part of the type name only if it names a nested type.
       return prefix == null || rule.names.find(prefix) != null && rule.names.find(name) == null
           ? null
           : name;
@@ -294,7 +294,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
         WordSuggester.proposal(name, known, "see docs/reference/vocabulary.md"));
   }
 
-  /** Returns an enum type if it has a constant of the given name. */
+  /** Returns the enum type, or throws a {@link Mistake} if it has no constant of the given name. */
   static Type requireConstant(Type type, String name, Node place) {
     if (type.constants().contains(name)) {
       return type;

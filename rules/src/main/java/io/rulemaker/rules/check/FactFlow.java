@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Follows facts between the rules of a file: which types can occur, and what they depend on. */
+/** Determines the fact types that the rules of a file can insert, and their dependencies. */
 final class FactFlow {
   private static final Set<Class<?>> PLACEMENTS =
       Set.of(LocationScore.class, NodeBan.class, Stickiness.class);
@@ -35,7 +35,7 @@ final class FactFlow {
   private final Names names;
   private final Set<String> inserted = new HashSet<>();
 
-  /** For each declared type, the types that the rules which insert or change it match. */
+  /** Maps each declared type to the types matched by the rules that insert or change it. */
   private final Map<String, Set<String>> inputs = new HashMap<>();
 
   FactFlow(Names names, Collection<RuleAnalysis> enabledRules) {

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * its group has it.
  *
  * <p>A pattern that selects a resource by name must find it under any name. Every other pattern
- * must see each thing once, or counts would be too high and scores would be applied repeatedly. The
- * compiler therefore adds constraints to the patterns of user policies.
+ * must skip the implied facts, or counts would be too high and scores would be applied repeatedly.
+ * The compiler therefore adds constraints to the patterns of user policies.
  */
 public final class ImpliedFacts {
   private static final String STRING = "\"(?:[^\"\\\\]|\\\\.)*+\"";

@@ -78,7 +78,7 @@ final class Names {
     return true;
   }
 
-  /** Within these packages, the sandbox rejects each class that is not on its allow-list. */
+  /** Returns whether a package may be imported. The sandbox still checks each class. */
   private static boolean isVisiblePackage(String name) {
     return name.matches("java\\.(lang|math|time|util(\\.(concurrent|function|regex|stream))?)")
         || Vocabulary.SUBPACKAGES.stream().anyMatch(each -> name.equals(Vocabulary.ROOT + each));
@@ -100,7 +100,7 @@ final class Names {
     return !members.isEmpty();
   }
 
-  /** Also imports what was probably intended, to avoid follow-up errors. */
+  /** Returns the error for an invalid import. Imports the closest match to avoid more errors. */
   private Diagnostic unknownImport(ImportDescr wanted) {
     String name = wanted.getTarget();
     Optional<String> intended;
@@ -169,7 +169,7 @@ final class Names {
     return type == null ? null : Type.of(type);
   }
 
-  /** Returns the declared and vocabulary types whose facts a pattern on a type matches. */
+  /** Returns the declared and vocabulary types that are the given type or one of its subtypes. */
   List<Type> subtypes(Type type) {
     Stream<Type> own =
         declared.values().stream()

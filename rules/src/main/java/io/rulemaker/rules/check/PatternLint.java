@@ -80,7 +80,7 @@ final class PatternLint {
     if (other.excludes()) {
       return sources(other).containsAll(sources(selection));
     }
-    // Different numerals can denote one number; such comparisons are checked as ranges.
+    // Numbers are excluded because 1 and 1.0 differ only as text; they are compared as ranges.
     return other.selects()
         && Stream.of(selection, other)
             .allMatch(

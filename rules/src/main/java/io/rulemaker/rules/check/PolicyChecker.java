@@ -31,7 +31,7 @@ public final class PolicyChecker {
   private final Set<Diagnostic> warnings = new LinkedHashSet<>();
   private final Names names;
 
-  /** The built-in rules of the file's package; null while those rules themselves are read. */
+  /** The built-in rules of the file's package; null if the file itself is built in. */
   private final BuiltInPackage builtIn;
 
   /** The rules without errors, in file order. Disabled rules have an empty analysis. */
@@ -96,7 +96,7 @@ public final class PolicyChecker {
     file.getFunctions().forEach(this::analyze);
     file.getRules().forEach(this::analyze);
     FactFlow flow = flow();
-    // A rule with an error may be the one that inserts a type.
+    // Skip the data flow check after an error, because the invalid rule may insert a needed type.
     if (problems.isEmpty() && (!names.overridesBuiltIn() || !builtIn.isEmpty())) {
       analyses.forEach(rule -> attempt(() -> flow.check(rule, packageName(), builtIn)));
     }

@@ -24,7 +24,7 @@ public final class PolicySetChecker {
   private final Map<Fact, Set<Fact>> consequences = new HashMap<>();
 
   /**
-   * A type among the rules that can see each other's facts of it.
+   * A fact type, qualified by the scope in which its facts are visible.
    *
    * @param scope the file for a declared type, the package for a type in an override, or empty
    */

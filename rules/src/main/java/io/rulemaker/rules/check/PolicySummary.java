@@ -30,10 +30,10 @@ public record PolicySummary(
    * @param annotations the names of the rule's annotations, without {@code @}
    * @param matches the types that the conditions match, including declared types. A pattern on a
    *     supertype, such as {@code ClusterEvent}, counts for each subtype.
-   * @param negates the matched types of which a new fact can make the conditions false
+   * @param negates the matched types for which inserting a fact can make the conditions false
    * @param dependsOn the vocabulary types that the rule matches directly or through declared types
-   * @param selects the constants to which every activation restricts a field with {@code ==} or
-   *     {@code in}, by {@code Type.field}. An absent field can have any value.
+   * @param selects the values that the conditions allow for a field with {@code ==} or {@code in},
+   *     keyed by {@code Type.field}. A field without an entry can have any value.
    * @param placementDependent whether the rule places a resource relative to where others run
    */
   public record Rule(
@@ -69,8 +69,8 @@ public record PolicySummary(
    * @param factory the name of the static method that creates the fact; empty for a constructor
    * @param constants the literal and enum arguments, by parameter name. An absent parameter can
    *     have any value.
-   * @param computed whether an argument can have a value that occurs in no matched fact, without a
-   *     limit
+   * @param computed whether an argument is calculated without a bound, so that the rule could
+   *     insert ever new values
    * @param logical whether the fact is retracted when the conditions no longer hold
    */
   public record Conclusion(

@@ -23,7 +23,7 @@ final class RuleAnalysis {
    *
    * @param tests the constraints that must all hold, without their bindings
    * @param bindings the source text of each bound expression, by variable name
-   * @param required whether every activation of the rule has a fact that matches it
+   * @param required whether the rule can fire only if a fact matches this pattern
    * @param negated whether a new matching fact can make the conditions false
    */
   record Match(
@@ -51,9 +51,10 @@ final class RuleAnalysis {
   }
 
   /**
-   * An insertion or modification of a fact.
+   * An insertion of a fact.
    *
-   * @param arguments the expressions by parameter name; empty unless the fact is created in place
+   * @param arguments the expressions by parameter name; empty unless the insertion itself creates
+   *     the fact
    */
   record Insertion(Type type, Conclusion conclusion, Map<String, Expression> arguments) {}
 
@@ -73,7 +74,7 @@ final class RuleAnalysis {
 
   private final String subject;
 
-  /** Starts an analysis. The subject begins each finding, as in {@code rule 'name'}. */
+  /** Starts an analysis. Each message is prefixed with the subject, such as {@code rule 'name'}. */
   RuleAnalysis(Names names, String subject) {
     this.names = names;
     this.subject = subject;
@@ -109,12 +110,12 @@ final class RuleAnalysis {
     return selections;
   }
 
-  /** Adds a warning. The format continues a sentence that begins with the rule. */
+  /** Adds a warning, prefixed with the subject. */
   void warn(int line, String format, Object... arguments) {
     warnings.add(mistake(line, format, arguments).diagnostic());
   }
 
-  /** Returns an error. The format continues a sentence that begins with the rule. */
+  /** Returns an error, prefixed with the subject. */
   Mistake mistake(int line, String format, Object... arguments) {
     return new Mistake(line, subject.replace("%", "%%") + " " + format, arguments);
   }

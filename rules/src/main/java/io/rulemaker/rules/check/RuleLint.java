@@ -183,7 +183,7 @@ record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
     }
   }
 
-  /** Returns whether other code uses the variables of two patterns, and so can break their tie. */
+  /** Returns whether other code uses the two patterns' variables, which can prevent a cycle. */
   private boolean isRestrictedElsewhere(Match first, Match then) {
 
     List<String> own =

@@ -18,10 +18,10 @@ final class SourceText {
   /** The maximum file length in characters, which bounds parsing time. */
   private static final int MAX_LENGTH = 1_000_000;
 
-  /** The time that Drools' parser takes triples with each level of parentheses. */
+  /** The maximum depth of parentheses. Each level triples the time that Drools takes to parse. */
   private static final int MAX_NESTING = 10;
 
-  /** The time that Drools' parser takes grows with the square of a pattern's length. */
+  /** The maximum number of tokens inside parentheses. Parsing time is quadratic in this number. */
   private static final int MAX_ENCLOSED_TOKENS = 5000;
 
   private static final int MAX_WORD_LENGTH = 200;
@@ -31,7 +31,7 @@ final class SourceText {
       Pattern.compile(
           "[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]|\\r(?!\\n)");
 
-  /** Java reads these escapes before comments and strings, so they could hide code from a check. */
+  /** Unicode escapes of ASCII. Java expands them before it tokenizes, so they could hide code. */
   private static final Pattern ASCII_ESCAPE = Pattern.compile("\\\\u+00[0-7]\\p{XDigit}");
 
   /** Typographic quotes that word processors substitute for plain ones. */
@@ -59,7 +59,7 @@ final class SourceText {
 
   private final String text;
 
-  /** The text with all quotes made double, as the lexer reports string literals. */
+  /** The text with single quotes replaced by double quotes, to match the lexer's output. */
   private final String normalized;
 
   private final int[] lineBreaks;

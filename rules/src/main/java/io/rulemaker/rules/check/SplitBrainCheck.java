@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 public final class SplitBrainCheck {
   private SplitBrainCheck() {}
 
-  /** Returns an error for each such conclusion. */
+  /** Returns an error for each risky conclusion of a rule that lacks the annotation. */
   public static List<Diagnostic> problems(PolicySummary policy) {
     List<Diagnostic> problems = new ArrayList<>();
     for (Rule rule : policy.enabledRules()) {

@@ -177,7 +177,7 @@ final class SyntaxErrors {
         : new Mistake(start.line(), "the '(' after '%s' is never closed; add ')'", start);
   }
 
-  /** The parser takes a rule without its keyword for the start of a function. */
+  /** Detects a missing {@code rule} keyword, which the parser mistakes for a function. */
   private Mistake missingRuleKeyword() {
     boolean startsStatement = at(-1).is("end") || at(-1).is(";") || at(-1).is("}");
     return startsStatement && at(0).isString()
@@ -238,7 +238,7 @@ final class SyntaxErrors {
     if (token.is(">") || token.is("<") || token.is(">=") || token.is("<=") || token.is("==")) {
       return unexpected("to count facts, write accumulate( Running( … ); $x : count(); $x > 1 )");
     }
-    // The parser takes any word for a fact type, and fails at the token after it.
+    // Step back one token: the parser accepts any word as a fact type and fails only after it.
     index -=
         at(-1).isWord() && !at(-1).is("when") && !CONDITION_WORDS.contains(at(-1).text()) ? 1 : 0;
     Token word = at(0);

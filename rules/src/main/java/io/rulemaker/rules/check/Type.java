@@ -14,7 +14,7 @@ import java.util.Map;
  * @param raw the class; {@code Number} for all numeric types, {@code Object} if the type is unknown
  *     or declared in the policy
  * @param declared the type's declaration in the policy, or null
- * @param meaning {@code node} or {@code resource} if the value is such a name, otherwise null
+ * @param meaning {@code node} for a node name, {@code resource} for a resource name, otherwise null
  */
 record Type(Class<?> raw, DeclaredType declared, String meaning) {
   static final Type TEXT = of(String.class);

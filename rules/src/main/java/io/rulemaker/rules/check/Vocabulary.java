@@ -195,7 +195,7 @@ public final class Vocabulary {
     return Stream.concat(types(), enums).map(Class::getSimpleName).distinct().toList();
   }
 
-  /** Returns {@code node} or {@code resource} if a field holds such a name, or else null. */
+  /** Returns the kind of name that a field holds: {@code node}, {@code resource} or null. */
   static String meaning(Class<?> record, String field) {
     if (!record.isRecord()) {
       return null;

@@ -41,7 +41,7 @@ final class AccumulateArguments {
       if (arguments.contains(argument.text())) {
         // Drools accepts a function call only within an arithmetic expression.
         String expression = parses ? text + " + 0" : text;
-        // With several results, it evaluates an expression on the fact instead of its variables.
+        // With several functions, Drools needs a variable here instead of an expression.
         Collections.replaceAll(
             arguments,
             argument.text(),
@@ -50,7 +50,7 @@ final class AccumulateArguments {
     }
   }
 
-  /** Moves an expression to the last pattern that it uses, and returns its new variable. */
+  /** Binds an expression in the last pattern that it depends on, and returns the new variable. */
   private static String bind(AccumulateDescr accumulate, String expression, int line)
       throws Rejection {
     List<PatternDescr> patterns = new ArrayList<>(Conditions.find(accumulate, PatternDescr.class));

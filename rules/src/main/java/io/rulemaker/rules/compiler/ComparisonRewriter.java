@@ -21,8 +21,8 @@ import org.drools.mvel.parser.ast.expr.PointFreeExpr;
 import org.drools.mvel.parser.printer.ConstraintPrintVisitor;
 
 /**
- * Rewrites the comparisons in a condition that involve numeric strings. Drools converts the number
- * to a string instead, so that "9" would exceed 10. It also replaces {@code matches}, to limit the
+ * Rewrites the comparisons in a condition that involve numeric strings. Drools would compare them
+ * as strings, so that "9" would exceed 10. This class also replaces {@code matches}, to limit the
  * work of regular expressions. All other comparisons are left to Drools, which can index them.
  */
 final class ComparisonRewriter extends ConstraintPrintVisitor {

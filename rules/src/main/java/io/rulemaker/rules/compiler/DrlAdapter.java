@@ -35,7 +35,8 @@ import org.drools.mvel.parser.ast.expr.DrlxExpression;
 
 /**
  * Edits the syntax tree of a policy before Drools compiles it. It adds the implicit imports, makes
- * comparisons of numeric strings numeric, and hides implied facts from patterns that count.
+ * comparisons of numeric strings numeric, and hides {@linkplain ImpliedFacts implied facts} from
+ * patterns that do not select a resource by name.
  */
 final class DrlAdapter {
   private static final String VOCABULARY = "io.rulemaker.rules.";
@@ -84,7 +85,7 @@ final class DrlAdapter {
       rule.setName(escape(rule.getName()));
       rule.setParentName(rule.hasParent() ? escape(rule.getParentName()) : null);
     }
-    // A rule must not cancel the matches of another file.
+    // Qualify activation groups, so that a rule cannot cancel the matches of another file.
     policy.getRules().stream()
         .map(rule -> rule.getAttributes().get("activation-group"))
         .filter(Objects::nonNull)
@@ -126,7 +127,7 @@ final class DrlAdapter {
 
   private void hideImpliedFacts() {
     List<PatternDescr> patterns = new ArrayList<>(Conditions.find(policy, PatternDescr.class));
-    // In a forall with one pattern, a constraint would be a requirement instead of a filter.
+    // Skip a forall with one pattern: an added constraint would have to hold for every fact.
     Conditions.find(policy, ForallDescr.class).stream()
         .filter(ForallDescr::isSinglePattern)
         .forEach(forall -> patterns.removeIf(pattern -> pattern == forall.getDescrs().get(0)));
@@ -139,8 +140,8 @@ final class DrlAdapter {
   }
 
   /**
-   * Makes a {@code forall} true if no fact matches its first pattern. Drools optimizes the idiom
-   * {@code this == $first} into a form that is false then, but not the reversed comparison.
+   * Makes a {@code forall} true if no fact matches its first pattern. Drools optimizes {@code this
+   * == $first} into a form that is false in that case, so this method swaps the operands.
    */
   private static void holdIfEmpty(ForallDescr forall) {
     if (!forall.isSinglePattern()

@@ -40,7 +40,7 @@ public final class DroolsCompiler implements PolicyCompiler {
   private static final Pattern STATEFUL_ACTION =
       Pattern.compile("\\b(insert|insertAsync|modify|update|delete|retract|halt|setFocus)\\s*\\(");
 
-  /** Drools keeps state in static fields while it compiles. */
+  /** Serializes compilations, because the Drools compiler keeps state in static fields. */
   private static final Object LOCK = new Object();
 
   @Override
@@ -99,7 +99,7 @@ public final class DroolsCompiler implements PolicyCompiler {
     return new Program(packageName, hasDates, incremental, classes);
   }
 
-  /** Parses the built-in rules here, so that loading a cached override needs no parser. */
+  /** Returns the types that the {@code ProtectsData} rules of the overridden package conclude. */
   private static Set<String> protectedTypes(PolicySummary policy) {
     String builtIn =
         policy.overridesBuiltIn() ? BuiltInSources.ofPackage(policy.packageName()) : "";

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.drools.model.Model;
 
 /**
- * A valid artifact under the name of its file. Its classes are loaded on first use, by a class
+ * A compiled policy together with its file name. Its classes are loaded on first use, by a class
  * loader of their own. Thread-safe.
  */
 public final class LoadedPolicy {

@@ -160,7 +160,7 @@ final class ModelAdapter {
       return;
     }
     if (call.getNameAsString().equals("query")) {
-      // Drools finds a query by its name alone, but queries are private to their file.
+      // Qualify the name, because Drools would confuse same-named queries of different files.
       StringLiteralExpr name = call.getArgument(1).asStringLiteralExpr();
       name.setValue(policy.getName() + "." + name.getValue());
     } else if (call.getNameAsString().equals("accFunction")
@@ -229,8 +229,8 @@ final class ModelAdapter {
   }
 
   /**
-   * Gives the statements of a block the lines of the original ones. Drools prepends statements, so
-   * they are paired from the end.
+   * Marks each generated statement of a block with the policy line that it came from. Drools
+   * prepends statements of its own, so generated and original statements are paired from the end.
    *
    * @param track whether to also record the current line at run time
    */

@@ -37,7 +37,7 @@ final class ModelGenerator {
   static final String MODEL_CLASS = "Rules" + MODEL_SUFFIX;
 
   static {
-    // Drools compiles declared types itself. Use the same compiler on a JDK as in the packages.
+    // Drools compiles declared types itself. Make it use ECJ even if the JDK's compiler is present.
     System.setProperty("drools.dialect.java.compiler", "ECLIPSE");
   }
 

@@ -40,9 +40,9 @@ final class ModelRepairs {
   }
 
   /**
-   * Removes the index of a comparison with a constant, which assumes that rules share equal
-   * constraints. Also removes the index of a join with a variable of an {@code or}, which would
-   * read the facts of every branch as the type of the first.
+   * Removes two kinds of index that give wrong results. The index of a comparison with a constant
+   * assumes that rules share equal constraints. The index of a join with a variable bound in an
+   * {@code or} reads the facts of every branch as the type of the first branch.
    */
   private static void removeIndexes(MethodCallExpr constraint, Set<Expression> alternatives) {
     boolean joinsAlternative = constraint.getArguments().stream().anyMatch(alternatives::contains);
@@ -54,7 +54,7 @@ final class ModelRepairs {
                     || (joinsAlternative && isCall(argument, "betaIndexedBy")));
   }
 
-  /** Drools declares the result of some accumulate functions with the wrong type. */
+  /** Removes lambda parameter types, which Drools gets wrong for some accumulate results. */
   private static void inferPatternType(MethodCallExpr constraint) {
     for (Expression argument : constraint.getArguments()) {
       if (argument instanceof LambdaExpr lambda
@@ -69,7 +69,7 @@ final class ModelRepairs {
     }
   }
 
-  /** A binding in parentheses lacks the variables that it uses. */
+  /** Adds the variables that a parenthesized binding uses, which Drools omits from the call. */
   private static void addMissingVariables(MethodCallExpr binding) {
     if (binding.getArguments().size() > 1 && binding.getArgument(1) instanceof LambdaExpr lambda) {
       List<Parameter> parameters = lambda.getParameters();
@@ -80,7 +80,7 @@ final class ModelRepairs {
     }
   }
 
-  /** Drools refers to the list of properties of a boxed number, but does not always generate it. */
+  /** Removes references to the metadata of boxed numbers, which Drools does not always generate. */
   private static void removeUndefinedMetadata(MethodCallExpr declaration) {
     declaration
         .getArguments()

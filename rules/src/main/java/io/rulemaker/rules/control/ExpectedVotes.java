@@ -9,7 +9,7 @@ package io.rulemaker.rules.control;
  * @param stable whether no member joined or left during the {@code last_man_standing_window}
  * @param expected the current expected votes
  * @param present the votes of members in this partition
- * @param staying the votes of members in this partition that were not asked to leave
+ * @param staying the votes of members in this partition that are not shutting down
  */
 public record ExpectedVotes(
     boolean lastManStanding,

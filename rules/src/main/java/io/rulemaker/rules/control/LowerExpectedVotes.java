@@ -10,8 +10,8 @@ public record LowerExpectedVotes(Whose whose) {
     /** Members that are absent from the partition. */
     ABSENT,
     /**
-     * Members that were asked to leave. Their votes are removed while they are still present and
-     * can acknowledge the change.
+     * Members that are shutting down. Their votes are removed while they are still present and can
+     * acknowledge the change.
      */
     LEAVING
   }

@@ -5,7 +5,7 @@ import org.kie.api.definition.type.Role;
 import org.kie.api.definition.type.Timestamp;
 
 /**
- * An operation failed or timed out. A group or clone fails with each of its primitives.
+ * An operation failed or timed out. Each failure of a primitive also counts for its group or clone.
  *
  * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param node the node on which it failed

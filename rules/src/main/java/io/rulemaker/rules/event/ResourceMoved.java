@@ -6,7 +6,8 @@ import org.kie.api.definition.type.Timestamp;
 
 /**
  * A resource started on a different node than before, or its promoted role moved to a different
- * node. A group moves with its first member. An anonymous clone moves only with its promoted role.
+ * node. A group counts as moved when its first member moves, and an anonymous clone only when its
+ * promoted role moves.
  *
  * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param from the previous node

@@ -5,8 +5,8 @@ import org.kie.api.definition.type.Role;
 import org.kie.api.definition.type.Timestamp;
 
 /**
- * A resource was promoted. A group is promoted with its last member, and a clone with each
- * instance.
+ * A resource was promoted. A group has this event when its last member is promoted, and a clone
+ * whenever an instance is promoted.
  *
  * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param node the node on which it was promoted

@@ -5,7 +5,8 @@ import org.kie.api.definition.type.Role;
 import org.kie.api.definition.type.Timestamp;
 
 /**
- * A resource started. A group starts with its last member, and a clone with each instance.
+ * A resource started. A group has this event when its last member starts, and a clone whenever an
+ * instance starts.
  *
  * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param node the node on which it started

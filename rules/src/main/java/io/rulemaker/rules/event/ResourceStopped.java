@@ -5,8 +5,8 @@ import org.kie.api.definition.type.Role;
 import org.kie.api.definition.type.Timestamp;
 
 /**
- * A resource was stopped. A group stops with its first member, and a clone with each instance. The
- * loss of a node is not a stop.
+ * A resource was stopped. A group has this event when its first member stops, and a clone whenever
+ * an instance stops. The loss of a node is not a stop.
  *
  * @param resource the primitive, group or clone; instances of an anonymous clone have no number
  * @param node the node on which it stopped

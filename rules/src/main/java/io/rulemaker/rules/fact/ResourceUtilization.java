@@ -2,7 +2,8 @@ package io.rulemaker.rules.fact;
 
 /**
  * The node capacity that a resource uses while it runs ({@code utilization}). Rules that conclude a
- * {@code CapacityDemand} see the configured amount; other rules see the result.
+ * {@code CapacityDemand} see the configured amount; other rules see the amount after that demand is
+ * applied.
  *
  * @param resource the primitive; in an implied fact, a clone instance, a group with the sum of its
  *     members, or a clone or bundle with the amount of one instance

@@ -14,8 +14,8 @@ import java.util.List;
  * @param failed whether it, or a part of it, has failed on the node
  * @param lost whether it was lost with the node and has not started elsewhere; true both before and
  *     after the node is fenced
- * @param planned whether it has yet to start or recover on the node. Only rules that see the plan
- *     in progress match such facts.
+ * @param planned whether it has yet to start or recover on the node. Only rules that place a
+ *     resource relative to other resources see such facts.
  * @param partOf the other names that include this resource, such as {@code db} and {@code db-clone}
  *     for {@code db:0}
  * @param implied whether the fact summarizes the facts about members or instances

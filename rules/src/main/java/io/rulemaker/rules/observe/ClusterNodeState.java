@@ -1,11 +1,11 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The status of a cluster node that was not asked to leave, when fencing is enabled (specification
+ * The status of a cluster node that is not shutting down, when fencing is enabled (specification
  * ST-6).
  *
  * @param known whether the status records its membership
- * @param member whether it is definitely a member
+ * @param member whether the status records it as a member
  * @param controllerUp whether the node's controller is in the process group
  * @param join its join state, such as {@code member}, {@code pending}, {@code down} or {@code
  *     banned}; null if unknown

@@ -1,10 +1,10 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The status of a cluster node that was not asked to leave, when fencing is disabled (specification
+ * The status of a cluster node that is not shutting down, when fencing is disabled (specification
  * ST-8).
  *
- * @param member whether it is definitely a member
+ * @param member whether the status records it as a member
  * @param controllerUp whether the node's controller is in the process group
  * @param expected whether it is expected to be a member
  */

@@ -13,7 +13,8 @@ package io.rulemaker.rules.place;
  * @param dependentRole the dependent's role to which the constraint is limited; never STARTED
  * @param primaryRole the primary's role to which the constraint is limited; never STARTED
  * @param influence the attribute {@code influence}; null if absent or invalid
- * @param critical whether the resource that would influence the other is critical
+ * @param critical the default for {@code influence}: the meta-attribute {@code critical} of the
+ *     dependent or, in a resource set, of the member that would influence the other
  */
 public record ColocationConstraint(
     int position,

@@ -1,7 +1,8 @@
 package io.rulemaker.rules.place;
 
 /**
- * A preference for a resource to run with another resource, or apart from it (specification §5).
+ * A preference for a resource to run with another resource, or apart from it (specification chapter
+ * 03 §5).
  *
  * @param dependent the resource that is placed relative to the primary
  * @param primary the resource that is placed first

@@ -14,7 +14,8 @@ public enum RoleFilter {
   INVALID;
 
   /**
-   * Returns the filter to use for a colocation, where STARTED means any role (specification §5).
+   * Returns the filter to use for a colocation, where STARTED means any role (specification chapter
+   * 03 §5).
    */
   public RoleFilter unlessStarted() {
     return this == STARTED ? ANY : this;

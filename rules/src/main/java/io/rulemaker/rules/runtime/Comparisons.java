@@ -4,7 +4,7 @@ import io.rulemaker.rules.sandbox.SafeStrings;
 import java.util.List;
 import java.util.Objects;
 
-/** The comparisons that replace those of Drools and Java where these would be misleading. */
+/** The comparison operators of compiled policies, which handle numeric strings and NaN. */
 public final class Comparisons {
   private Comparisons() {}
 

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.kie.api.runtime.rule.RuleContext;
 
 /**
- * Attributes the work and the failures of compiled code to its rule. The compiler surrounds each
- * constraint and consequence with calls of these methods.
+ * Identifies the rule that is running, so that its work is metered and its failures name it. The
+ * compiler surrounds each constraint and consequence with calls of these methods.
  */
 public final class RuleGuard {
   private static final int MAX_FACTS = 4;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Ranks the conclusions that set a single value, so that the safer one wins a conflict. */
+/** Ranks conflicting conclusions about the same setting, so that the safer value wins. */
 public final class SafetyOrder {
   private static final List<String> QUORUM = List.of("stop", "fence", "demote", "freeze", "ignore");
 

@@ -35,7 +35,7 @@ public enum SplitBrainRisk {
     this.description = description;
   }
 
-  /** Returns the error for a rule that lacks the annotation, to follow the rule's name. */
+  /** Returns the error text for a rule that lacks the annotation. Callers prepend its name. */
   public String problem() {
     return description + "; add @EndangersData after its name to accept the risk of split brain";
   }
@@ -53,8 +53,8 @@ public enum SplitBrainRisk {
   }
 
   /**
-   * Returns the risk of the answer that an override gives to a question. An answer that repeats
-   * what the operator has configured adds no risk.
+   * Returns the risk of the conclusion that an override draws from a query fact. A conclusion that
+   * repeats what the operator has configured adds no risk.
    */
   public static Optional<SplitBrainRisk> of(Record question, Object answer) {
     if (question instanceof QuorumSetting setting && answer instanceof QuorumPosture posture) {

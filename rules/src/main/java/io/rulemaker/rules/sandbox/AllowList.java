@@ -54,7 +54,7 @@ final class AllowList {
           .filter(method -> method.isAnnotationPresent(Replaces.class))
           .toList();
 
-  /** The permits that were found. Refusals are not kept, because a policy can invent names. */
+  /** Caches permits but not refusals, with which a policy could grow the map without limit. */
   private static final Map<String, Permit> PERMITS = new ConcurrentHashMap<>();
 
   static {
@@ -169,7 +169,7 @@ final class AllowList {
     } else if (!member.equals("*")) {
       return member.equals(name);
     }
-    // The hash code of a record includes the identity hash codes of its enum values.
+    // Exclude hashCode: for a record with an enum field, it differs from one run to the next.
     return !name.equals("hashCode")
         && (name.equals("<init>")
             || Stream.<Member>concat(

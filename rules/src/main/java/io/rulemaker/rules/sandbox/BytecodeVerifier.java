@@ -12,8 +12,8 @@ import org.objectweb.asm.tree.AnnotationNode;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
- * Checks that the classes of a policy can only calculate. It reads the class files without loading
- * them, and does not trust the compiler that produced them.
+ * Checks that the classes of a policy use only allow-listed members. It reads the class files
+ * without loading them, and does not trust the compiler that produced them.
  */
 public final class BytecodeVerifier {
   /** The package prefix of all classes of a policy, which keeps them from shadowing others. */
@@ -32,7 +32,7 @@ public final class BytecodeVerifier {
           "org/kie/api/runtime/rule/AccumulateFunction");
 
   /**
-   * Something that a policy must not do.
+   * A forbidden construct in a class of a policy.
    *
    * @param className the binary name of the class
    * @param line the line in the generated source of that class, or 0 if it is unknown

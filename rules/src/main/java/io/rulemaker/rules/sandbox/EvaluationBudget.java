@@ -67,8 +67,8 @@ public final class EvaluationBudget {
     try {
       rules.run();
     } catch (RuntimeException | StackOverflowError e) {
-      // The engine wraps the exceptions of rules, and calls declared types and accumulate functions
-      // outside of any rule. The rule that ran last is the one that is being evaluated.
+      // Blame the rule that ran last. The exception may not identify it, because Drools wraps
+      // exceptions, and calls declared types and accumulate functions outside of any rule.
       if (failure == null) {
         if (site == null) {
           throw e;
@@ -78,7 +78,7 @@ public final class EvaluationBudget {
     } finally {
       Meter.chargeTo(outer);
     }
-    // The code of a policy can catch the failure, but cannot undo it.
+    // Rethrow the recorded failure, in case the code of the policy has caught it.
     if (failure != null) {
       throw failure;
     }
@@ -161,8 +161,8 @@ public final class EvaluationBudget {
   }
 
   /**
-   * Blames the most expensive rule of the most expensive file, because a failure disables the whole
-   * file.
+   * Returns the failure for an exceeded limit. It blames the most expensive rule of the most
+   * expensive file, because a failure disables the whole file.
    */
   private RuntimeException exceeded(ToLongFunction<Usage> measure, String problem) {
     if (failure != null) {

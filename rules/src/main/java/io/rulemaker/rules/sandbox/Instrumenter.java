@@ -40,7 +40,7 @@ final class Instrumenter implements Opcodes {
   private static final Set<String> GROWING_TYPES =
       Set.of("java/lang/String", "java/lang/StringBuilder", "java/math/BigDecimal");
 
-  /** Hash order depends on identity hash codes, so these collections keep insertion order. */
+  /** Insertion-ordered replacements for hash collections, whose order can differ between runs. */
   private static final Map<String, String> ORDERED_TYPES =
       Map.of(
           "java/util/HashMap", "java/util/LinkedHashMap",
@@ -66,13 +66,13 @@ final class Instrumenter implements Opcodes {
     return writer.toByteArray();
   }
 
-  /** Returns whether a direct call of a referenced method would be rewritten for its result. */
+  /** Returns whether calls to a method need instrumentation, which a method reference evades. */
   static boolean needsCheck(Handle target) {
     return ORDERED_TYPES.containsKey(target.getOwner())
         || creates(target.getOwner(), target.getName(), target.getDesc());
   }
 
-  /** Returns whether a library method creates a value of a growing type. */
+  /** Returns whether a library method creates a value of one of the {@link #GROWING_TYPES}. */
   private static boolean creates(String owner, String name, String descriptor) {
     String result =
         name.equals("<init>") ? owner : Type.getReturnType(descriptor).getInternalName();

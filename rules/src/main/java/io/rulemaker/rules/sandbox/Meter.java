@@ -14,7 +14,7 @@ public final class Meter {
 
   private static final int ARRAY_ELEMENTS_PER_STEP = 4;
 
-  /** Filling in a stack trace takes as long as this many steps. */
+  /** The steps charged for a caught exception, to account for the cost of its stack trace. */
   private static final int STEPS_PER_EXCEPTION = 500;
 
   private static final ThreadLocal<Meter> CURRENT = ThreadLocal.withInitial(Meter::new);
@@ -78,7 +78,7 @@ public final class Meter {
     Meter meter = CURRENT.get();
     EvaluationBudget previous = meter.budget;
     meter.budget = next;
-    // If the stack overflowed, exit() may have failed as well.
+    // Reset the depth, because a stack overflow can prevent exit() from running.
     meter.depth = 0;
     meter.unpaidSteps = 0;
     return previous;

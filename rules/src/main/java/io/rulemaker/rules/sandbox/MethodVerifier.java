@@ -46,7 +46,7 @@ final class MethodVerifier implements Opcodes {
     }
     method.instructions.forEach(this::verify);
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
-      // Such a handler could catch the budget failure and retry forever.
+      // A handler that precedes the end of its range could catch a budget failure and loop forever.
       if (method.instructions.indexOf(block.handler) < method.instructions.indexOf(block.end)) {
         reject("'synchronized' or this form of 'try' is not allowed; remove it");
       }
@@ -77,7 +77,7 @@ final class MethodVerifier implements Opcodes {
         call.getOpcode() == INVOKESPECIAL
             && !call.name.equals("<init>")
             && !classes.contains(call.owner);
-    // Only the engine sees the hash code of a declared type, which may differ on each run.
+    // Hash codes can differ between runs, so only a hashCode method may call hashCode.
     boolean forEngine =
         PolicyClasses.isHashCode(call.name, call.desc)
             && PolicyClasses.isHashCode(method.name, method.desc);
@@ -133,7 +133,7 @@ final class MethodVerifier implements Opcodes {
         || name.matches("org\\.drools\\.model\\.functions\\.(Block|Function|Predicate)\\w+");
   }
 
-  /** A method reference cannot be instrumented, so its target must need no checks. */
+  /** Rejects a method reference that would bypass the run-time checks of its target. */
   private void verifyMethodReference(Handle target) {
     Optional<Permit> permit =
         classes.permit(

@@ -31,7 +31,7 @@ final class PolicyClasses {
           if (!binaryName(type.name).equals(name)) {
             throw new IllegalArgumentException(name + " contains another class");
           }
-          // Nothing deserializes a policy, and this method would need reflection.
+          // Drop this unused generated method, whose reflection would fail verification.
           type.methods.removeIf(method -> method.name.equals("$deserializeLambda$"));
           classes.put(type.name, type);
         });

@@ -22,8 +22,8 @@ import org.drools.drl.ast.descr.QualifiedName;
 import org.drools.drl.ast.descr.TypeDeclarationDescr;
 
 /**
- * Rejects what Drools would run while it compiles a policy, and what it would keep as text that the
- * {@link BytecodeVerifier} cannot see. It complements the checker, which has already rejected
+ * Rejects code that the {@link BytecodeVerifier} cannot check, because Drools would run it during
+ * compilation or interpret it from text. It complements the checker, which has already rejected
  * globals, timers, imported accumulate functions and disguised text.
  */
 public final class SyntaxGuard {
@@ -95,7 +95,7 @@ public final class SyntaxGuard {
     return fields;
   }
 
-  /** Declaring an existing class would change how the rules of all files see it. */
+  /** Rejects a declaration of an existing class, which would affect the rules of all files. */
   private void checkName(AbstractClassTypeDeclarationDescr type) {
     String name = type.getFullTypeName();
     if (name.contains(".")
@@ -105,7 +105,7 @@ public final class SyntaxGuard {
     }
   }
 
-  /** Drools initializes a declared enum while it compiles. */
+  /** Allows only literals in an enum, because Drools runs its initializers during compilation. */
   private void checkEnum(EnumDeclarationDescr type) {
     checkName(type);
     for (EnumLiteralDescr constant : type.getLiterals()) {
@@ -124,14 +124,14 @@ public final class SyntaxGuard {
     }
   }
 
-  /** Such a name would look like a built-in package without being one. */
+  /** Rejects a package name with spaces or comments, which could imitate a built-in package. */
   private void checkPackage() {
     if (file.getName().matches("(?s).*[\\s/].*")) {
       reject(file, "the name after 'package' contains spaces or comments; remove them");
     }
   }
 
-  /** Drools copies these strings into Java source without escaping them. */
+  /** Rejects special characters in attribute values, which Drools does not escape in Java code. */
   private void checkHeaders() {
     List<AttributeDescr> attributes = new ArrayList<>(file.getAttributes());
     file.getRules().forEach(rule -> attributes.addAll(rule.getAttributes().values()));

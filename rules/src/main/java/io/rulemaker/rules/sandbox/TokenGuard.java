@@ -22,7 +22,7 @@ import org.drools.drl.parser.lang.DRL6Lexer;
  * trees, so that it also covers the places where Drools keeps code as text.
  */
 final class TokenGuard {
-  /** What the value of an annotation may consist of. Drools evaluates it with MVEL. */
+  /** The tokens allowed in the value of an annotation, which Drools evaluates with MVEL. */
   private static final Pattern ANNOTATION_TOKEN =
       Pattern.compile("(?!new$|import|def$|function$)[\\w$]+|\\d+\\.\\d+|\"[^\\\\]*\"|[,=!*-]");
 
@@ -57,7 +57,7 @@ final class TokenGuard {
   private static final Set<String> NOT_IN_SOURCE =
       Set.of("java.lang.System", "java.lang.Throwable");
 
-  /** The words after which a name is being defined, or is a member of a value. */
+  /** The tokens that are followed by a member, annotation or rule name, never by a class name. */
   private static final Set<String> NOT_BEFORE_CLASS = Set.of(".", "!.", "@", "rule", "query");
 
   private static final int MAX_NAME_PARTS = 12;
@@ -128,7 +128,7 @@ final class TokenGuard {
     }
   }
 
-  /** Drools initializes a class while it compiles if a constraint names one of its fields. */
+  /** Rejects a reference to a forbidden class, which Drools could initialize during compilation. */
   private void checkClassName(int start) {
     if (GENERATED_CLASS.matcher(text(start)).matches()
         && text(start + 1).equals(".")

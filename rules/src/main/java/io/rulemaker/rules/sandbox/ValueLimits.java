@@ -25,7 +25,7 @@ public final class ValueLimits {
 
   private ValueLimits() {}
 
-  /** Charges for a method that may visit a value and everything in it, such as {@code equals}. */
+  /** Charges steps for a method that may traverse a whole value, such as {@code equals}. */
   public static void scan(Object value) {
     long steps = size(value, 0, false) / ELEMENTS_PER_STEP;
     if (steps > 0) {

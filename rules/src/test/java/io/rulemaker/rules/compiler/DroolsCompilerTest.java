@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests what the compiler adds to Drools. */
+/** Tests the ways in which compiled policies differ from stock Drools, and their error messages. */
 class DroolsCompilerTest {
 
   static List<Example> additions() throws IOException {

@@ -79,7 +79,7 @@ record Attempt(String template) {
             .collect(Collectors.joining()));
   }
 
-  /** Compiles the policy as {@code x.drl} in this process, so that its effects would be visible. */
+  /** Compiles the policy as {@code x.drl} in this process, so that side effects are visible. */
   UserPolicies compile(Path proofs) throws PolicyException {
     return UserPolicies.compile(List.of(new PolicySource("x.drl", text(proofs))));
   }

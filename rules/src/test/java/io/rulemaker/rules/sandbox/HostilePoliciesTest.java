@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that policies that try to run code are rejected before they have any effect. They are
- * compiled in this process, without the confinement that would hide a gap.
+ * compiled in this process, without process confinement, which would hide a gap in the sandbox.
  */
 class HostilePoliciesTest {
   /** Policies with an unknown name or a bad value, which only the facts of a cluster reveal. */
@@ -69,7 +69,7 @@ class HostilePoliciesTest {
     return Attempt.in("forbidden-calls.txt");
   }
 
-  /** These pass the syntax checks, so they need the whole compiler. */
+  /** These policies pass the syntax checks and are rejected only after compilation. */
   @ParameterizedTest
   @MethodSource("forbiddenCalls")
   @Tag("long")

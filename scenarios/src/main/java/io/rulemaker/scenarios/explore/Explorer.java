@@ -39,7 +39,7 @@ public final class Explorer {
    */
   public record Options(long seed, Set<Fault> faults, int steps, Integer maxDown) {}
 
-  /** Follows a search and decides when it ends. */
+  /** Receives the progress of a search and decides when to stop it. */
   public interface Progress {
     /** Called before each run. Returns whether the search continues. */
     boolean continues(int completedRuns, int findings);
@@ -56,11 +56,11 @@ public final class Explorer {
    *
    * @param runs the number of random runs; 0 if the starting point itself fails
    * @param failedRuns the number of those runs that violated an invariant
-   * @param steps the number of steps in those runs
+   * @param steps the total number of steps in all random runs
    * @param maxDown the number of nodes that could be impaired at once
    * @param attributes the node attributes that the search could change
    * @param intendedOutages the services that policies kept down on purpose, with the number of runs
-   * @param neverRan the enabled services that ran in no run, and so were not tested
+   * @param neverRan the enabled services that were never active, and so were not tested
    */
   public record Result(
       int runs,
@@ -182,7 +182,7 @@ public final class Explorer {
         });
   }
 
-  /** Runs steps, of which one may turn out to be impossible. Returns false in that case. */
+  /** Executes a run. Returns false if one of its steps cannot be applied to the cluster. */
   private boolean attempt(Run run) {
     try {
       run.on(scenario, policies);

@@ -52,7 +52,7 @@ final class RandomSteps {
       return Optional.empty();
     }
     if (count == space.steps() && count > 1 && space.faults().contains(Fault.WAIT)) {
-      // Show whether the last outage ends in time, and whether the cluster then stays idle.
+      // End with a wait, to check that the last outage ends in time and the cluster stays idle.
       return Optional.of(step().put("wait", random.percent(2) ? "50m" : space.finalWait()));
     }
     ObjectNode aging = count == 1 && random.percent(75) ? skipTime() : null;
@@ -69,8 +69,8 @@ final class RandomSteps {
   }
 
   /**
-   * Lets a long time pass. Setting all clocks forward costs far less than simulating the heartbeats
-   * of a wait, and reaches any time of the week. Returns null if a node is down and would miss it.
+   * Returns a step that sets all clocks forward, or null if time is irrelevant or a node is down.
+   * This can reach any time of the week, at far less cost than simulating the heartbeats of a wait.
    */
   private ObjectNode skipTime() {
     if (!space.readsTime() || !up().equals(state.members())) {
@@ -128,7 +128,7 @@ final class RandomSteps {
       return null;
     }
     if (state.observed().resource(instance.get("resource").asText()) != null) {
-      // It is not cloned. Without a node, the step stays possible when earlier steps are removed.
+      // Omit the node unless the resource is cloned, so that the step stays valid during shrinking.
       instance.remove("node");
     }
     if (random.percent(30)) {
@@ -137,7 +137,7 @@ final class RandomSteps {
     return step().set("service-fails", instance.size() == 1 ? instance.get("resource") : instance);
   }
 
-  /** Makes an operation fail once, and makes the service fail so that the operation is needed. */
+  /** Returns a step that breaks a service and makes one operation of its recovery fail. */
   private ObjectNode operationFailure() {
     ObjectNode instance = runningOn(victim());
     if (instance == null) {
@@ -183,7 +183,7 @@ final class RandomSteps {
     if (change.path("value").asText().equals(Objects.toString(state.attribute(node, name), ""))) {
       return null;
     }
-    // A transient value would hide a change of the permanent one.
+    // Change the transient value if there is one, because it overrides the permanent value.
     boolean isTransient =
         StatusDocument.stateOf(state.observed().cib, node)
             .map(status -> StatusDocument.transientAttribute(status, name))

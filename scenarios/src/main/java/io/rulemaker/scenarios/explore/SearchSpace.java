@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The choices that a run has.
+ * The faults and values from which the steps of a run are generated.
  *
  * @param steps the number of random steps in a run
  * @param maxDown the number of nodes that may be impaired at the same time

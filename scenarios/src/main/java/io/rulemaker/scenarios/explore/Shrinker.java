@@ -28,14 +28,15 @@ final class Shrinker {
    * Creates a shrinker.
    *
    * @param faults the kinds of faults that a simpler step may use
-   * @param reproduce runs steps, and returns those up to the failure if the same failure occurs
+   * @param reproduce runs steps and returns those up to the failure; empty if the failure does not
+   *     recur
    */
   Shrinker(List<Fault> faults, Function<List<ObjectNode>, Optional<List<ObjectNode>>> reproduce) {
     this.faults = faults;
     this.reproduce = reproduce;
   }
 
-  /** Returns the smallest steps found that fail like the given ones. */
+  /** Returns the simplest sequence of steps found that causes the same failure. */
   List<ObjectNode> shrink(List<ObjectNode> failing) {
     List<ObjectNode> best = failing;
     for (var next = smaller(best); next.isPresent(); next = smaller(best)) {

@@ -97,8 +97,8 @@ public final class StartingPoint {
   }
 
   /**
-   * Makes the simulation start after everything that the status records. An operation that appears
-   * to precede an old failure would not supersede it.
+   * Starts the simulated clock at the latest timestamp in the status. With an earlier clock, new
+   * operations would appear older than the recorded failures and would not supersede them.
    */
   private static void startAfterHistory(Element cib) {
     cib.findAll(element -> true).stream()

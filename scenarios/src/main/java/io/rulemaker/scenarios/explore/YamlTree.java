@@ -87,7 +87,7 @@ record YamlTree(JsonNode root) {
     if (!text.contains("\n") || UNPRINTABLE.matcher(text).find()) {
       return start + flow(entry.getValue()) + "\n";
     }
-    // Without the indicator, YAML would take leading white space for indentation.
+    // The indentation indicator in "|2" keeps YAML from stripping leading white space.
     StringBuilder out = new StringBuilder(start);
     out.append(Character.isWhitespace(text.charAt(0)) ? "|2\n" : "|\n");
     text.lines().forEach(row -> out.append(row.isEmpty() ? "" : indent + "  " + row).append('\n'));

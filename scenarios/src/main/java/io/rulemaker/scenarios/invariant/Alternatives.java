@@ -40,8 +40,8 @@ record Alternatives(Cluster observed, long now) {
   }
 
   /**
-   * Returns the services that would run if the healthy nodes were started afresh, with the same
-   * policies and attributes, and all other nodes were off.
+   * Returns the services that would run if the healthy nodes were restarted, with the same policies
+   * and attributes, and all other nodes were off.
    */
   Set<String> onHealthyNodes() {
     Element cib = observed.cib.copy();
@@ -58,7 +58,7 @@ record Alternatives(Cluster observed, long now) {
     return converge(cib, observed.policies);
   }
 
-  /** A fail count of INFINITY is kept, because the resource cannot run on that node. */
+  /** Returns whether an attribute is a fail count below INFINITY, which is not a permanent ban. */
   private static boolean isRecoverableFailure(Element pair) {
     return pair.get("name", "").startsWith("fail-count-")
         && Score.parse(pair.get("value", "")).orElse(0) < Score.INFINITY;

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Measures the outages of a resource. A resource is up while each of its primitives runs somewhere,
- * in the promoted role if it is promotable. Measurement begins when the cluster has started, and is
- * suspended while the resource is disabled or unmanaged.
+ * Measures the outages of a resource. A resource is up while each of its primitives runs on some
+ * node, in the promoted role if it is promotable. Measurement begins when the cluster has started,
+ * and is suspended while the resource is disabled or unmanaged.
  */
 final class DowntimeMeter implements Watcher {
   private static final long UP = -1;

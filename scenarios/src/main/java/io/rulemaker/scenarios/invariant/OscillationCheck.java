@@ -14,11 +14,11 @@ import java.util.Map;
 
 /**
  * Detects policies that the cluster disables, and services that keep moving while nothing happens.
- * The cluster's own guard simulates decisions with the clock stopped, so it misses moves that are
- * driven by time.
+ * The scheduler's own oscillation detector simulates decisions at a fixed time, so it misses moves
+ * that are driven by time.
  */
 final class OscillationCheck implements Watcher {
-  /** A service that returns to a node less often than this is assumed to follow a schedule. */
+  /** Restarts on a node that are at least this far apart count as scheduled, not as oscillation. */
   private static final long PERIOD_MS = 3_600_000;
 
   private final NoOscillation invariant;

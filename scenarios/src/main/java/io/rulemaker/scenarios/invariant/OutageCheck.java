@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  *
  * <p>A policy may exist in order to keep a service down, so "it would run without the policy" is
  * not enough. The outage is needless only if the same policies would run the service on a freshly
- * started cluster of the healthy nodes. A failover that a policy holds back is also intended.
+ * started cluster of the healthy nodes. A failover that a policy prevents also counts as intended.
  */
 final class OutageCheck implements Watcher {
   private static final String EXPECTED = "no needless outage caused by ";
@@ -169,8 +169,8 @@ final class OutageCheck implements Watcher {
       Set<String> fresh = alternatives.onHealthyNodes();
       Set<String> gained = new TreeSet<>(down);
       gained.retainAll(fresh);
-      // A policy may tie a service to another one. The comparison therefore proves nothing if it
-      // sacrifices a running service, or starts one that is down for a good reason.
+      // A policy can make one service depend on another. The outage is therefore needless only if
+      // the fresh cluster stops no running service and starts none that is legitimately down.
       if (fresh.containsAll(running)
           && suspects.containsAll(gained)
           && Collections.disjoint(gained, awaitingFailover)) {

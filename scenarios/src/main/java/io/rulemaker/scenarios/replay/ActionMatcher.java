@@ -25,8 +25,8 @@ record ActionMatcher(Element cib) {
   }
 
   /**
-   * Returns whether each pattern matches an action after those of the previous pattern. For a
-   * group, this applies to every member that had such an action.
+   * Returns whether the actions match the patterns in order. If a pattern names a group, the
+   * matching action of every member must follow those of the previous pattern.
    */
   boolean occurInOrder(List<ActionPattern> patterns, List<CompletedAction> actions) {
     int from = 0;

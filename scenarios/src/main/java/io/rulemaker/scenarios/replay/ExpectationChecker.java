@@ -119,7 +119,7 @@ record ExpectationChecker(
     throw new IllegalArgumentException("Unsupported expectation: " + expectation);
   }
 
-  /** A deadline is not met by a cluster that did nothing, or that gave up after a failure. */
+  /** Checks a deadline. It is not met if no action ran, or if the last action failed. */
   private Outcome within(Within e) {
     String expected = "done within " + seconds(e.ms());
     List<CompletedAction> changes = changes();

@@ -23,7 +23,8 @@ final class Interruptions {
   Interruptions(ReplayedCluster cluster, StepRunner runner) {
     this.cluster = cluster;
     this.runner = runner;
-    // Events can send commands and wait for them, so they cannot run within another event.
+    // Apply the due events between simulation events, because they may send a command and run the
+    // simulation until it is answered.
     cluster.afterEachEvent(this::applyDue);
   }
 

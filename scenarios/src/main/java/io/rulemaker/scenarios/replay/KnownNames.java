@@ -25,7 +25,7 @@ final class KnownNames {
         .flatMap(top -> top.subtree().stream())
         .forEach(
             resource -> {
-              // The instance numbers of anonymous clones are not stable, and no action has one.
+              // Accept instance numbers only for unique clones, where they are stable.
               if (resource instanceof Primitive && resource.isUnique()) {
                 resources.add(resource.id);
               }

@@ -164,8 +164,8 @@ public final class Replay implements Watcher {
   }
 
   /**
-   * Reports members when they first appear in a view or are missing from one. Members that are
-   * isolated but still running are not reported.
+   * Reports to the listener the members that have joined or been lost, according to a new view. An
+   * isolated member that is still running is not reported as lost.
    */
   private void viewed(String node, List<String> members) {
     List<String> lost =

@@ -11,7 +11,7 @@ import java.util.Set;
 /** Receives the progress of a replay. Times are in ms since the start of the replay. */
 public interface ReplayListener {
 
-  /** Called when a scenario begins. */
+  /** Called once, before the cluster starts. */
   default void begins(Scenario scenario) {}
 
   /**

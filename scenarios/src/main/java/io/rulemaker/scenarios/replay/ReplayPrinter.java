@@ -22,7 +22,7 @@ public final class ReplayPrinter implements ReplayListener {
   private final Map<String, String> shown = new HashMap<>();
   private int decisions;
 
-  /** The causes of the last printed line, if it was a decision without actions. */
+  /** The causes of the last printed line if it was a decision without actions; otherwise null. */
   private List<String> idleCauses;
 
   private int repeats;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param file the scenario's path
  * @param actions the number of actions, excluding monitors
- * @param checks the number of expectations checked
+ * @param checks the number of checks of expectations and invariants
  * @param failures unmet expectations and invariant violations
  * @param disabledPolicies the policy files that failed; they do not fail the scenario
  * @param policyProblems the conclusions of policies that conflict or are invalid, one line each

@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * each step and runs the cluster until it converges.
  */
 final class ReplayedCluster {
-  /** The number of decisions without a pause after which the cluster will never converge. */
+  /** The number of decisions without a pause after which a cluster counts as not converging. */
   private static final int MAX_DECISIONS = 200;
 
   private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
@@ -184,7 +184,7 @@ final class ReplayedCluster {
     return state != null && state.quorate();
   }
 
-  /** Returns the nodes whose cluster service is running. */
+  /** Returns the names of the nodes whose cluster service is running. */
   Set<String> up() {
     Set<String> names = new TreeSet<>();
     cluster.all().stream().filter(SimulatedMachine::serves).forEach(m -> names.add(m.name()));
@@ -311,7 +311,7 @@ final class ReplayedCluster {
       long fromMs = cluster.time().nowMs();
       int known = decisions;
       boolean maySkip = fromMs - startMs >= UNSKIPPED_WAIT_MS && isClusterIdle();
-      // The pause must include a heartbeat, which renews all leases.
+      // Run long enough to include a heartbeat, which renews all leases before a skip.
       run(
           Math.min(endMs - fromMs, Math.max(PAUSE_MS, cluster.failureTimeoutMs())),
           before,

@@ -40,12 +40,12 @@ final class StepLog {
     causes.clear();
   }
 
-  /** Returns the ms from the step's start to its first change; the maximum value if it has none. */
+  /** Returns when the first change began, in ms into the step; {@code Long.MAX_VALUE} if never. */
   long firstChangeBeganMs() {
     return firstChangeBeganMs;
   }
 
-  /** Returns the ms from the step's start to the end of its last change; 0 if it has none. */
+  /** Returns when the last change ended, in ms into the step; 0 if there was none. */
   long lastChangeEndedMs() {
     return lastChangeEndedMs;
   }

@@ -36,7 +36,7 @@ final class View {
     try {
       return scheduler.observe(snapshot);
     } catch (PolicyFailure e) {
-      // The leader disables the file in its next decision.
+      // Use the built-in policies; the leader will disable the failing file in its next decision.
       return new Scheduler(PolicySet.builtIn()).observe(snapshot);
     }
   }

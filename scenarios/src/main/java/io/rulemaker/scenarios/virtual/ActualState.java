@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * which faults are injected, and which invariants have been violated.
  */
 public final class ActualState {
-  /** The state of a service on a node. */
+  /** A service on a node. {@code brokenWith} is the exit code of its failure, or 0 if healthy. */
   public record Service(boolean promoted, int brokenWith) {
     public static final Service RUNNING = new Service(false, 0);
     public static final Service PROMOTED = new Service(true, 0);

@@ -62,7 +62,7 @@ public class RandomChoices {
     return skewedLow(5, task.equals("monitor") ? 400 : 3_000);
   }
 
-  /** Returns how long a fence device takes, in ms. */
+  /** Returns how long a fence device takes to switch the power, in ms. */
   public long fencingMs() {
     return skewedLow(300, 4_000);
   }

@@ -22,7 +22,7 @@ final class SimulatedDecider {
   private final VirtualCluster cluster;
   private Controller.Decider decider;
 
-  /** The policy files of the decider. */
+  /** The policy files that {@code decider} was built from; null if it must be built again. */
   private List<PolicySource> sources;
 
   SimulatedDecider(SimulatedService service, VirtualCluster cluster) {

@@ -192,6 +192,7 @@ public final class SimulatedMachine {
     return frozen;
   }
 
+  /** Returns whether the cluster service is running, even if it is paused. */
   public boolean serves() {
     return service != null && service.alive();
   }

@@ -112,7 +112,7 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * Sets whether this service is the leader. With brokers, a new leader takes over the
+     * Sets whether this service is the leader. With Kafka, a new leader takes over the
      * transactional id, and the previous leader is rejected the next time it uses that id.
      */
     void setLeader(boolean now) {

@@ -60,7 +60,7 @@ public final class SimulatedPolicies {
     install(new PolicySource(file, outcome.name()));
   }
 
-  /** Changes the outcome of decisions with a file, as a changed fact would, but not its text. */
+  /** Changes the outcome of decisions that use a file, without changing the file's text. */
   public void setOutcome(String file, DecisionOutcome outcome) {
     decisionOutcomes.put(file, outcome);
   }
@@ -128,7 +128,7 @@ public final class SimulatedPolicies {
     return List.copyOf(files.values());
   }
 
-  /** Returns the real rules among the given files, combined with the built-in rules. */
+  /** Compiles the given files, except for the placeholders that only determine an outcome. */
   PolicySet compile(List<PolicySource> sources) throws PolicyException {
     List<PolicySource> real =
         sources.stream().filter(each -> !decisionOutcomes.containsKey(each.file())).toList();

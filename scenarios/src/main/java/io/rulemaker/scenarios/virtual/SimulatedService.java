@@ -39,8 +39,8 @@ import java.util.function.Consumer;
 
 /**
  * One incarnation of the cluster service on a machine: a member or an executor, together with the
- * components that run its agents and carry out its outputs. A paused service resumes with stale
- * state.
+ * components that run its agents and carry out its outputs. The service can be paused, and then
+ * resumes with the state that it had before the pause.
  */
 public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** The controller ID in the transition keys of monitors that resume from a recorded status. */

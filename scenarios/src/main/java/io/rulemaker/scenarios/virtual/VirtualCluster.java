@@ -170,7 +170,7 @@ public final class VirtualCluster {
     executors.forEach(executor -> executor.reconfigureIfStranded(members));
   }
 
-  /** Returns the next incarnation number of the service on a machine. */
+  /** Returns the next incarnation number of the service on a machine, starting at 1. */
   int nextIncarnation(String name) {
     return incarnations.merge(name, 1, Integer::sum);
   }
@@ -227,6 +227,7 @@ public final class VirtualCluster {
     return witness;
   }
 
+  /** Returns whether fencing is enabled in the initial CIB. */
   public boolean fences() {
     return fences;
   }
@@ -277,12 +278,12 @@ public final class VirtualCluster {
     return deciderFactory.apply(set);
   }
 
-  /** Returns the machines of members. */
+  /** Returns the machines that run voting members. */
   public List<SimulatedMachine> machines() {
     return machines;
   }
 
-  /** Returns the machines of executors. */
+  /** Returns the machines that run executors, which have no vote. */
   public List<SimulatedMachine> executors() {
     return executors;
   }

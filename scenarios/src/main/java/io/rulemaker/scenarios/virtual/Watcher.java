@@ -44,10 +44,10 @@ public interface Watcher {
   /** Called when a fencing request arrives at a member's fencer. */
   default void fencing(SimulatedService service, Effect.FenceNode action) {}
 
-  /** Called when an agent is invoked. */
+  /** Called when a resource agent is invoked. */
   default void called(String node, OperationRequest request) {}
 
-  /** Called when an agent has finished. */
+  /** Called when a resource agent has finished. */
   default void ended(String node, OperationRequest request, OperationResult result) {}
 
   /** Called when a machine has lost power. */

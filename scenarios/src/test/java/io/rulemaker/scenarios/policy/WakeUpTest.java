@@ -91,7 +91,7 @@ class WakeUpTest {
         "wait: 15s, " + STOPPED);
   }
 
-  /** The check for oscillation must see the move that its own simulation makes. */
+  /** The oscillation detector must treat its simulated moves as events to see the cooldown. */
   @Test
   void cooldownAfterAMoveIsNotMistakenForOscillation() throws Exception {
     passes(
@@ -120,7 +120,7 @@ class WakeUpTest {
     assertEquals(4, decisions, "the start, the move, and one follow-up for each");
   }
 
-  /** The wait includes more rechecks than the limit for a cluster that does not converge. */
+  /** The many rechecks during the wait must not be mistaken for a failure to converge. */
   @Test
   @Tag("long")
   void keepsTimeWhileSkippingIdlePeriodsOfALongWait() throws Exception {
