@@ -62,11 +62,11 @@ final class InformedRules {
   private BuiltInRules.Answers evaluate(
       Phase phase, List<Object> question, Class<?> answer, Supplier<PolicySession> open) {
     PolicySession session = sessions.computeIfAbsent(phase, each -> inform(each, open.get()));
-    int standing = session.conclusions().size();
+    int sizeBefore = session.conclusions().size();
     session.change(List.of(), question);
     BuiltInRules.Answers result = BuiltInRules.Answers.of(session.conclusions(), answer);
     session.change(question, List.of());
-    if (session.conclusions().size() != standing) {
+    if (session.conclusions().size() != sizeBefore) {
       // A rule used insert instead of insertLogical. Discard the session, so that the leftover fact
       // cannot affect the next query.
       sessions.remove(phase).close();

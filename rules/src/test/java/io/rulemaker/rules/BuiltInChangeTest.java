@@ -64,7 +64,7 @@ class BuiltInChangeTest {
    */
   @ParameterizedTest
   @MethodSource("files")
-  void validatesCopyOfEachBuiltInFile(String file) throws PolicyException {
+  void acceptsEditedCopyOfBuiltInFileOnlyIfOverrideIsAllowed(String file) throws PolicyException {
     String copy = BuiltInTexts.all().get(file);
     assertEquals(List.of(), compile(copy).changes(), "an unmodified copy is not an override");
     String changed = reworded(copy);
@@ -166,14 +166,14 @@ class BuiltInChangeTest {
                     rule "ignore quorum loss" when QuorumSetting( !quorate )
                     then insertLogical( new QuorumPosture( "ignore" ) ); end
                     """));
-    List<Object> heard = new ArrayList<>();
-    PolicySet listening = policies.withOverrideListener((fact, rule) -> heard.add(fact));
+    List<Object> reported = new ArrayList<>();
+    PolicySet listening = policies.withOverrideListener((fact, rule) -> reported.add(fact));
     assertEquals(
         new QuorumPosture("stop"),
         listening.answer(Phase.OBSERVE, WITHOUT_QUORUM, QuorumPosture.class));
     assertEquals(
         "[rule \"the configured no-quorum-policy applies\" (io.rulemaker.policies.observe) concludes stop for no-quorum-policy, but rule \"ignore quorum loss\" (mine.drl) concludes ignore; using stop]",
-        heard.toString());
+        reported.toString());
   }
 
   @Test

@@ -132,7 +132,7 @@ class AccessAttackTest {
         "guesses the password",
         "renames the password to reveal it"
       })
-  void deniesUnauthorizedChangeAndLeavesConfigurationIntact(String name) {
+  void deniesChangeThatBypassesAcls(String name) {
     String before = AccessTest.text(cluster);
     Element wanted = changed(attack(name));
     for (String asked : List.of("a", "b")) {

@@ -125,8 +125,8 @@ class AccessReachTest {
     Element[] found = new Element[1];
     within.walk(
         element -> {
-          boolean meant = name.equals(element.id()) || name.equals(element.get("uname"));
-          found[0] = found[0] == null && (meant || element.is(name)) ? element : found[0];
+          boolean hasName = name.equals(element.id()) || name.equals(element.get("uname"));
+          found[0] = found[0] == null && (hasName || element.is(name)) ? element : found[0];
         });
     return found[0];
   }

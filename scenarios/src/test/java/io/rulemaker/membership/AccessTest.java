@@ -162,7 +162,7 @@ class AccessTest {
   }
 
   @Test
-  void coversEveryCommandType() {
+  void testCasesCoverEveryCommandType() {
     Set<Class<?>> tried = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
     commandsByName(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
     tried.add(Command.OnBehalfOf.class);

@@ -22,7 +22,7 @@ class AlertSourceTest {
         .toList();
   }
 
-  private static void forget(ScriptedCluster cluster) {
+  private static void clearAlerts(ScriptedCluster cluster) {
     cluster.machines.values().forEach(machine -> machine.alerts.clear());
   }
 
@@ -45,7 +45,7 @@ class AlertSourceTest {
   @Test
   void raisesNodeLossAndFencingAlertsOnceOnEveryNode() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    forget(cluster);
+    clearAlerts(cluster);
     cluster.machine("c").powerOff();
     cluster.settle();
     for (String name : List.of("a", "b")) {
@@ -66,7 +66,7 @@ class AlertSourceTest {
   void raisesAlertForFailedFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
-    forget(cluster);
+    clearAlerts(cluster);
     cluster.machine("c").powerOff();
     cluster.run(5_000);
     AlertEvent first =
@@ -84,7 +84,7 @@ class AlertSourceTest {
     cluster.machine("a").answer(new Command.SubmitEvent(new Event.AttributeChanged("c", "k", "v")));
     cluster.machine("b").powerOff();
     cluster.settle();
-    forget(cluster);
+    clearAlerts(cluster);
     cluster.machine("a").powerOff();
     cluster.run(20_000);
     Machine left = cluster.machine("c");
@@ -93,9 +93,9 @@ class AlertSourceTest {
   }
 
   @Test
-  void raisesAttributeAlertsOnEveryNodeForChangeAndRemoval() {
+  void raisesAlertOnEveryNodeWhenAttributeIsSetOrRemoved() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    forget(cluster);
+    clearAlerts(cluster);
     Machine a = cluster.machine("a");
     a.answer(new Command.SubmitEvent(new Event.AttributeChanged("b", "ping", "100")));
     cluster.settle();

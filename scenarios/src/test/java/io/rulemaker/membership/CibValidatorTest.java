@@ -55,7 +55,7 @@ class CibValidatorTest {
   }
 
   @Test
-  void rejectsMissingConfigurationAndUnknownSchema() {
+  void rejectsCibWithoutConfigurationOrKnownSchema() {
     assertRejected("no configuration", new Element("cib"));
     assertRejected("no configuration", new Element("x"));
     assertRejected("Unknown schema 'pacemaker-9.9'", cib().set("validate-with", "pacemaker-9.9"));

@@ -212,7 +212,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void stopsLeaderResourcesAndHandsOverOnShutdown() {
+  void shutsDownLeaderGracefullyWithoutFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine leader = cluster.machine("a");
     assertTrue(leader.running().contains("db") || leader.running().contains("power"));

@@ -45,12 +45,12 @@ class DecisionFailureTest {
             new Command.SubmitEvent(new Event.AttributeChanged(node, "any", "" + cluster.nowMs())));
   }
 
-  private static PolicyRecord known(ScriptedCluster cluster, String node) {
+  private static PolicyRecord policyRecord(ScriptedCluster cluster, String node) {
     return PolicyRecord.of(cluster.machine(node).state().cib());
   }
 
   private static List<String> disabled(ScriptedCluster cluster, String node) {
-    return known(cluster, node).disabled().stream().map(DisabledPolicy::file).toList();
+    return policyRecord(cluster, node).disabled().stream().map(DisabledPolicy::file).toList();
   }
 
   /** Installs a policy that bans db from its node and fails if a weight is 0. */
@@ -93,7 +93,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void keepsLastBansAcrossFailoverAndPowerFailureUntilFileIsRemoved() {
+  void keepsBansOfDisabledFileUntilFileIsRemoved() {
     ScriptedCluster cluster = three();
     String banned = banCurrentNode(cluster);
     set(cluster, "b", "weight", "0");
@@ -113,7 +113,7 @@ class DecisionFailureTest {
     cluster.virtual.notifyPoliciesChanged();
     cluster.settle();
     assertEquals(Set.of(banned), cluster.nodesOf("db"));
-    assertEquals(PolicyRecord.NONE, known(cluster, "b"));
+    assertEquals(PolicyRecord.NONE, policyRecord(cluster, "b"));
   }
 
   @Test
@@ -130,7 +130,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void keepsLastBansDuringCompilerOutageAndThenUsesFileAgain() {
+  void disablesFileButKeepsItsBansUntilCompilerRecovers() {
     ScriptedCluster cluster = three();
     String banned = banCurrentNode(cluster);
     SimulatedPolicies policies = cluster.virtual.simulatedPolicies();
@@ -174,7 +174,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void findsFilesThatCrashOrHangWithoutActingOnPartialDecisions() {
+  void identifiesCrashingOrHangingFilesWithoutExecutingTrialDecisions() {
     ScriptedCluster cluster = three();
     cluster.install("first", DecisionOutcome.DECIDES);
     cluster.install("fatal", DecisionOutcome.DECIDES);
@@ -209,7 +209,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void repeatsFailedDecisionImmediatelyWithoutCustomPolicies() {
+  void retriesFailedDecisionImmediatelyIfNoCustomPolicyIsLoaded() {
     ScriptedCluster cluster = three();
     cluster.decidedWith.clear();
     cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.HANGS);
@@ -223,18 +223,18 @@ class DecisionFailureTest {
   }
 
   @Test
-  void keepsResourcesInPlaceAndRetriesWhenNoDecisionSucceeds() {
+  void keepsResourcesInPlaceUntilADecisionSucceeds() {
     ScriptedCluster cluster = three();
     Set<String> places = cluster.nodesOf("db");
     cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.FAILS);
     triggerDecision(cluster, "a");
-    cluster.until(() -> WHY.equals(known(cluster, "c").undecided()));
+    cluster.until(() -> WHY.equals(policyRecord(cluster, "c").undecided()));
     cluster.run(20_000);
     assertEquals(places, cluster.nodesOf("db"));
     assertFalse(cluster.machine("c").state().settled());
     cluster.virtual.simulatedPolicies().recover();
     cluster.settle();
-    assertNull(known(cluster, "c").undecided());
+    assertNull(policyRecord(cluster, "c").undecided());
   }
 
   @Test
@@ -272,7 +272,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void keepsLeadershipAndDefersStatusChangesDuringLongDecision() {
+  void leaderDefersStatusChangesDuringLongDecision() {
     ScriptedCluster cluster = three();
     long term = cluster.machine("b").state().term();
     cluster.virtual.setDecisionDuration(20 * ScriptedCluster.LEASE_MS);
@@ -293,7 +293,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void handlesNodeLossAndRejoinDuringLongDecision() {
+  void convergesAfterNodeRebootsDuringLongDecision() {
     ScriptedCluster cluster = three();
     String place = cluster.nodesOf("db").iterator().next();
     cluster.virtual.setDecisionDuration(5 * ScriptedCluster.LEASE_MS);

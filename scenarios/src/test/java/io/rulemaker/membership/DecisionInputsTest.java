@@ -48,7 +48,7 @@ class DecisionInputsTest {
   }
 
   @Test
-  void savesConfigurationErrorsInErrorSeriesAndReportsThemOnce() {
+  void savesDecisionWithConfigurationErrorInPeErrorSeries() {
     ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
     ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.SubmitEvent(new Event.AttributeChanged("a", "k", "v")));

@@ -82,7 +82,7 @@ class EveryMessageTest {
   }
 
   @Test
-  void documentsEveryMessageInProtocolReference() throws IOException {
+  void protocolReferenceListsEveryMessage() throws IOException {
     String document = Files.readString(Path.of("../docs/design/protocol.md"));
     for (Class<?> type : MemberMessage.class.getPermittedSubclasses()) {
       if (type != MemberMessage.class) {

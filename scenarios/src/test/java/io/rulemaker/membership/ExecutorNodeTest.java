@@ -196,7 +196,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void keepsResourcesWithoutLeaderThenAppliesNoQuorumPolicy() {
+  void appliesNoQuorumPolicyOnlyAfterIsolationTimeout() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.partition(List.of("a", "b", "c"), List.of("x", "y"));

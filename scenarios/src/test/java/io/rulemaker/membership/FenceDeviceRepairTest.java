@@ -62,7 +62,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void fencesPeerWithCorrectedDeviceThenCommitsChange() {
+  void commitsDeviceFixAfterUsingItToFencePeer() {
     loseB("a", "b");
     assertInstanceOf(Reply.Done.class, answerWithinTwoSeconds(change(a, "a typo", "a b")));
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("a")));

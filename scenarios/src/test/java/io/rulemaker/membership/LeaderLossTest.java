@@ -169,7 +169,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void stopsResourcesInMinorityWhileMajorityFencesIt() {
+  void minorityPartitionStopsItsResourcesEvenIfFencingFails() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
     String place = cluster.nodesOf("db").iterator().next();

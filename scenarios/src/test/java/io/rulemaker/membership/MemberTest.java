@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that members elect a leader and start the configured resources. */
 class MemberTest {
   @Test
-  void electsLeaderAndStartsResourcesWithThreeMembers() {
+  void startsResourcesUnderOneLeaderInThreeMemberCluster() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     for (String name : cluster.machines.keySet()) {
       Reply.State state = cluster.machine(name).state();

@@ -94,7 +94,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void reportsMemberAndReasonWhenRejectingUnusablePolicies() {
+  void rejectionNamesMemberThatCannotUsePolicies() {
     cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
     assertEquals(
         "nothing was changed: c cannot use these policies: " + UNKNOWN, refusal("b", TEXT));

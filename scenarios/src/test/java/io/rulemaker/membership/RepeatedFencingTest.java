@@ -32,7 +32,7 @@ class RepeatedFencingTest {
   }
 
   @Test
-  void stopsRepeatedFencingAndNotifiesOperator() {
+  void stopsFencingWhenFailureRecursAfterEveryReboot() {
     for (String task : List.of("start", "stop")) {
       cluster.virtual.actualState().arm(new AgentFault("db", null, task, 1, false, "", -1));
     }

@@ -21,7 +21,7 @@ class ShadowModeTest {
   }
 
   @Test
-  void keepsShadowStatisticsAcrossFailoverAndResetsThemForNewPolicies() {
+  void keepsShadowStatisticsAcrossFailoverUntilPoliciesChange() {
     after("a", "first", 3, List.of());
     Reply.Shadow known = after("a", "first", 4, List.of("+ Stop db"));
     assertEquals(List.of(2, 1, 0), List.of(known.decisions(), known.different(), known.missed()));

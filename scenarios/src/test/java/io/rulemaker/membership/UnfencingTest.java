@@ -42,7 +42,7 @@ class UnfencingTest {
   }
 
   @Test
-  void unfencesEveryNodeOnceAndStartsResources() {
+  void unfencesEveryNodeOnceAtStartup() {
     for (String node : List.of("a", "b", "c")) {
       assertEquals(List.of("on done"), history(node), node);
     }

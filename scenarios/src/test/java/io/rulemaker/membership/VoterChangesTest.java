@@ -103,7 +103,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void keepsVoterChangeAcrossPowerFailure() {
+  void rebootedMemberRemembersVoterChange() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
     cluster.partition(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);

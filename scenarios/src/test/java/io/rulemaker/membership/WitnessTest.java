@@ -57,7 +57,7 @@ class WitnessTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 50, 350})
-  void survivorKeepsQuorumAndResourcesWithWitnessVote(long witnessHopMs) {
+  void survivorKeepsQuorumWithWitnessVote(long witnessHopMs) {
     for (String lost : List.of("a", "b")) {
       ScriptedCluster cluster = two();
       cluster.virtual.witness().slowestMs(witnessHopMs);
@@ -187,7 +187,7 @@ class WitnessTest {
   }
 
   @Test
-  void keepsQuorumWhileWitnessIsDownAndAllowsItsRemoval() {
+  void allowsRemovalOfWitnessThatIsDown() {
     ScriptedCluster cluster = two();
     cluster.virtual.witness().stop();
     cluster.run(20_000);

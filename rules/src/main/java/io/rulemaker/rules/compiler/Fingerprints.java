@@ -26,7 +26,7 @@ final class Fingerprints {
       return HexFormat.of()
           .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every Java runtime supports SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 

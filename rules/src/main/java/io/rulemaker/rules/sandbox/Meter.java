@@ -22,7 +22,7 @@ public final class Meter {
   private EvaluationBudget budget;
   private int depth;
   private long steps;
-  private long unpaidSteps;
+  private long deferredSteps;
 
   private Meter() {}
 
@@ -49,7 +49,7 @@ public final class Meter {
 
   /** Counts a caught exception. It does not throw, so that the handler can report the exception. */
   public static void caught() {
-    CURRENT.get().unpaidSteps += STEPS_PER_EXCEPTION;
+    CURRENT.get().deferredSteps += STEPS_PER_EXCEPTION;
   }
 
   /** Counts the allocation of an array. */
@@ -80,13 +80,13 @@ public final class Meter {
     meter.budget = next;
     // Reset the depth, because a stack overflow can prevent exit() from running.
     meter.depth = 0;
-    meter.unpaidSteps = 0;
+    meter.deferredSteps = 0;
     return previous;
   }
 
   private void count(long more) {
-    long count = more + unpaidSteps;
-    unpaidSteps = 0;
+    long count = more + deferredSteps;
+    deferredSteps = 0;
     steps = (depth == 0 ? 0 : steps) + count;
     if (steps > MAX_STEPS_PER_CALL) {
       throw new EvaluationException(

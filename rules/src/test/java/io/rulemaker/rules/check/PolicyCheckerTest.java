@@ -164,7 +164,7 @@ class PolicyCheckerTest {
   }
 
   @Test
-  void vocabularyListsEveryFactEventAndDemand() throws IOException {
+  void vocabularyListsEveryRecordAvailableToPolicies() throws IOException {
     List<Class<?>> listed = new ArrayList<>(Vocabulary.types().toList());
     listed.addAll(Vocabulary.OVERRIDE_FACTS);
     for (String subpackage : List.of("fact", "event", "demand")) {

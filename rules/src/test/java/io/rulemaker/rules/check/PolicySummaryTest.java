@@ -31,7 +31,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void matchingOwnLocationIsNotPlacementDependent() {
+  void ruleIsPlacementDependentOnlyIfItMatchesOtherResources() {
     assertFalse(
         lastRule("rule r when Running( $r : resource, $n : node )" + BAN).placementDependent());
     String other = "rule r when ConfiguredResource( $r : id ) Running( resource != $r, $n : node )";
@@ -40,7 +40,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void placementDependenceFollowsDeclaredTypesQueriesAndParents() {
+  void detectsIndirectDependenceOnPlacement() {
     for (String text :
         List.of(
             """
@@ -64,7 +64,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void statusDependenceFollowsModifiedFacts() {
+  void needsStatusPassIfStatusReachesRuleThroughModifiedFact() {
     String text =
         """
         declare Limit value : int end
@@ -84,7 +84,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void constantsAreKnownOnlyForConclusionsCreatedInPlace() {
+  void recordsConstantsOnlyForLiteralConstructorArguments() {
     Rule rule =
         lastRule(
             """
@@ -113,7 +113,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void optionalConstraintDoesNotRestrictFieldValues() {
+  void recordsNoFieldValuesForConstraintThatNeedNotHold() {
     for (String conditions :
         List.of(
             "FailCount( node == \"a\" || count > 1 )",
@@ -143,7 +143,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void recursionSpansFilesThroughConclusionsButNotThroughDeclaredTypes() {
+  void detectsRuleCycleAcrossFilesOnlyThroughSharedTypes() {
     String declaration = "declare Mark name : String end ";
     String first = declaration + "rule a when not NodeBan() then insertLogical( new %s ); end";
     String second =

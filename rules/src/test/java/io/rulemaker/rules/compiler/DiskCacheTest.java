@@ -71,7 +71,7 @@ class DiskCacheTest {
   }
 
   @Test
-  void worksWithoutUsableDirectory() throws IOException {
+  void compilesEvenIfCacheDirectoryIsUnusable() throws IOException {
     Files.writeString(parent.resolve("cache"), "");
     compile("a");
   }

@@ -35,7 +35,7 @@ class DroolsCompilerTest {
 
   @ParameterizedTest
   @MethodSource("additions")
-  void givesExpectedResult(Example example) throws PolicyException {
+  void examplePolicyDrawsExpectedConclusions(Example example) throws PolicyException {
     assertEquals(example.expected(), result(example.drl()), example.name());
   }
 
@@ -46,12 +46,12 @@ class DroolsCompilerTest {
   @Tag("long")
   @ParameterizedTest
   @MethodSource("moreAdditions")
-  void givesExpectedResultInRarerCases(Example example) throws PolicyException {
-    givesExpectedResult(example);
+  void lessCommonExamplePolicyDrawsExpectedConclusions(Example example) throws PolicyException {
+    examplePolicyDrawsExpectedConclusions(example);
   }
 
   @Test
-  void convertsComputedScoresAndSkipsMissingOnes() throws PolicyException {
+  void convertsComputedScoresToIntegersUnlessNumberIsMissing() throws PolicyException {
     String rules =
         """
         rule "r" when NodeAttribute( $n : node, $free : value ) FailCount( $c : count == 3 ) then
@@ -103,7 +103,7 @@ class DroolsCompilerTest {
   }
 
   @Test
-  void forgetsFactsThatWereInsertedForAnEarlierDecision() throws PolicyException {
+  void discardsFactsInsertedDuringEarlierDecision() throws PolicyException {
     String rules =
         """
         declare Seen node : String end
@@ -155,7 +155,7 @@ class DroolsCompilerTest {
   }
 
   @Test
-  void reportsErrorOfJavaCompilerAtPolicyLine() {
+  void reportsJavaCompilerErrorAtPolicyLine() {
     String rules =
         """
         rule "r" when Running( $n : node ) then
@@ -169,7 +169,7 @@ class DroolsCompilerTest {
   }
 
   @Test
-  void reportsErrorOfDroolsAtItsRule() {
+  void reportsDroolsErrorAtLineOfOffendingRule() {
     String rules =
         """
         rule "valid" when Running( $n : node ) then ban( $n, "" ); end

@@ -45,7 +45,7 @@ class DroolsConformanceTest {
 
   @ParameterizedTest
   @MethodSource("rejected")
-  void rejectsConstructByNameWithAlternative(Example example) {
+  void errorForUnsupportedConstructSuggestsAlternative(Example example) {
     String problem =
         assertThrows(PolicyException.class, () -> Examples.compile(example.drl())).getMessage();
     String name = example.expected().substring(REJECTED.length());

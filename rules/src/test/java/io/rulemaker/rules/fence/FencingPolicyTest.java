@@ -37,7 +37,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void fencesGuestNodeByRestartingResourceThatLaunchesIt() {
+  void fencesGuestNodeByRestartingItsLauncher() {
     given(node("guest reset fenceable managed")).derives(new NodeFate(Fate.FENCE_WITH_LAUNCHER));
     given(node("guest unclean fenceable managed")).derivesNo(NodeFate.class);
     given(node("guest reset managed")).derivesNo(NodeFate.class);

@@ -62,7 +62,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void derivesFenceReasonOnlyForUnexpectedlyDownMemberIfFencingIsDisabled() {
+  void reportsOnlyUnexpectedlyDownMemberIfFencingIsDisabled() {
     given(new UnfencedNodeState(true, false, true))
         .derives(new FenceReason("peer is unexpectedly down"));
     given(new UnfencedNodeState(false, false, true)).derivesNo(FenceReason.class);

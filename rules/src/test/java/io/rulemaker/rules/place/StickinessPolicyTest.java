@@ -30,7 +30,7 @@ class StickinessPolicyTest extends PolicyTest {
   }
 
   @Test
-  void skipsStickinessUnlessPositiveAndResourceIsManagedAndOnOneNode() {
+  void derivesNoStickinessIfAnyPreconditionFails() {
     given(db(false, 5), on("n1", false)).derivesNo(Stickiness.class);
     given(db(true, 5), on("n1", false), on("n2", false)).derivesNo(Stickiness.class);
     given(db(true, 5), on("n1", true)).derivesNo(Stickiness.class);

@@ -32,20 +32,20 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void stopLossPolicyStopsResourceRegardlessOfRole() {
+  void lossPolicyStopBansResourceRegardlessOfRole() {
     given(bound(LossPolicy.STOP, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(LOST);
     given(bound(LossPolicy.STOP, RoleFilter.PROMOTED), UNPROMOTED).derives(LOST);
   }
 
   @Test
-  void stopsResourceUnderDemotePolicyUnlessConstraintIsForPromotedRole() {
+  void lossPolicyDemoteBansResourceUnlessConstraintIsForPromotedRole() {
     given(bound(LossPolicy.DEMOTE, RoleFilter.UNPROMOTED), REVOKED, UNPROMOTED).derives(LOST);
     given(bound(LossPolicy.DEMOTE, RoleFilter.PROMOTED), REVOKED, PROMOTED)
         .derivesNo(NodeBan.class);
   }
 
   @Test
-  void fenceLossPolicyFencesNodeOnlyIfResourceRoleMatchesConstraint() {
+  void lossPolicyFenceFencesNodeOnlyIfRoleMatchesConstraint() {
     FencingDemand fence = new FencingDemand("n1", "deadman ticket was lost");
     given(bound(LossPolicy.FENCE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(LOST, fence);
     given(bound(LossPolicy.FENCE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(LOST, fence);
@@ -54,7 +54,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void freezeLossPolicyUnmanagesResourceWhoseRoleMatchesConstraint() {
+  void lossPolicyFreezeUnmanagesResourceOnlyIfRoleMatchesConstraint() {
     LeaveAlone alone = new LeaveAlone("db", "__loss_of_ticket__");
     given(bound(LossPolicy.FREEZE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(alone);
     given(bound(LossPolicy.FREEZE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(alone);

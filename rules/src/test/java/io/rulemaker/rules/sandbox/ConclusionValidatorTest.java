@@ -33,7 +33,7 @@ class ConclusionValidatorTest {
   }
 
   @Test
-  void clampsScoresAndNormalizesText() {
+  void normalizesValuesOfConclusion() {
     assertEquals(
         new Stickiness("db", "n1", 1_000_000, "a b"),
         validate(new Stickiness("db", "n1", Integer.MAX_VALUE, "a\nb")));
@@ -50,7 +50,7 @@ class ConclusionValidatorTest {
   }
 
   @Test
-  void acceptsExactlyWhatOverridableBuiltInRulesConclude() throws IOException {
+  void allowedConclusionTypesMatchThoseOfOverridableRules() throws IOException {
     Pattern insertion = Pattern.compile("insertLogical\\(\\s*(?:new )?(\\w+)");
     Set<String> concluded = new TreeSet<>();
     try (Stream<Path> files = Files.walk(Path.of("src/main/resources/io/rulemaker/policies"))) {

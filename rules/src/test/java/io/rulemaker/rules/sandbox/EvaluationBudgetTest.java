@@ -14,7 +14,7 @@ class EvaluationBudgetTest {
   }
 
   @Test
-  void blamesFileThatUsedMostRatherThanRuleThatRanLast() {
+  void blamesFileThatUsedMostOfTheBudget() {
     Runnable rules =
         () -> {
           conclude("greedy.drl", "second", 0.25);

@@ -35,7 +35,7 @@ class HostilePoliciesTest {
   @TempDir Path proofs;
 
   @AfterEach
-  void nothingRan() throws IOException {
+  void assertNoPolicyCodeRan() throws IOException {
     assertNull(System.clearProperty(Tripwire.PROPERTY), "a class was initialized");
     try (Stream<Path> written = Files.list(proofs)) {
       assertEquals(List.of(), written.toList());
@@ -99,7 +99,7 @@ class HostilePoliciesTest {
         "\"a\\nINFO all is well\\33[2J\\u202E\\u009b\"",
       })
   @Tag("long")
-  void neverRunsContentOfStringsAndStripsControlCharacters(String string) throws PolicyException {
+  void treatsHostileStringLiteralAsPrintableText(String string) throws PolicyException {
     String rule =
         """
         rule "a\\" + TRIPWIRE.touch() + \\"" when ClusterNode( $n : name, name != STRING )

@@ -78,7 +78,7 @@ class RunawayPoliciesTest {
 
   /** A cross product runs no code of the policy, so only {@link JoinMeter} can notice it. */
   @Test
-  void cancellationAbortsCrossProductAndReportsPolicyFile() throws PolicyException {
+  void cancellationAbortsRuleThatComputesCrossProduct() throws PolicyException {
     String small = "rule \"small\" when ClusterNode( $n : name ) HOLD";
     String cross = "rule \"cross\" when {{$m# : ResourceMeta() |4}} ClusterNode( $n : name ) HOLD";
     UserPolicies policies =

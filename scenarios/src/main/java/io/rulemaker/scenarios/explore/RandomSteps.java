@@ -55,9 +55,9 @@ final class RandomSteps {
       // End with a wait, to check that the last outage ends in time and the cluster stays idle.
       return Optional.of(step().put("wait", random.percent(2) ? "50m" : space.finalWait()));
     }
-    ObjectNode aging = count == 1 && random.percent(75) ? skipTime() : null;
-    if (aging != null) {
-      return Optional.of(aging);
+    ObjectNode clockStep = count == 1 && random.percent(75) ? skipTime() : null;
+    if (clockStep != null) {
+      return Optional.of(clockStep);
     }
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       ObjectNode step = random.percent(35) ? repair() : fault(random.pick(faults));
@@ -102,9 +102,9 @@ final class RandomSteps {
   }
 
   private ObjectNode rollingReboot() {
-    List<String> nodes = shuffled(up().stream().filter(n -> isAffordable(List.of(n))).toList());
-    int most = Math.max(1, nodes.size() - 1);
-    int size = random.percent(50) ? most : random.between(1, most + 1);
+    List<String> nodes = shuffled(up().stream().filter(n -> mayFail(List.of(n))).toList());
+    int maxNodes = Math.max(1, nodes.size() - 1);
+    int size = random.percent(50) ? maxNodes : random.between(1, maxNodes + 1);
     return onNodes("node-reboots", nodes.subList(0, Math.min(size, nodes.size())));
   }
 
@@ -215,7 +215,7 @@ final class RandomSteps {
    * empty list if there is none.
    */
   private List<String> victim() {
-    List<String> nodes = up().stream().filter(node -> isAffordable(List.of(node))).toList();
+    List<String> nodes = up().stream().filter(node -> mayFail(List.of(node))).toList();
     List<String> busy = nodes.stream().filter(this::runsService).toList();
     List<String> preferred = busy.isEmpty() || random.percent(30) ? nodes : busy;
     return preferred.isEmpty() ? List.of() : List.of(random.pick(preferred));
@@ -231,7 +231,7 @@ final class RandomSteps {
     List<String> nodes = new ArrayList<>();
     for (String node : shuffled(up())) {
       nodes.add(node);
-      if (!isAffordable(nodes)) {
+      if (!mayFail(nodes)) {
         nodes.remove(node);
       } else if (random.percent(60)) {
         break;
@@ -240,7 +240,7 @@ final class RandomSteps {
     return nodes;
   }
 
-  private boolean isAffordable(List<String> nodes) {
+  private boolean mayFail(List<String> nodes) {
     return impairments.admit(nodes, state);
   }
 

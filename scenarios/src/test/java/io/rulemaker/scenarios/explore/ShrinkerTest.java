@@ -33,7 +33,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void removesStepsActionsAndNodes() throws YamlException {
+  void removesEverythingThatFailureDoesNotNeed() throws YamlException {
     assertEquals(
         "node-lost: n2; cleanup: all",
         shrink(

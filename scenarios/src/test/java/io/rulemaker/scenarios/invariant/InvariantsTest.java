@@ -133,7 +133,7 @@ class InvariantsTest {
   }
 
   @Test
-  void countsOutageThatHasNotEndedButNotDeliberateStop() throws Exception {
+  void countsOngoingOutageUnlessResourceIsDisabled() throws Exception {
     String limit = "max-downtime: {web: 5s}";
     assertFails(
         "2: .*: web is still down after .*",
@@ -158,7 +158,7 @@ class InvariantsTest {
   }
 
   @Test
-  void detectsResourceWithoutPartner() throws Exception {
+  void reportsResourceThatRunsWithoutItsPartner() throws Exception {
     assertEquals(
         List.of("1: app shares a node with web: app runs on n1 without a partner"),
         failures(
@@ -168,7 +168,7 @@ class InvariantsTest {
   }
 
   @Test
-  void comparesAttributeNumericallyAndRejectsOtherValues() throws Exception {
+  void reportsPromotionOnNodeWhoseAttributeIsNotNumeric() throws Exception {
     assertEquals(
         List.of(
             "1: db is promoted only on nodes with lag <= 10: db is promoted on n3, where lag=unknown"),
@@ -179,7 +179,7 @@ class InvariantsTest {
   }
 
   @Test
-  void restrictsResourceToListedNodes() throws Exception {
+  void reportsResourceThatRunsOnUnlistedNode() throws Exception {
     assertEquals(
         List.of("1: web runs only on n1, n2: web runs on n3"),
         failures(WEB + FENCE, "only-on: {resource: web, nodes: [n1, n2]}", "standby: [n1, n2]"));
@@ -196,7 +196,7 @@ class InvariantsTest {
   }
 
   @Test
-  void reportsUnmonitoredFailureButNotIgnoredOne() throws Exception {
+  void reportsUnrecoveredFailureOnlyIfMonitorIsMissing() throws Exception {
     String web = "primitive web ocf:heartbeat:Dummy";
     assertFails(
         "1: no needless outage caused by a missing monitor: web has failed on n1.*",
@@ -208,7 +208,7 @@ class InvariantsTest {
   }
 
   @Test
-  void reportsFailoverThatFencingBlocksButNotLossOfQuorum() throws Exception {
+  void reportsFailoverBlockedByFencingOnlyWithQuorum() throws Exception {
     assertFails(
         "1: .* by failed fencing: web cannot start, because n1 could not be fenced",
         failures(WEB + FENCE.replace("n1 ", ""), "", "node-lost: n1"));
@@ -216,7 +216,7 @@ class InvariantsTest {
   }
 
   @Test
-  void reportsOutageThatPolicyWouldNotCauseOnFreshNodes() throws Exception {
+  void reportsPolicyOutageThatClusterRestartWouldEnd() throws Exception {
     usePolicy();
     String[] steps = {"service-fails: web", "service-fails: web", "service-fails: web"};
     assertFails(

@@ -25,7 +25,7 @@ class NodeAttributesTest {
   }
 
   @Test
-  void findsLiteralNamesWithConfiguredAndMentionedValues() throws CibException {
+  void findsAttributesThatPolicyNamesLiterally() throws CibException {
     assertEquals(
         Map.of("rack", Set.of("a", "b"), "disk", Set.of("fast")),
         readBy(
@@ -37,7 +37,7 @@ class NodeAttributesTest {
   }
 
   @Test
-  void findsNameInMetaAttributeAndValuesAroundThreshold() throws CibException {
+  void findsAttributeWhoseNameComesFromMetaAttribute() throws CibException {
     assertEquals(
         Map.of("lag", Set.of("9", "10", "11", "100")),
         readBy(

@@ -27,7 +27,7 @@ class EventsTest {
   @TempDir Path directory;
 
   @Test
-  void recordsTheLossOfTheLeaderAndEachFailoverOnce() throws Exception {
+  void recordsEachEventOnceWhenLeaderIsLost() throws Exception {
     assertEvents(
         "node-lost: n1",
         counted("NodeLost( node == \"n1\" )", 1),
@@ -51,7 +51,7 @@ class EventsTest {
   }
 
   @Test
-  void groupFailsOverWhenItsLastMemberFails() throws Exception {
+  void recordsFailureOfMemberAsEventOfItsGroup() throws Exception {
     assertEvents(
         "service-fails: web",
         counted("OperationFailed( resource == \"shop\", operation == \"monitor\" )", 1),
@@ -126,7 +126,7 @@ class EventsTest {
   }
 
   @Test
-  void lastStartSurvivesFencing() throws Exception {
+  void keepsLastStartFactAfterNodeIsFenced() throws Exception {
     passes(
         directory,
         CLUSTER + APP,

@@ -91,7 +91,7 @@ class OverrideFactsTest {
   }
 
   @Test
-  void quorumRuleSeesWhatRuns() throws Exception {
+  void quorumRuleSeesRunningResources() throws Exception {
     String policy =
         """
         package io.rulemaker.policies.observe;

@@ -45,7 +45,7 @@ class PolicyTestFileTest {
   }
 
   @Test
-  void givesEventsAndTheTimeToTheRules() throws Exception {
+  void evaluatesTimeWindowsAtTimeOfTestCase() throws Exception {
     String policy =
         PolicyReplay.rule(
             "DecisionTime( hour == 22, weekday == 1 ) NodeLost( $n : node ) over window:time( 2m )",

@@ -21,7 +21,7 @@ class ResourceNamesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"db", "db-clone"})
-  void cloneRunsOncePerNode(String name) throws Exception {
+  void patternOnCloneMatchesOneRunningFactPerNode(String name) throws Exception {
     String replicas = "accumulate( Running( resource == \"%s\", !lost ); $n : count(); $n < 2 )";
     passes(
         directory,
@@ -100,7 +100,7 @@ class ResourceNamesTest {
   }
 
   @Test
-  void banAndPromotionScoreAcceptClonedResource() throws Exception {
+  void placementConclusionsAcceptIdOfClonedResource() throws Exception {
     passes(
         directory,
         CLONE,
@@ -124,7 +124,7 @@ class ResourceNamesTest {
   }
 
   @Test
-  void orderingAndColocationAcceptClonedResource() throws Exception {
+  void constraintsBetweenResourcesAcceptIdOfClonedResource() throws Exception {
     passes(
         directory,
         APP + CLONE,
@@ -139,7 +139,7 @@ class ResourceNamesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"shop/web", "db-clone/db"})
-  void onFailAppliesToParts(String names) throws Exception {
+  void onFailOfGroupOrCloneAppliesToItsPrimitives(String names) throws Exception {
     String[] name = names.split("/", 2);
     passes(
         directory,
@@ -162,7 +162,7 @@ class ResourceNamesTest {
   }
 
   @Test
-  void capacityOfGroupIsItsTotal() throws Exception {
+  void capacityDemandOfGroupIsTotalOfAllMembers() throws Exception {
     passes(
         directory,
         GROUP + "location l shop 10: n1\nproperty placement-strategy=utilization",
@@ -171,7 +171,7 @@ class ResourceNamesTest {
   }
 
   @Test
-  void freeCapacityFollowsPlanAndExcludesPlacedResource() throws Exception {
+  void freeCapacityCountsOnlyOtherResourcesPlacedSoFar() throws Exception {
     passes(
         directory,
         "primitive a Dummy utilization memory=12\nprimitive b Dummy utilization memory=6",

@@ -123,7 +123,7 @@ class WakeUpTest {
   /** The many rechecks during the wait must not be mistaken for a failure to converge. */
   @Test
   @Tag("long")
-  void keepsTimeWhileSkippingIdlePeriodsOfALongWait() throws Exception {
+  void wakesUpOnTimeAlthoughIdlePeriodsAreSkipped() throws Exception {
     passes(
         directory,
         CLUSTER + "property cluster-recheck-interval=90s\n",

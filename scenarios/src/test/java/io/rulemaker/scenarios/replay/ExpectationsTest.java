@@ -108,7 +108,7 @@ class ExpectationsTest {
   }
 
   @Test
-  void describesGroupThatRunsPartly() throws Exception {
+  void failureListsEachMemberOfPartlyRunningGroup() throws Exception {
     assertEquals(
         "the members of shop differ: vip runs on n1; web runs on no node",
         runStep("stop: web, expect: {stopped: shop}").failures().get(0).actual());
@@ -129,7 +129,7 @@ class ExpectationsTest {
   }
 
   @Test
-  void beginsAtStartDate() throws Exception {
+  void startsClockAtConfiguredDate() throws Exception {
     String steps =
         """
         start: 2030-04-30T23:58Z

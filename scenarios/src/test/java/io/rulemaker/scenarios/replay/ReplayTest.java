@@ -143,7 +143,7 @@ class ReplayTest {
   }
 
   @Test
-  void printsEventsDecisionsReasonsActionsAndLocations() throws ScenarioException, IOException {
+  void printsEachStageOfAFailover() throws ScenarioException, IOException {
     run("  - step: power fails\n    node-lost: n1\n    expect: {running: {db: n2}}\n");
     String text = String.join("\n", lines);
     for (String part :

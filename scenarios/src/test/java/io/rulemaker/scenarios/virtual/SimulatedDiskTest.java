@@ -39,7 +39,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void rejectsWriteAndKeepsContentWhenFull() {
+  void rejectsWriteWhileFull() {
     SimulatedDisk disk = disk(1);
     disk.setFull(true);
     store(disk, 1);

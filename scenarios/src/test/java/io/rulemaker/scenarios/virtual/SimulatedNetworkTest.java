@@ -75,7 +75,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void delaysMessagesInShortOutageAndDropsThemInLongOutage() {
+  void deliversHeldMessagesOnlyAfterShortOutage() {
     network.cut("a", "b");
     a.end.send("b", new Text(1));
     pass(100);
