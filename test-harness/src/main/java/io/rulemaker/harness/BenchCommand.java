@@ -27,12 +27,12 @@ import picocli.CommandLine.Parameters;
     name = "bench",
     mixinStandardHelpOptions = true,
     description = {
-      "Benchmark the scheduler on large generated clusters, and print median times. Measures cold"
-          + " starts (also of crm_simulate, if installed) and two decisions in a warm JVM: one from"
-          + " scratch and one after a monitor failure. The largest clusters need a larger heap:"
-          + " RULEMAKER_JAVA_OPTS=-Xmx8g."
+      "Benchmark the scheduler on large generated clusters, and print median times. Measures a"
+          + " decision in a new process, for Rulemaker and, if installed, crm_simulate. In a warm"
+          + " JVM, measures a full decision and an incremental one after a monitor failure. The"
+          + " largest clusters need a larger heap: RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
-    exitCodeList = {"0:done", "64:invalid option or argument"})
+    exitCodeList = {"0:success", "64:invalid option or argument"})
 final class BenchCommand extends HarnessCommand implements Callable<Integer> {
 
   @Option(
@@ -45,19 +45,19 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
       names = "--limit",
       defaultValue = "300",
       paramLabel = "SECONDS",
-      description = "Kill a process after this many seconds (default: 300).")
+      description = "Kill a measured process after this many seconds (default: 300).")
   private int limitSeconds;
 
   @Option(
       names = "--only",
       paramLabel = "processes|warm",
-      description = "Measure only cold processes, or only the warm JVM.")
+      description = "Measure only new processes, or only the warm JVM (default: both).")
   private String only;
 
   @Option(
       names = "--policy",
       paramLabel = "FILE|DIR",
-      description = "Measure warm decisions with these policies instead of ten typical rules.")
+      description = "Use these custom policies in the warm JVM (default: ten sample rules).")
   private List<Path> policies = new ArrayList<>();
 
   @Parameters(
@@ -99,7 +99,7 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
         "Measure the latency and throughput of events sent to a follower in a three-member"
             + " cluster, over direct connections and over a Kafka broker."
       },
-      exitCodeList = {"0:done", "69:the cluster or the broker cannot be started"})
+      exitCodeList = {"0:success", "69:the cluster or the broker cannot be started"})
   void bus(
       @Option(
               names = "--events",

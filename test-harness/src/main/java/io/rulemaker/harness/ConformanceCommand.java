@@ -27,8 +27,9 @@ import picocli.CommandLine.Parameters;
     name = "conformance",
     mixinStandardHelpOptions = true,
     description = {
-      "Compare decisions on a CIB corpus with the expected results.",
-      "Exits with 0 if all cases match at all levels, otherwise with 1."
+      "Run the scheduler on a corpus of recorded clusters, and compare its output with the"
+          + " expected output.",
+      "Exits with 0 if the summary, graph and scores of every case match, otherwise with 1."
     })
 final class ConformanceCommand extends HarnessCommand implements Callable<Integer> {
 
@@ -58,7 +59,7 @@ final class ConformanceCommand extends HarnessCommand implements Callable<Intege
       names = "--out",
       paramLabel = "OUTDIR",
       description =
-          "Write NAME.summary, NAME.exp, NAME.scores, NAME.error and levels.tsv to this"
+          "Write the actual output of each case, and a table of results (levels.tsv), to this"
               + " directory.")
   private Path output;
 
@@ -68,7 +69,8 @@ final class ConformanceCommand extends HarnessCommand implements Callable<Intege
       description = "Run only the cases listed in this file, one per line.")
   private Path names;
 
-  @Option(names = "--tiers", paramLabel = "1-5", description = "Run only the cases in these tiers.")
+  @Option(names = "--tiers", paramLabel = "1-5", description =
+      "Run only the cases whose tier in the corpus's cases.tsv is this number or in this range.")
   private String tiers;
 
   @Option(

@@ -23,11 +23,10 @@ import picocli.CommandLine.Parameters;
     name = "applications",
     mixinStandardHelpOptions = true,
     description = {
-      "Test the lifecycle of real applications in a dedicated lab. Each application"
-          + " goes through creation, online reconfiguration, a kill, node standby and"
-          + " return, a move, a service restart, a host power failure, and deletion. After"
-          + " each step, the actual state of the hosts is compared with the cluster status."
-          + " Prints a table at the end."
+      "Test real applications in a temporary lab. Each application is created, reconfigured,"
+          + " killed, moved and deleted. In between, its node is put in standby, has its cluster"
+          + " service restarted, and loses power. After each step, the actual state of the hosts"
+          + " is compared with the cluster status. Prints a table at the end."
     },
     exitCodeList = {
       "0:all checks passed for every application",
@@ -47,7 +46,7 @@ final class LabApplicationsCommand extends HarnessCommand implements Callable<In
       names = "--catalogue",
       paramLabel = "DIR",
       defaultValue = "scenarios/applications",
-      description = "Directory of application descriptions (default: ${DEFAULT-VALUE}).")
+      description = "Directory with one subdirectory per application (default: ${DEFAULT-VALUE}).")
   private Path directory;
 
   @Option(

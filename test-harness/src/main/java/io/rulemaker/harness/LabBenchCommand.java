@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:no safety violation was found",
-      "1:a safety violation was found, or the cluster misbehaved",
+      "1:a safety violation, an unexpected failover or a timeout occurred",
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
@@ -76,7 +76,7 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
         "outage: measure downtime when the active node loses power, without fencing (a"
             + " client polls every 10 ms).",
         "fenced-outage: like outage, but with fencing.",
-        "move: measure downtime during a planned move of the address.",
+        "move: measure downtime during a planned move of the virtual IP address.",
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts."
@@ -86,7 +86,7 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   @Option(
       names = "--runs",
       defaultValue = "10",
-      description = "Number of repetitions (default: 10).")
+      description = "Number of times to repeat each outage, move or fault (default: 10).")
   private int runs;
 
   @Option(
@@ -108,7 +108,7 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       paramLabel = "STACK",
       defaultValue = "rulemaker",
       description = {
-        "Cluster stack to benchmark: rulemaker, rulemaker-kafka (with a broker in the"
+        "Cluster stack to benchmark: rulemaker (default), rulemaker-kafka (with a broker in the"
             + " lab), rulemaker-watchdog (no fence device), rulemaker-witness (two hosts and a"
             + " witness, no fence device), or pacemaker (the distribution's packages)."
       })
@@ -118,20 +118,22 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       names = "--brokers",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Number of brokers for rulemaker-kafka (default: 1).")
+      description = "Number of Kafka brokers for --stack rulemaker-kafka (default: 1).")
   private int brokers;
 
   @Option(
       names = {"--fault", "--disaster"},
       split = ",",
       paramLabel = "NAME",
-      description = "Inject only these faults, such as kill-leader,partition.")
+      description =
+          "In the safety benchmark, inject only these faults, such as kill-leader,partition.")
   private List<SafetyFault> faults = List.of(SafetyFault.values());
 
   @Option(
       names = "--seed",
       defaultValue = "0",
-      description = "Seed for random timing; 0 derives the seed from the clock.")
+      description =
+          "Seed for the random timing of faults (default: 0, which derives a seed from the clock).")
   private long seed;
 
   @Option(

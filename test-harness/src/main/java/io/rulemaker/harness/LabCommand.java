@@ -32,7 +32,7 @@ import picocli.CommandLine.ScopeType;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:done",
+      "0:success",
       "1:the operation failed; 'exec' returns the exit code of the command",
       "64:invalid option or argument",
       "69:this machine cannot run a lab: not root, or programs are missing",
@@ -56,8 +56,9 @@ final class LabCommand extends LabFaultCommands {
               arity = "1..*",
               paramLabel = "COUNT|NAME[=ADDRESS]",
               description =
-                  "Number of hosts (named node1, node2 ... with addresses 10.77.0.1 ...), or a"
-                      + " list of host names. All addresses must be in one /24 network.")
+                  "Number of hosts, or their names with optional addresses. By default, the hosts"
+                      + " are node1 at 10.77.0.1, node2 at 10.77.0.2, and so on. All addresses"
+                      + " must be in one /24 network.")
           List<String> hosts,
       @Option(
               names = "--disk",

@@ -38,14 +38,14 @@ final class LabFailoverCommand extends HarnessCommand implements Callable<Intege
   @Parameters(
       arity = "0..*",
       paramLabel = "SETUP",
-      description = "Test only these setups: ${COMPLETION-CANDIDATES}.")
+      description = "Test only these storage setups (default: all): ${COMPLETION-CANDIDATES}.")
   private List<FailoverSetup> setups = List.of(FailoverSetup.values());
 
   @Option(
       names = "--fault",
       split = ",",
       paramLabel = "FAULT",
-      description = "Inject only these faults: ${COMPLETION-CANDIDATES}.")
+      description = "Inject only these faults (default: all): ${COMPLETION-CANDIDATES}.")
   private List<Fault> faults = List.of(Fault.values());
 
   @Option(
@@ -63,7 +63,7 @@ final class LabFailoverCommand extends HarnessCommand implements Callable<Intege
       names = "--packages",
       paramLabel = "DIR",
       description =
-          "Install the .deb files in this directory (default: "
+          "Install Rulemaker on the guests from the .deb files in this directory (default: "
               + GuestImage.DEFAULT_PACKAGES
               + ").")
   private Path packages;

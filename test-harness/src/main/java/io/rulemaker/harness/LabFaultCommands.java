@@ -31,21 +31,21 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "power-off",
       description = "Power off a host: kill all its processes and take its link down.")
   public void powerOff(
-      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host)
       throws CommandFailure {
     open(host).powerOff(host);
   }
 
   @Command(name = "power-on", description = "Boot a host from its existing disk.")
   public void powerOn(
-      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host)
       throws CommandFailure {
     open(host).powerOn(host);
   }
 
   @Command(name = "unplug", description = "Disconnect all network links of a host, or one of them.")
   public void unplug(
-      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host,
       @Option(
               names = "--link",
               paramLabel = "NUMBER",
@@ -69,7 +69,8 @@ abstract class LabFaultCommands extends HarnessCommand {
         "If no other hosts are given, the host is isolated from all hosts."
       })
   public void cut(
-      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description =
+          "Name of the lab host, such as node1.") String host,
       @Parameters(
               index = "1..*",
               arity = "0..*",
@@ -93,8 +94,10 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "slow",
       description = "Delay a host's outgoing traffic (requires netem in the kernel).")
   public void slow(
-      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
-      @Parameters(index = "1", paramLabel = "MS", description = "Delay in ms.") int delay)
+      @Parameters(index = "0", paramLabel = "HOST", description =
+          "Name of the lab host, such as node1.") String host,
+      @Parameters(index = "1", paramLabel = "MS", description =
+          "Delay to add to each packet, in milliseconds.") int delay)
       throws CommandFailure {
     open(host).network().slowDown(host, delay);
   }
@@ -109,7 +112,8 @@ abstract class LabFaultCommands extends HarnessCommand {
   @Command(
       name = "kill",
       description = "Kill a host's cluster service (signal 9); its resources keep running.")
-  public void kill(@Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
+  public void kill(@Parameters(paramLabel = "HOST", description =
+      "Name of the lab host, such as node1.") String host)
       throws CommandFailure {
     open(host).faults().killService(host);
   }
@@ -118,7 +122,8 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "service",
       description = "Start or gracefully stop the cluster service of a host.")
   public void service(
-      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description =
+          "Name of the lab host, such as node1.") String host,
       @Parameters(
               index = "1",
               paramLabel = "start|stop",
@@ -134,7 +139,7 @@ abstract class LabFaultCommands extends HarnessCommand {
 
   @Command(name = "freeze", description = "Suspend all processes of a host (SIGSTOP).")
   public void freeze(
-      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host,
       @Option(names = "--service", description = "Suspend only the cluster service.")
           boolean service)
       throws CommandFailure {
@@ -147,14 +152,16 @@ abstract class LabFaultCommands extends HarnessCommand {
   }
 
   @Command(name = "thaw", description = "Resume all processes of a frozen host.")
-  public void thaw(@Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
+  public void thaw(@Parameters(paramLabel = "HOST", description =
+      "Name of the lab host, such as node1.") String host)
       throws CommandFailure {
     open(host).faults().thaw(host);
   }
 
   @Command(name = "disk", description = "Fill the disk of a host, or free the space again.")
   public void disk(
-      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description =
+          "Name of the lab host, such as node1.") String host,
       @Parameters(
               index = "1",
               paramLabel = "fill|empty",
@@ -180,7 +187,8 @@ abstract class LabFaultCommands extends HarnessCommand {
         "  rulemaker lab agent node1 ocf:heartbeat:apache stop fail"
       })
   public void agent(
-      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description =
+          "Name of the lab host, such as node1.") String host,
       @Parameters(
               index = "1",
               paramLabel = "AGENT",
@@ -194,7 +202,8 @@ abstract class LabFaultCommands extends HarnessCommand {
       @Parameters(
               index = "3",
               paramLabel = "fail|hang|RC|ok",
-              description = "Behavior of the action; RC is an exit code to return.")
+              description =
+                  "Make the action fail, hang, exit with code RC, or work normally again (ok).")
           String behavior)
       throws CommandFailure {
     Lab lab = open(host);

@@ -46,34 +46,37 @@ final class TryCommand extends HarnessCommand {
   @Command(
       name = "peer",
       description = {
-        "Compare decisions on random clusters with those of crm_simulate. Each"
-            + " unexplained difference is minimized and written to a directory."
+        "Compare decisions on random clusters with those of crm_simulate. For each difference"
+            + " that is not a known one, saves a minimal cluster that reproduces it."
       },
       exitCodeList = {
-        "0:no unexplained difference",
-        "1:unexplained differences",
+        "0:the decisions match, apart from known differences",
+        "1:a new difference was found",
         "65:an input file is not a CIB",
         "74:a file cannot be written",
         "105:crm_simulate is not installed"
       })
   int peer(
-      @Option(names = "--first", defaultValue = "1", description = "First random seed.") long first,
-      @Option(names = "--count", defaultValue = "100", description = "Number of seeds to run.")
+      @Option(names = "--first", defaultValue = "1", description =
+          "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).") long first,
+      @Option(names = "--count", defaultValue = "100", description =
+          "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
           long count,
       @Option(
               names = "--out",
               required = true,
-              description = "Directory to which differences are written.")
+              description = "Directory in which to save the clusters whose decisions differ.")
           Path directory,
       @Option(
               names = "--no-minimize",
-              description = "Report differences without minimizing the cluster.")
+              description =
+                  "Report differences without reducing each cluster to a minimal example.")
           boolean noMinimize,
       @Option(
               names = "--changed",
               paramLabel = "NUMBER",
               description =
-                  "Compare this many random mutations of each file instead of the file itself.")
+                  "Generate this many random variants of each FILE, and compare those instead.")
           Integer mutations,
       @Parameters(
               arity = "0..*",
@@ -111,8 +114,10 @@ final class TryCommand extends HarnessCommand {
         "74:a file cannot be written"
       })
   int damage(
-      @Option(names = "--first", defaultValue = "1", description = "First random seed.") long first,
-      @Option(names = "--count", defaultValue = "1000", description = "Number of seeds to run.")
+      @Option(names = "--first", defaultValue = "1", description =
+          "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).") long first,
+      @Option(names = "--count", defaultValue = "1000", description =
+          "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
           long count,
       @Option(
               names = "--out",
@@ -153,13 +158,13 @@ final class TryCommand extends HarnessCommand {
       @Mixin Seeds seeds,
       @Option(
               names = "--witness",
-              description = "Simulate only clusters of two members and a witness.")
+              description = "Simulate only clusters with two members and a witness.")
           boolean witness,
       @Option(
               names = "--liveness",
               description =
-                  "Keep a quorum healthy, make all other faults permanent, and require service to"
-                      + " recover within a time limit.")
+                  "Keep a quorum of members healthy, give the others permanent faults, and check"
+                      + " that the resources recover within a time limit.")
           boolean liveness)
       throws CommandFailure {
     if (liveness && witness) {
@@ -176,9 +181,9 @@ final class TryCommand extends HarnessCommand {
   @Command(
       name = "inputs",
       description = {
-        "Fuzz whole clusters with unusual input. Sends commands, messages,"
-            + " configurations, attributes and agent results; none may crash a service, stop"
-            + " the cluster or partition it."
+        "Fuzz simulated clusters with malformed commands, messages, configurations, attributes"
+            + " and agent results. No input may crash a service, stall the cluster or cause split"
+            + " brain."
       },
       exitCodeList = {"0:all seeds passed", "1:a service failed, or a cluster did not converge"})
   int inputs(
@@ -186,7 +191,7 @@ final class TryCommand extends HarnessCommand {
       @Option(
               names = "--length",
               defaultValue = "200",
-              description = "Number of inputs per cluster (default: 200).")
+              description = "Number of fuzzed inputs to send to each cluster (default: 200).")
           int length) {
     return simulate(seeds, (seed, trace) -> InputFuzzer.run(seed, length, trace));
   }
@@ -194,10 +199,9 @@ final class TryCommand extends HarnessCommand {
   @Command(
       name = "orders",
       description = {
-        "Explore message orderings in clusters of two and three members. Each run"
-            + " injects one fault (a power failure, a cut link or a restart) and is repeated"
-            + " for every ordering in which up to --late messages arrive late, with the"
-            + " invariant checks of 'try faults'."
+        "Explore message orderings in clusters of two and three members. Injects one power"
+            + " failure, partition or restart, then tries every way of delaying up to --late"
+            + " messages. Checks the same invariants as 'try faults'."
       },
       exitCodeList = {
         "0:all orderings passed",
@@ -208,12 +212,12 @@ final class TryCommand extends HarnessCommand {
               names = "--members",
               split = ",",
               defaultValue = "2,3",
-              description = "Cluster sizes to test (default: 2,3).")
+              description = "Numbers of members to test, comma-separated (default: 2,3).")
           List<Integer> sizes,
       @Option(
               names = "--late",
               defaultValue = "1",
-              description = "Maximum number of late messages (default: 1).")
+              description = "Maximum number of delayed messages in each run (default: 1).")
           int late) {
     long failed = 0;
     for (int size : sizes) {
@@ -242,16 +246,17 @@ final class TryCommand extends HarnessCommand {
         names = "--seed",
         paramLabel = "<seed>",
         defaultValue = "1",
-        description = "First random seed.")
+        description = "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).")
     long first;
 
-    @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
+    @Option(names = "--count", defaultValue = "1", description =
+        "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
     long count;
 
-    @Option(names = "--trace", description = "Print a trace of all events.")
+    @Option(names = "--trace", description = "Print every event of each simulation run.")
     boolean trace;
 
-    @Option(names = "--all", description = "Also report seeds that pass.")
+    @Option(names = "--all", description = "Also print a line for each seed that passes.")
     boolean all;
   }
 
@@ -301,7 +306,7 @@ final class TryCommand extends HarnessCommand {
       @Option(
               names = "--lost",
               defaultValue = "100",
-              description = "Number of executors that fail.")
+              description = "Number of executors that fail at once (default: 100).")
           int lost,
       @Option(
               names = "--places",

@@ -44,7 +44,7 @@ final class ClusterInput {
 
   @Option(
       names = {"-L", "--live"},
-      description = "Read the live cluster state from the local node service.")
+      description = "Read the configuration and status from the running cluster.")
   private boolean live;
 
   @Option(

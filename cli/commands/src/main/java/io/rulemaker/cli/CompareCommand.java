@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:all decisions match",
       "1:some decisions differ",
-      "65:an input cannot be read",
-      "105:no input was found, or crm_simulate is not installed"
+      "65:a scheduler input cannot be read",
+      "105:no scheduler input was found, or crm_simulate is not installed"
     })
 final class CompareCommand implements Callable<Integer> {
   private static final long POLL_INTERVAL_MS = 1_000;
@@ -55,14 +55,16 @@ final class CompareCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|DIRECTORY",
-      description = "Scheduler input files or directories (default: /var/lib/pacemaker/pengine).")
+      description =
+          "Pacemaker's saved scheduler inputs, as files or directories (default:"
+              + " /var/lib/pacemaker/pengine).")
   private List<Path> inputs = List.of(Path.of("/var/lib/pacemaker/pengine"));
 
   @Option(
       names = "--follow",
       description =
-          "Keep comparing each new decision until interrupted. With --json, print one document per"
-              + " decision.")
+          "Watch for new scheduler inputs and compare each one until interrupted. With --json,"
+              + " print one document per decision.")
   private boolean follow;
 
   @Override

@@ -44,7 +44,7 @@ final class ExplainCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "RESOURCE|ACTION",
-      description = "Resource or action to explain.")
+      description = "Resource ID, or the key of a scheduled action such as web_stop_0.")
   private String subject;
 
   @Parameters(

@@ -33,9 +33,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Search for fault sequences that violate an invariant. Injects random faults into a"
           + " simulation of the cluster and its policies. The real cluster is not affected.",
-      "Split brain, oscillation and needless outages are checked by default. The first"
-          + " violation of each invariant is reduced to its essential steps and saved as a"
-          + " scenario for 'rulemaker replay'."
+      "By default, checks for split brain, resources that keep moving, and avoidable outages. The"
+          + " first violation of each invariant is reduced to the steps needed to reproduce it,"
+          + " and saved as a scenario for 'rulemaker replay'."
     },
     exitCodeList = {
       "0:no run violates an invariant",
@@ -62,19 +62,23 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--invariants",
       paramLabel = "FILE|YAML",
-      description = "Check additional invariants, such as 'max-downtime: {db: 30s}'.")
+      description =
+          "Also check these invariants, given as a YAML file or as inline YAML such as"
+              + " 'max-downtime: {db: 30s}'.")
   private String invariants;
 
   @Option(
       names = "--runs",
       paramLabel = "N",
-      description = "Stop after this many runs (default: 100, or no limit with --time).")
+      description = "Stop after this many simulation runs (default: 100, or no limit with --time).")
   private Integer runs;
 
   @Option(
       names = "--time",
       paramLabel = "TIME",
-      description = "Stop starting new runs after this duration, such as 90s or 10m.")
+      description =
+          "Start no new simulation run after this duration, such as 90s or 10m (default: no"
+              + " limit).")
   private String time;
 
   @Option(
@@ -88,15 +92,16 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--steps",
       paramLabel = "N",
       defaultValue = "10",
-      description = "Generate this many steps in each run (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of random faults and repairs in each simulation run (default: ${DEFAULT-VALUE}).")
   private int steps;
 
   @Option(
       names = "--max-down",
       paramLabel = "N",
       description =
-          "Maximum number of nodes that may be down, isolated, in standby or faulty at"
-              + " the same time (default: a minority, and at least 1).")
+          "Maximum number of nodes that may be down, isolated, in standby or faulty at the same"
+              + " time (default: a minority of the nodes, but at least 1).")
   private Integer maxDown;
 
   @Option(
@@ -104,8 +109,8 @@ final class ExploreCommand implements Callable<Integer> {
       paramLabel = "FAULT",
       split = ",",
       description =
-          "Fault types to exclude. Valid types: power-loss, reboot, partition, standby,"
-              + " service-failure, operation-failure, attribute, wait.")
+          "Do not inject these fault types (comma-separated): power-loss, reboot, partition,"
+              + " standby, service-failure, operation-failure, attribute, wait.")
   private List<String> without = new ArrayList<>();
 
   @Option(

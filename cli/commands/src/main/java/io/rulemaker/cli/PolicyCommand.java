@@ -49,11 +49,11 @@ final class PolicyCommand {
   @Command(
       name = "check",
       description =
-          "Check policies without running them. Reports the file, line and fix for each error or"
-              + " warning.",
+          "Check policy files for errors without loading them. Reports the file, the line and a"
+              + " suggested fix for each error or warning.",
       exitCodeList = {
         "0:all policies are valid",
-        "65:the cluster cannot be read",
+        "65:the cluster configuration cannot be read",
         "78:a policy is invalid"
       })
   void check(
@@ -66,7 +66,9 @@ final class PolicyCommand {
       @Option(
               names = {"-x", "--xml-file"},
               paramLabel = "CLUSTER",
-              description = "Check node and resource names against this CIB or crmsh file.")
+              description =
+                  "Warn if a policy names a node or resource that is not in this CIB or crmsh"
+                      + " file.")
           Path cluster)
       throws CibException {
     output.rejectXml();
@@ -89,15 +91,16 @@ final class PolicyCommand {
   @Command(
       name = "rules",
       description = {
-        "List the built-in rules by file. Given full or partial file or rule names, print the"
-            + " matching files.",
+        "List the built-in rules by file. Given a NAME, print the source of the matching files"
+            + " instead.",
         "To override a rule, load a file with the same package and a rule of the same name. To"
             + " disable a rule: rule \"NAME\" enabled false when then end"
       },
       exitCodeList = {"0:success", "105:no file or rule matches the name"})
   void rules(
       @Mixin Output output,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Part of a file or rule name.")
+      @Parameters(arity = "0..*", paramLabel = "NAME", description =
+          "Full or partial name of a built-in rule or of its file.")
           List<String> names) {
     output.rejectXml();
     SortedMap<String, String> texts = BuiltInTexts.all();
@@ -139,11 +142,10 @@ final class PolicyCommand {
   @Command(
       name = "trace",
       description = {
-        "Show the conclusions that each rule reaches for a cluster, by file. For a custom"
-            + " rule that reaches no conclusion, show the first condition that is not met. To"
-            + " filter the output, specify a word such as a resource or node name."
+        "Show what each rule concludes about a cluster, such as a score or a ban. For a custom"
+            + " rule that does not fire, show the first condition that is not met."
       },
-      exitCodeList = {"0:success", "65:the cluster cannot be read", "78:a policy is invalid"})
+      exitCodeList = {"0:success", "65:the cluster configuration cannot be read", "78:a policy is invalid"})
   void trace(
       @Mixin ClusterInput input,
       @Option(
@@ -158,7 +160,7 @@ final class PolicyCommand {
               arity = "0..1",
               paramLabel = "WORD",
               description =
-                  "Show only the conclusions, facts or timed rules that mention this word.")
+                  "Show only the entries that contain this word, such as a resource or node name.")
           String word)
       throws CibException {
     if (time && facts) {
@@ -188,7 +190,8 @@ final class PolicyCommand {
       })
   int test(
       @Mixin Output output,
-      @Parameters(paramLabel = "DIRECTORY", description = "Directory of policies and tests.")
+      @Parameters(paramLabel = "DIRECTORY", description =
+          "Directory with the policies (.drl) and their tests (.yaml).")
           Path directory)
       throws YamlException {
     output.rejectXml();

@@ -71,7 +71,7 @@ final class ReplayCommand implements Callable<Integer> {
       names = "--html",
       paramLabel = "OUT",
       description =
-          "Write the verdict, a timeline and the reasons for each step to this HTML file.")
+          "Write the result, a timeline and the reasons for each decision to this HTML file.")
   private Path html;
 
   @Option(

@@ -41,15 +41,17 @@ import picocli.CommandLine.Option;
 /** Simulates the cluster's response to a recorded or hypothetical state (SO-1, SO-38). */
 @Command(
     name = "simulate",
-    description = "Show a cluster's status, planned actions and resulting state.",
+    description =
+        "Simulate the scheduler on a CIB, like crm_simulate. Shows the current status and, on"
+            + " request, the planned actions and the resulting status.",
     exitCodeList = {
       "0:success",
       "1:the transition is invalid: its actions have a dependency cycle",
       "64:invalid option or argument",
       "65:the input cannot be read",
       "74:a file cannot be written",
-      "78:the configuration has an unknown or invalid schema",
-      "102:--live: cannot connect to the local node service",
+      "78:unknown configuration schema, or invalid configuration or policy",
+      "102:with --live, no cluster member is reachable",
       "105:the directory to profile does not exist"
     })
 final class SimulateCommand implements Callable<Integer> {

@@ -23,7 +23,8 @@ final class SimulateOptions {
 
     @Option(
         names = {"-L", "--live-check", "--live"},
-        description = "Read the running cluster, or the file named by CIB_file if it is set.")
+        description =
+            "Read the CIB from the running cluster, or from the file in $CIB_file if that is set.")
     boolean live;
 
     @Option(
@@ -72,7 +73,7 @@ final class SimulateOptions {
   static final class DisplayOptions {
     @Option(
         names = {"-s", "--show-scores"},
-        description = "Show placement scores.")
+        description = "Show the placement score of each resource on each node.")
     boolean scores;
 
     @Option(
@@ -103,7 +104,9 @@ final class SimulateOptions {
 
     @Option(
         names = {"-V", "--verbose"},
-        description = "Include action IDs in the dot file. Repeat to also print stack traces.")
+        description =
+            "With --save-dotfile, include action IDs. Specify twice to also print stack traces of"
+                + " errors.")
     boolean[] verbose = {};
   }
 
@@ -113,67 +116,72 @@ final class SimulateOptions {
         names = {"-q", "--quorum"},
         paramLabel = "BOOL",
         description =
-            "Set whether the cluster has quorum; ignored unless another change is injected.")
+            "Simulate that the cluster has quorum (true) or not (false). As in crm_simulate,"
+                + " ignored unless another change is injected too.")
     String quorum;
 
     @Option(
         names = {"-w", "--watchdog"},
         paramLabel = "BOOL",
-        description = "Set whether a watchdog is present.")
+        description = "Simulate that the cluster has a watchdog (true) or not (false).")
     String watchdog;
 
     @Option(
         names = {"-u", "--node-up"},
         paramLabel = "NODE",
-        description = "Bring a node online.")
+        description = "Simulate that this node comes online.")
     List<String> nodesUp = new ArrayList<>();
 
     @Option(
         names = {"-d", "--node-down"},
         paramLabel = "NODE",
-        description = "Take a node offline.")
+        description = "Simulate that this node has shut down cleanly.")
     List<String> nodesDown = new ArrayList<>();
 
     @Option(
         names = {"-f", "--node-fail"},
         paramLabel = "NODE",
-        description = "Simulate a node failure.")
+        description = "Simulate that this node fails.")
     List<String> nodesFailed = new ArrayList<>();
 
     @Option(
         names = {"-i", "--op-inject"},
         paramLabel = "RSC_TASK_MS@NODE=RC",
-        description = "Inject an operation with this result into the status.")
+        description =
+            "Add an operation result to the status before scheduling. MS is the interval and RC"
+                + " the exit code, as in db_monitor_10000@n1=7.")
     List<String> operations = new ArrayList<>();
 
     @Option(
         names = {"-F", "--op-fail"},
         paramLabel = "RSC_TASK_MS@NODE=RC",
-        description = "Make an operation fail during the simulated transition.")
+        description =
+            "Make an operation fail with exit code RC when it is simulated, as in"
+                + " db_start_0@n1=1. MS is the operation's interval.")
     List<String> failures = new ArrayList<>();
 
     @Option(
         names = {"-g", "--ticket-grant"},
         paramLabel = "TICKET",
-        description = "Grant a ticket.")
+        description = "Simulate granting this ticket.")
     List<String> ticketsGranted = new ArrayList<>();
 
     @Option(
         names = {"-r", "--ticket-revoke"},
         paramLabel = "TICKET",
-        description = "Revoke a ticket.")
+        description = "Simulate revoking this ticket.")
     List<String> ticketsRevoked = new ArrayList<>();
 
     @Option(
         names = {"-b", "--ticket-standby"},
         paramLabel = "TICKET",
-        description = "Put a ticket in standby.")
+        description = "Simulate putting this ticket in standby.")
     List<String> ticketsStandby = new ArrayList<>();
 
     @Option(
         names = {"-e", "--ticket-activate"},
         paramLabel = "TICKET",
-        description = "Activate a ticket.")
+        description = "Simulate taking this ticket out of standby.")
     List<String> ticketsActivated = new ArrayList<>();
   }
 
@@ -193,18 +201,18 @@ final class SimulateOptions {
     @Option(
         names = {"-G", "--save-graph"},
         paramLabel = "FILE",
-        description = "Save the transition graph as XML.")
+        description = "Save the transition graph (the planned actions and their order) as XML.")
     Path graph;
 
     @Option(
         names = {"-D", "--save-dotfile"},
         paramLabel = "FILE",
-        description = "Save the transition graph in dot format.")
+        description = "Save the transition graph in Graphviz dot format.")
     Path dot;
 
     @Option(
         names = {"-a", "--all-actions"},
-        description = "Include optional actions in the dot file.")
+        description = "With --save-dotfile, also include actions that do not need to run.")
     boolean allActions;
   }
 }

@@ -36,7 +36,8 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Mixin private ClusterInput input;
 
-  @Option(names = "--strict", description = "Treat warnings as errors.")
+  @Option(names = "--strict", description =
+      "Exit with 1 if there are warnings, even if there are no errors.")
   private boolean strict;
 
   @Option(

@@ -24,7 +24,8 @@ import picocli.CommandLine.Command;
  * Runs typical short commands so that the launcher can archive the classes they load. This runs
  * once per installation; without the archive, commands work but start more slowly.
  */
-@Command(name = "warm-up", hidden = true, description = "Load the classes used by short commands.")
+@Command(name = "warm-up", hidden = true, description =
+    "Run sample commands so that the launcher can cache their classes for faster startup.")
 final class WarmUpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, CibException, WireFormat.WireException {

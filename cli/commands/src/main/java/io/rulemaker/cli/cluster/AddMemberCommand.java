@@ -43,7 +43,8 @@ public final class AddMemberCommand extends InvitationCommand {
   @Option(
       names = "--no-invite",
       description =
-          "Do not print join codes. Use this if the hosts already have the cluster key and node.yaml.")
+          "Do not print join commands. Use this if the new hosts already have the cluster key and"
+              + " node.yaml.")
   private boolean uninvited;
 
   @Override

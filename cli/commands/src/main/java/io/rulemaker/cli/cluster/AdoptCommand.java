@@ -43,17 +43,18 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "adopt",
     description = {
-      "Take over a running Pacemaker cluster, or hand it back. No resources are stopped.",
+      "Migrate a running Pacemaker cluster to Rulemaker, or back, without stopping resources.",
       "  on the first host:  rulemaker cluster adopt --check",
       "                      rulemaker cluster adopt",
       "                      rulemaker cluster invite",
       "  on every host:      rulemaker cluster adopt --switch",
       "  on the first host:  rulemaker cluster adopt --finish",
-      "To hand the cluster back, run --back --switch on every host, then --back --finish."
+      "To return to Pacemaker, run 'adopt --back --switch' on every host, then 'adopt --back"
+          + " --finish' on the first host."
     },
     exitCodeList = {
       "0:the step succeeded; with --check, the cluster can be adopted",
-      "1:refused because of blockers or because resources would move; the reasons are printed",
+      "1:the cluster uses an unsupported feature, or resources would move",
       "65:a file is unreadable or invalid",
       "108:this host already belongs to a Rulemaker cluster"
     })
@@ -85,18 +86,22 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(
         names = "--check",
         description =
-            "Report what would behave differently and what blocks adoption; change nothing.")
+            "Only report the settings that would behave differently under Rulemaker or that"
+                + " prevent the migration.")
     private boolean check;
 
     @Option(
         names = "--switch",
-        description = "Switch this host: stop the old cluster service and start the new one.")
+        description =
+            "Stop Pacemaker and start Rulemaker on this host, or the reverse with --back."
+                + " Resources keep running.")
     private boolean change;
 
     @Option(
         names = "--finish",
         description =
-            "After all hosts are switched, end maintenance mode if no resource would move.")
+            "End maintenance mode after --switch has run on all hosts. Fails if a resource would"
+                + " move.")
     private boolean finish;
   }
 
@@ -107,7 +112,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Proceed even if there are blockers or resources would move.")
+      description =
+          "Proceed even if the cluster uses unsupported features or resources would move.")
   private boolean force;
 
   @Option(

@@ -35,10 +35,10 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "backup",
     description =
-        "Back up everything that a new host of this cluster needs. The archive contains"
-            + " the cluster configuration, policies, keys, certificates, and all files in the"
-            + " directory of node.yaml. Keep the archive secret: anyone who has it can join the"
-            + " cluster. It is created readable only by its owner.")
+        "Create a backup archive from which 'cluster restore' can rebuild a member. The archive"
+            + " contains the cluster configuration, policies, keys, certificates, and all files"
+            + " in the directory of node.yaml. Keep the archive secret: anyone who has it can"
+            + " join the cluster. Only its owner can read the file.")
 public final class BackupCommand implements Callable<Integer> {
   /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";

@@ -18,13 +18,17 @@ final class BrokerOptions {
       names = "--replication",
       defaultValue = "" + KafkaSettings.DEFAULT_REPLICATION_FACTOR,
       paramLabel = "N",
-      description = "Replication factor of each Kafka topic (default: ${DEFAULT-VALUE}).")
+      description =
+          "With --bootstrap, the replication factor of each Kafka topic (default:"
+              + " ${DEFAULT-VALUE}).")
   private int replication;
 
   @Option(
       names = "--bus-property",
       paramLabel = "NAME=VALUE",
-      description = "Set a Kafka client property, such as security.protocol=SSL. May be repeated.")
+      description =
+          "With --bootstrap, set a Kafka client property, such as security.protocol=SSL. May be"
+              + " repeated.")
   private Map<String, String> properties = new TreeMap<>();
 
   Bus bus() {

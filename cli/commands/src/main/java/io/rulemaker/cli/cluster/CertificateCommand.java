@@ -47,7 +47,9 @@ public final class CertificateCommand {
       @Option(
               names = "--name",
               paramLabel = "NAME",
-              description = "Add another name or address of this host. May be repeated.")
+              description =
+                  "Make the certificate valid for this additional host name or IP address. May be"
+                      + " repeated.")
           List<String> names)
       throws CommandFailure, IOException {
     output.rejectXml();

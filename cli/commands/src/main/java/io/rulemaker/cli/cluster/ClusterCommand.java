@@ -119,7 +119,8 @@ public final class ClusterCommand {
               + " notified: run 'rulemaker cluster remove' on one of them.")
   void destroy(
       @Mixin Output output,
-      @Option(names = "--yes", description = "Confirm the deletion.") boolean confirmed)
+      @Option(names = "--yes", description =
+          "Confirm the deletion. Without this option, nothing is deleted.") boolean confirmed)
       throws CommandFailure {
     output.rejectXml();
     NodeConfig config = config();

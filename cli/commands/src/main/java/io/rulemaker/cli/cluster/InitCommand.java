@@ -32,7 +32,7 @@ public final class InitCommand extends InvitationCommand {
   @Spec private CommandSpec spec;
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the cluster.")
+  @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the new cluster.")
   private String name;
 
   @Parameters(

@@ -42,19 +42,22 @@ abstract class InvitationCommand implements Callable<Integer> {
       names = "--for",
       paramLabel = "TIME",
       defaultValue = "15min",
-      description = "Validity period of the join codes (default: ${DEFAULT-VALUE}).")
+      description =
+          "How long the join codes remain valid, such as 90s or 1h (default: ${DEFAULT-VALUE}).")
   private String time;
 
   @Option(
       names = "--listen",
       paramLabel = "HOST:PORT",
       description =
-          "Listen for joining hosts here (default: this host's first address, port " + PORT + ").")
+          "Address on which to listen for joining hosts (default: this host's first address, port " + PORT + ").")
   private String listen;
 
   @Option(
       names = "--now",
-      description = "Start the service immediately, on this host and on each host that joins.")
+      description =
+          "Enable and start the node service with systemd, on this host and on each host that"
+              + " joins.")
   boolean now;
 
   private long validityMs;

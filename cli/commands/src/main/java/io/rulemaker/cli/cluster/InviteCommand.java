@@ -36,7 +36,7 @@ public final class InviteCommand extends InvitationCommand {
       arity = "0..*",
       description =
           "Nodes to invite (default: all other members). A node that is not a member joins as an"
-              + " executor.")
+              + " executor, which runs resources but has no vote.")
   private List<String> names;
 
   @Override

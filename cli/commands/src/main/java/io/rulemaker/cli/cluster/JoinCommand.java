@@ -100,11 +100,12 @@ public final class JoinCommand implements Callable<Integer> {
       names = "--address",
       paramLabel = "HOST:PORT",
       description =
-          "Listen address of an executor; members' addresses come from node.yaml. Repeat for each"
-              + " network, in the same order as the members' addresses.")
+          "Address on which this node listens, if node.yaml does not list it, as for an executor."
+              + " Repeat for each network, in the same order as the members' addresses.")
   private List<String> addresses;
 
-  @Option(names = "--now", description = "Start the service immediately.")
+  @Option(names = "--now", description =
+      "Enable and start the node service with systemd after joining.")
   private boolean now;
 
   /**

@@ -46,7 +46,7 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Name of this member (default: the member that wrote the backup).")
   private String node;
 
-  @Parameters(paramLabel = "ARCHIVE", description = "Archive from 'cluster backup'.")
+  @Parameters(paramLabel = "ARCHIVE", description = "Backup archive created by 'cluster backup'.")
   private Path archive;
 
   @Override

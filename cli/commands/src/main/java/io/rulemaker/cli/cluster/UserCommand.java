@@ -32,7 +32,8 @@ public final class UserCommand {
 
   @Command(
       name = "add",
-      description = "Add a user and print its token, which cannot be shown again.")
+      description =
+          "Add an HTTPS user and print the user's token. The token cannot be shown again.")
   void add(
       @Mixin Output output,
       @Parameters(paramLabel = "NAME", description = "Name of the new user.") String name,
@@ -68,14 +69,14 @@ public final class UserCommand {
     output.show(Map.of("name", name, "role", granted.text(), "token", token), token);
   }
 
-  @Command(name = "list", description = "List the users and their roles.")
+  @Command(name = "list", description = "List this node's HTTPS users and their roles.")
   void list(@Mixin Output output) throws CommandFailure {
     output.rejectXml();
     output.list(
         read().values().stream().map(Entry::new).toList(), user -> user.name() + " " + user.role());
   }
 
-  @Command(name = "remove", description = "Remove a user.")
+  @Command(name = "remove", description = "Remove an HTTPS user from this node.")
   void remove(
       @Mixin Output output,
       @Parameters(paramLabel = "NAME", description = "Name of the user to remove.") String name)

@@ -44,7 +44,8 @@ public final class AgentsCommand {
       description = "List all OCF providers, or those that provide a given agent.")
   void providers(
       @Mixin Output output,
-      @Parameters(arity = "0..1", paramLabel = "AGENT", description = "Agent name.") String type) {
+      @Parameters(arity = "0..1", paramLabel = "AGENT", description =
+          "OCF agent whose providers to list, such as IPaddr2.") String type) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       output.list(
           agents.providers().stream()
@@ -64,13 +65,14 @@ public final class AgentsCommand {
               index = "0",
               arity = "0..1",
               paramLabel = "CLASS[:PROVIDER]",
-              description = "Agent class or search text (default: ocf).")
+              description =
+                  "Agent class to list, or text to search for in OCF agent names (default: ocf).")
           String named,
       @Parameters(
               index = "1",
               arity = "0..1",
               paramLabel = "PROVIDER",
-              description = "OCF provider (default: all).")
+              description = "List only the agents of this OCF provider, such as heartbeat.")
           String of) {
     String[] parts = (named == null ? "ocf" : named).split(":", 2);
     String provider = parts.length > 1 ? parts[1] : of;
@@ -112,7 +114,8 @@ public final class AgentsCommand {
       description = "Show an agent's description, parameters and defaults.")
   void info(
       @Mixin Output output,
-      @Parameters(paramLabel = "AGENT", description = "Agent, such as ocf:heartbeat:IPaddr2.")
+      @Parameters(paramLabel = "AGENT", description =
+          "Agent to describe, such as ocf:heartbeat:IPaddr2.")
           String name) {
     AgentId agent = parse(name);
     try (InstalledAgents agents = InstalledAgents.standard()) {

@@ -12,15 +12,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "attribute",
     description =
-        "Show or set node attributes; NAME= removes one. Without --permanent, uses transient"
-            + " attributes, which are cleared when the node leaves.")
+        "Show, set or remove node attributes. By default, attributes are transient: they are"
+            + " cleared when the node leaves the cluster.")
 public final class AttributeCommand extends ClusterChangeCommand implements Runnable {
   @Mixin private ChangeSession session;
 
   @Option(
       names = {"-N", "--node"},
       paramLabel = "NODE",
-      description = "Use the attributes of NODE (default: the local node).")
+      description = "Node whose attributes to show or change (default: the local node).")
   private String node;
 
   @Option(
@@ -31,7 +31,9 @@ public final class AttributeCommand extends ClusterChangeCommand implements Runn
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME[=VALUE]",
-      description = "Attributes to show or set.")
+      description =
+          "Attributes to show (NAME), set (NAME=VALUE) or remove (NAME=). By default, all are"
+              + " shown.")
   private List<String> pairs;
 
   @Override

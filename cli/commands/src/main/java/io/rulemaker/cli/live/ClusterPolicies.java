@@ -29,14 +29,16 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(
       name = "load",
       description = {
-        "Activate policies on all nodes at once. Replaces any policies with the same file name.",
+        "Load policy files and activate them on all nodes at once. Replaces any policies with the"
+            + " same file name.",
         "With --dry-run, show what the cluster would do with these policies.",
         "With --shadow, the policies are evaluated alongside the active ones but have no effect"
             + " until 'policy promote'. 'policy shadow' shows what they would have done."
       })
   static void load(
       @Mixin ChangeSession session,
-      @Option(names = "--shadow", description = "Evaluate the policies without acting on them.")
+      @Option(names = "--shadow", description =
+          "Load in shadow mode: evaluate the policies but do not act on their results.")
           boolean shadow,
       @Mixin PolicyFiles files) {
     session.apply(PolicyChanges.load(files.read(), shadow));
@@ -45,8 +47,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(
       name = "try",
       description = {
-        "Compare decisions with and without the given policies. Evaluates the running cluster and,"
-            + " optionally, past inputs. Changes nothing.",
+        "Compare decisions with and without the given policies. Uses the current state of the"
+            + " cluster and, with --inputs, saved earlier states. Changes nothing.",
         "Lines marked - come from the active policies; lines marked + come from the given"
             + " policies."
       })
@@ -96,7 +98,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(name = "show", description = "Show the source of the named policies (default: all).")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")
+      @Parameters(arity = "0..*", paramLabel = "NAME", description =
+          "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     List<PolicySource> sources = session.admin().policies().sources(Arguments.orEmpty(names));
     session.output.list(sources, source -> source.text().stripTrailing());
@@ -131,7 +134,7 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(
       name = "shadow",
       description = {
-        "Show the decisions that the shadow policies would have changed.",
+        "Show which decisions the policies loaded with --shadow would have changed.",
         "Lines marked - come from the active policies; lines marked + come from the shadow"
             + " policies."
       })
@@ -140,10 +143,12 @@ public final class ClusterPolicies extends ClusterChangeCommand {
     session.output.show(report, report.lines());
   }
 
-  @Command(name = "promote", description = "Activate the named shadow policies (default: all).")
+  @Command(name = "promote", description =
+      "Activate policies that were loaded with --shadow (default: all).")
   static void promote(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")
+      @Parameters(arity = "0..*", paramLabel = "NAME", description =
+          "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.promote(Arguments.orEmpty(names)));
   }
@@ -157,7 +162,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       })
   static void remove(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME", description = "Policy file names.")
+      @Parameters(arity = "1..*", paramLabel = "NAME", description =
+          "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.remove(names));
   }
@@ -167,7 +173,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       description = "Re-enable policies that were disabled after a failure (default: all).")
   static void enable(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")
+      @Parameters(arity = "0..*", paramLabel = "NAME", description =
+          "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.enable(Arguments.orEmpty(names)));
   }
@@ -189,7 +196,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       @Parameters(
               arity = "0..1",
               paramLabel = "VERSION",
-              description = "Version from 'policy history'.")
+              description =
+                  "Version to restore, from 'policy history' (default: undo the last change).")
           String version) {
     session.apply(PolicyChanges.rollback(version));
   }

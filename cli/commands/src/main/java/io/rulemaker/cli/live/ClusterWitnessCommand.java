@@ -26,8 +26,8 @@ public final class ClusterWitnessCommand extends ClusterChangeCommand {
   @Command(
       name = "add",
       description =
-          "Add the witness on a host, replacing any previous witness. All members must be"
-              + " connected.")
+          "Give a vote to the witness that runs on HOST, replacing any previous witness. All"
+              + " members must be connected.")
   static void add(
       @Mixin ChangeSession session,
       @Parameters(
@@ -37,7 +37,7 @@ public final class ClusterWitnessCommand extends ClusterChangeCommand {
     session.apply(MemberChanges.addWitness(members -> lookUp(host, members).toString()));
   }
 
-  @Command(name = "remove", description = "Remove the witness and its vote.")
+  @Command(name = "remove", description = "Remove the witness and its vote from the cluster.")
   static void remove(@Mixin ChangeSession session) {
     session.apply(MemberChanges.removeWitness());
   }

@@ -37,7 +37,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
             + " ID. 'primitive', 'property', 'rsc_defaults' and so on select all statements of"
             + " that kind. 'related:NAME' selects those that refer to a resource or agent."
             + " 'obscure:passw*' hides the values of parameters whose names match.",
-        "XML output is the whole CIB with its version, but without the status."
+        "With --output-as=xml and no ID, prints the whole CIB except its status section."
       })
   static void show(
       @Mixin LiveSession session,
@@ -64,7 +64,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               names = "--merge",
               description = "Merge XML input into existing objects instead of replacing them.")
           boolean merge,
-      @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
+      @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
     ConfigurationSource source = ConfigurationSource.read(file);
     session.apply(merge ? DocumentChanges.merge(source) : DocumentChanges.load(source));
@@ -82,14 +82,16 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--base",
               paramLabel = "FILE",
-              description = "Apply only the differences between this base CIB and the input file.")
+              description =
+                  "Original CIB from which the input was derived. Only the differences are"
+                      + " applied, so other changes made since then are kept.")
           String base,
       @Option(
               names = "--scope",
               paramLabel = "SECTION",
               description = "Replace only this section, such as constraints. The file must be XML.")
           String scope,
-      @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
+      @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
     ConfigurationSource given = ConfigurationSource.read(file);
     ConfigurationSource source = scope == null ? given : given.within(scope);
@@ -113,7 +115,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               description =
                   "Apply the patch even if it was made for another configuration version.")
           boolean anyVersion,
-      @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
+      @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
     session.apply(DocumentChanges.patch(ConfigurationSource.read(file), anyVersion));
   }
@@ -125,8 +127,10 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               + " the whole CIB including the status.")
   static void save(
       @Mixin LiveSession session,
-      @Parameters(index = "0", paramLabel = "crmsh|xml", description = "File format.") String form,
-      @Parameters(index = "1", paramLabel = "FILE", description = "File to write.") String file) {
+      @Parameters(index = "0", paramLabel = "crmsh|xml", description =
+          "Format to write: crmsh statements, or the CIB as XML.") String form,
+      @Parameters(index = "1", paramLabel = "FILE", description =
+          "File to write, or - for standard output.") String file) {
     if (!form.equals("xml") && !form.equals("crmsh")) {
       throw INVALID_ARGUMENT.exception(
           "Invalid format '%s': expected xml or crmsh. To print one object, use 'rulemaker"
@@ -152,12 +156,13 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "edit",
       description =
-          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
-              + " replaces the configuration; concurrent changes are not overwritten. If IDs are"
-              + " specified, only those objects are edited.")
+          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text replaces"
+              + " the configuration, unless another client has changed it in the meantime. Given"
+              + " IDs, replaces only those objects, without this check.")
   static void edit(
       @Mixin ChangeSession session,
-      @Option(names = "--xml", description = "Edit the configuration as XML.") boolean xml,
+      @Option(names = "--xml", description =
+          "Edit XML instead of crmsh syntax. Has no effect if IDs are given.") boolean xml,
       @Parameters(
               arity = "0..*",
               paramLabel = "ID",

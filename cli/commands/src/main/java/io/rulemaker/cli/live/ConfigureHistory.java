@@ -41,7 +41,7 @@ public final class ConfigureHistory extends ClusterChangeCommand {
       @Parameters(
               arity = "0..2",
               paramLabel = "VERSION",
-              description = "Versions from 'configure history'.")
+              description = "Versions to compare, from 'configure history'.")
           List<String> arguments) {
     HistoryQueries history = session.admin().history();
     List<String> versions = Arguments.orEmpty(arguments);
@@ -68,7 +68,8 @@ public final class ConfigureHistory extends ClusterChangeCommand {
       @Parameters(
               arity = "0..1",
               paramLabel = "VERSION",
-              description = "Version from 'configure history'.")
+              description =
+                  "Version to restore, from 'configure history' (default: the previous one).")
           String version) {
     session.apply(ConfigurationChanges.undo(version));
   }

@@ -18,7 +18,8 @@ public final class ConfigureIds extends ClusterChangeCommand {
               + " a group or clone keeps the resources in it.")
   static void delete(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "ID", description = "Objects to delete.")
+      @Parameters(arity = "1..*", paramLabel = "ID", description =
+          "IDs of the resources, constraints or other objects to delete.")
           List<String> ids) {
     session.apply(ConfigurationChanges.delete(ids));
   }
@@ -32,25 +33,29 @@ public final class ConfigureIds extends ClusterChangeCommand {
       })
   static void rename(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "ID", description = "Current ID.") String id,
-      @Parameters(index = "1", paramLabel = "NEW-ID", description = "New ID.") String newId) {
+      @Parameters(index = "0", paramLabel = "ID", description = "ID of the object to rename.") String id,
+      @Parameters(index = "1", paramLabel = "NEW-ID", description = "New ID of the object.") String newId) {
     session.apply(ConfigurationChanges.rename(id, newId));
   }
 
   @Command(
       name = "set",
-      description = "Change an existing value, as in 'set vip.monitor.interval 20s'.")
+      description =
+          "Change an existing setting of a resource or operation, as in 'set vip.monitor.interval"
+              + " 20s'.")
   static void set(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "ID.[OPERATION.]NAME", description = "Value to change.")
+      @Parameters(index = "0", paramLabel = "ID.[OPERATION.]NAME", description =
+          "Setting to change, such as vip.ip or vip.monitor.interval.")
           String path,
-      @Parameters(index = "1", paramLabel = "VALUE", description = "New value.") String value) {
+      @Parameters(index = "1", paramLabel = "VALUE", description = "New value of the setting.") String value) {
     session.apply(ConfigurationChanges.set(path, value));
   }
 
   @Command(
       name = "erase",
-      description = "Delete everything except the nodes; needs --force if resources exist.")
+      description =
+          "Delete the whole configuration except the nodes. Requires --force if resources exist.")
   static void erase(@Mixin ChangeSession session) {
     session.apply(DocumentChanges.erase());
   }

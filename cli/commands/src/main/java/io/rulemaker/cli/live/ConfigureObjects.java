@@ -26,7 +26,9 @@ public final class ConfigureObjects extends ClusterChangeCommand {
   @Command(
       name = "modify-object",
       hidden = true,
-      description = "Change only the attributes given in the XML; fail if the ID does not exist.")
+      description =
+          "Update an existing object with the attributes given in XML, and keep its other"
+              + " attributes.")
   static void modify(
       @Mixin ChangeSession session,
       @Option(names = "--scope", paramLabel = "SECTION") String scope,
@@ -40,7 +42,9 @@ public final class ConfigureObjects extends ClusterChangeCommand {
   @Command(
       name = "delete-object",
       hidden = true,
-      description = "Delete the first element that matches an XPath, or a tag and attributes.")
+      description =
+          "Delete the first element that matches --xpath, or that has the tag and attributes of"
+              + " the XML in FILE.")
   static void delete(
       @Mixin ChangeSession session,
       @Option(names = "--scope", paramLabel = "SECTION") String scope,

@@ -21,56 +21,70 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
       Map.ofEntries(
           entry(
               "primitive",
-              "Define a resource: ID AGENT|@TEMPLATE [params K=V…] [meta K=V…] [utilization K=V…]"
-                  + " [op NAME interval=10s timeout=20s …]…"),
+              "Define a resource. Syntax: ID AGENT|@TEMPLATE [params NAME=VALUE…] [meta"
+                  + " NAME=VALUE…] [utilization NAME=VALUE…] [op ACTION interval=10s timeout=20s"
+                  + " …]…"),
           entry("rsc_template", "Define a resource template, with the syntax of 'primitive'."),
-          entry("group", "Define a group: ID MEMBER… [params K=V…] [meta K=V…]"),
-          entry("clone", "Define a clone: ID RESOURCE [params K=V…] [meta K=V…]"),
-          entry("ms", "Define a promotable clone: ID RESOURCE [meta K=V…]"),
+          entry("group", "Define a resource group. Syntax: ID MEMBER… [params NAME=VALUE…] [meta"
+                  + " NAME=VALUE…]"),
+          entry("clone", "Define a clone, which runs a resource on several nodes. Syntax: ID RESOURCE"
+                  + " [params NAME=VALUE…] [meta NAME=VALUE…]"),
+          entry("ms", "Define a promotable clone. Syntax: ID RESOURCE [meta NAME=VALUE…]"),
           entry("master", "Define a promotable clone; same as 'ms'."),
           entry(
               "bundle",
-              "Define a container bundle: ID docker|podman|rkt image=… [network … port-mapping …]"
-                  + " [storage storage-mapping …] [primitive ID] [meta K=V…]"),
+              "Define a container bundle. Syntax: ID docker|podman|rkt image=… [network …"
+                  + " port-mapping …] [storage storage-mapping …] [primitive ID] [meta"
+                  + " NAME=VALUE…]"),
           entry(
               "location",
-              "Define a location constraint: ID RESOURCE|/PATTERN/|{ R… } SCORE: NODE | rule SCORE:"
-                  + " EXPRESSION"),
+              "Define a location constraint. Syntax: ID RESOURCE SCORE: NODE, or ID RESOURCE rule"
+                  + " SCORE: EXPRESSION. RESOURCE may also be a /PATTERN/ or a set such as { a b"
+                  + " }."),
           entry(
               "colocation",
-              "Define a colocation constraint: ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE], or with"
-                  + " resource sets such as ( a b ) c"),
+              "Define a colocation constraint. Syntax: ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE]."
+                  + " Resource sets such as ( a b ) are also accepted."),
           entry(
               "order",
-              "Define an ordering constraint: ID [KIND:] FIRST[:ACTION] THEN[:ACTION]"
-                  + " [symmetrical=BOOL], or with resource sets"),
+              "Define an ordering constraint. Syntax: ID [KIND:] FIRST[:ACTION] THEN[:ACTION]"
+                  + " [symmetrical=BOOL]. Resource sets such as ( a b ) are also accepted."),
           entry(
               "rsc_ticket",
-              "Define a ticket constraint: ID TICKET: RESOURCE[:ROLE]… [loss-policy=POLICY]"),
-          entry("property", "Set cluster properties: NAME=VALUE…"),
-          entry("rsc_defaults", "Set resource defaults: [ID:] [SCORE:] [rule EXPRESSION] K=V…"),
-          entry("op_defaults", "Set operation defaults: [ID:] [SCORE:] [rule EXPRESSION] K=V…"),
-          entry("node", "Define a node: [ID:] NAME [attributes K=V…] [utilization K=V…]"),
-          entry("tag", "Define a tag for a set of objects: ID: OBJECT…"),
-          entry("monitor", "Add a monitor operation: RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
+              "Make resources depend on a ticket. Syntax: ID TICKET: RESOURCE[:ROLE]…"
+                  + " [loss-policy=POLICY]"),
+          entry("property", "Set cluster properties. Syntax: NAME=VALUE…"),
+          entry("rsc_defaults", "Set default meta attributes for resources. Syntax: [ID:] [SCORE:] [rule"
+                  + " EXPRESSION] NAME=VALUE…"),
+          entry("op_defaults", "Set defaults for operations, such as timeout. Syntax: [ID:] [SCORE:] [rule"
+                  + " EXPRESSION] NAME=VALUE…"),
+          entry("node", "Define a node. Syntax: [ID:] NAME [attributes NAME=VALUE…] [utilization"
+                  + " NAME=VALUE…]"),
+          entry("tag", "Define a tag that names a set of objects. Syntax: ID: OBJECT…"),
+          entry("monitor", "Add a monitor operation to a resource. Syntax: RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
           entry(
               "fencing_topology",
-              "Define fencing levels: [NODE:|attr:K=V|pattern:REGEX] DEVICE[,DEVICE]… …"),
+              "Define the order in which fence devices are tried. Syntax:"
+                  + " [NODE:|attr:NAME=VALUE|pattern:REGEX] LEVEL…, where each LEVEL is a"
+                  + " comma-separated list of devices."),
           entry(
               "alert",
-              "Define an alert: ID PROGRAM [attributes K=V…] [meta K=V…] [to { RECIPIENT … }]"),
+              "Define an alert, a program that runs on cluster events. Syntax: ID PROGRAM"
+                  + " [attributes NAME=VALUE…] [meta NAME=VALUE…] [to { RECIPIENT … }]"),
           entry(
               "role",
-              "Define an ACL role: ID read|write|deny xpath:PATH|ref:ID|tag:TAG|SHORTCUT …"),
-          entry("user", "Grant ACL roles or permissions: USER role:ROLE… [read|write|deny …]"),
-          entry("acl_target", "Assign ACL roles to a user: USER ROLE…"),
-          entry("acl_group", "Assign ACL roles to a group: GROUP ROLE…"),
-          entry("xml", "Add a configuration object written in XML: ELEMENT"));
+              "Define an ACL role. Syntax: ID read|write|deny xpath:PATH|ref:ID|tag:TAG|SHORTCUT …"),
+          entry("user", "Grant ACL roles or permissions to a user. Syntax: USER role:ROLE… [read|write|deny"
+                  + " …]"),
+          entry("acl_target", "Assign ACL roles to a user. Syntax: USER ROLE…"),
+          entry("acl_group", "Assign ACL roles to a group. Syntax: GROUP ROLE…"),
+          entry("xml", "Add a configuration object that is given as an XML element."));
 
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "1..*", paramLabel = "WORD", description = "Arguments of the statement.")
+  @Parameters(arity = "1..*", paramLabel = "WORD", description =
+      "Arguments in crmsh syntax, as described above.")
   private List<String> words;
 
   /** Adds a subcommand for each crmsh statement to {@code configure}. */

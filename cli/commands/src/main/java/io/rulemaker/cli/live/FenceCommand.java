@@ -23,7 +23,8 @@ public final class FenceCommand extends ClusterChangeCommand {
   @Command(name = "history", description = "Show recent fencing operations.")
   static void history(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..1", paramLabel = "NODE", description = "Show only this target node.")
+      @Parameters(arity = "0..1", paramLabel = "NODE", description =
+          "Show only the operations that targeted this node.")
           String node) {
     List<Reply.Fencing> fencings = session.admin().cluster().fencings(node);
     session.output.show(
@@ -32,7 +33,7 @@ public final class FenceCommand extends ClusterChangeCommand {
         () -> StatusDocuments.fencings(fencings));
   }
 
-  @Command(name = "node", description = "Fence a node immediately, regardless of the policies.")
+  @Command(name = "node", description = "Fence a node immediately, even if it is healthy.")
   static void node(@Mixin MutatingSession session, @Mixin Target target) {
     session.apply(FencingChanges.fence(target.node, target.action));
   }
@@ -66,8 +67,10 @@ public final class FenceCommand extends ClusterChangeCommand {
       })
   static void confirm(
       @Mixin MutatingSession session,
-      @Parameters(paramLabel = "NODE", description = "Node that is down.") String node,
-      @Option(names = "--force", description = "Confirm that the node is powered off.")
+      @Parameters(paramLabel = "NODE", description =
+          "Node that you have verified to be powered off.") String node,
+      @Option(names = "--force", description =
+          "State that you have verified that the node is powered off. Required.")
           boolean force) {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
   }

@@ -22,7 +22,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
 
   @Command(
       name = "list",
-      description = "List incidents: ongoing ones first, then the newest first.")
+      description = "List incidents, newest first, with ongoing ones at the top.")
   static void list(@Mixin LiveSession session) {
     Reply.Incidents reply = session.admin().history().incidents(null);
     List<Incident> incidents = reply.incidents();
@@ -45,10 +45,13 @@ public final class IncidentCommand extends ClusterQueryCommand {
 
   @Command(
       name = "show",
-      description = "Show an incident (default: an ongoing one, or else the newest).")
+      description =
+          "Show the failures, downtime and decisions of an incident (default: the first that"
+              + " 'incident list' shows).")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..1", paramLabel = "INCIDENT", description = "ID from 'incident list'.")
+      @Parameters(arity = "0..1", paramLabel = "INCIDENT", description =
+          "Incident ID, as shown by 'incident list'.")
           String id) {
     Reply.Incidents reply = session.admin().history().incidents(id);
     List<Incident> incidents = reply.incidents();

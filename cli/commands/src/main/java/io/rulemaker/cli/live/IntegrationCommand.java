@@ -32,29 +32,31 @@ public final class IntegrationCommand extends ClusterChangeCommand {
       name = "add",
       description = {
         "Add an integration, or replace the one with the same name.",
-        "KIND and its parameters: webhook url= [user= password= | token=]; kafka brokers= topic="
-            + " [Kafka client settings, such as security.protocol=]; mqtt server= topic= [user="
-            + " password=]; mail server= from= to= [user= password=]; syslog server=.",
-        "events= selects the event types to send: failure, news (node and leader changes), decision"
-            + " and incident (default: all)."
+        "Each KIND takes these NAME=VALUE parameters:%n  webhook  url; optionally user and"
+            + " password, or token%n  kafka    brokers, topic; optionally Kafka client"
+            + " properties%n  mqtt     server, topic; optionally user and password%n  mail"
+            + "     server, from, to; optionally user and password%n  syslog   server",
+        "The parameter 'events' selects the event types to send: failure, news (node and leader"
+            + " changes), decision and incident (default: all)."
       })
   static void add(
       @Mixin ChangeSession session,
       @Option(
               names = "--receive",
               description =
-                  "Receive messages instead of sending events. KIND must be webhook (through the"
-                      + " node's HTTPS server), kafka or mqtt. node=, name= and value= specify the"
-                      + " attribute to set, as literals or as JSON pointers into the message, such"
-                      + " as node=/host.")
+                  "Receive messages instead of sending events. KIND must be webhook, kafka or"
+                      + " mqtt. Each message sets the node attribute given by the parameters"
+                      + " node=, name= and value=. Each of these is a literal or a JSON pointer"
+                      + " into the message, such as node=/host.")
           boolean receive,
-      @Parameters(index = "0", paramLabel = "NAME", description = "Integration name.") String id,
-      @Parameters(index = "1", paramLabel = "KIND", description = "Protocol to use.") String kind,
+      @Parameters(index = "0", paramLabel = "NAME", description = "Name of the integration.") String id,
+      @Parameters(index = "1", paramLabel = "KIND", description =
+          "Protocol: webhook, kafka, mqtt, mail or syslog.") String kind,
       @Parameters(
               index = "2..*",
               arity = "0..*",
               paramLabel = "NAME=VALUE",
-              description = "Integration parameters.")
+              description = "Parameters of the protocol, such as url=https://example.org/hook.")
           List<String> pairs) {
     Map<String, String> parameters = Arguments.parse(pairs);
     parameters.values().removeIf(Objects::isNull);
@@ -63,7 +65,7 @@ public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
       name = "list",
-      description = "List the integrations and their problems, with secrets hidden.")
+      description = "List the integrations and their current errors. Secrets are hidden.")
   static void list(@Mixin LiveSession session) {
     List<IntegrationState> all = session.admin().configuration().integrations();
     session.output.list(all, IntegrationCommand::line, "integrations", "integration");
@@ -78,16 +80,17 @@ public final class IntegrationCommand extends ClusterChangeCommand {
   @Command(name = "remove", description = "Remove an integration.")
   static void remove(
       @Mixin ChangeSession session,
-      @Parameters(paramLabel = "NAME", description = "Integration name.") String id) {
+      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) {
     session.apply(ConfigurationChanges.removeIntegration(id));
   }
 
   @Command(
       name = "test",
-      description = "Send a 'test' event from this machine and report the result.")
+      description =
+          "Send a test event through an integration, from this machine, and report the result.")
   static void test(
       @Mixin LiveSession session,
-      @Parameters(paramLabel = "NAME", description = "Integration name.") String id) {
+      @Parameters(paramLabel = "NAME", description = "Name of the integration.") String id) {
     session.output.rejectXml();
     Integration integration = session.admin().configuration().integration(id);
     if (integration.receives()) {

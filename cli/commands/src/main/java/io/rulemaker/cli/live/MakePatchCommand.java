@@ -34,14 +34,14 @@ public final class MakePatchCommand implements Callable<Integer> {
       names = "--original",
       required = true,
       paramLabel = "FILE|XML",
-      description = "The document before the change.")
+      description = "XML document before the change, as a file or inline.")
   private String original;
 
   @Option(
       names = "--new",
       required = true,
       paramLabel = "FILE|XML",
-      description = "The document after the change.")
+      description = "XML document after the change, as a file or inline.")
   private String changed;
 
   @Option(names = "--no-version", description = "Omit the CIB versions from the patch.")

@@ -18,16 +18,19 @@ public final class MemberCommands extends ClusterChangeCommand {
         "Remove a member from the running cluster. Its vote is removed first, then its resources"
             + " are moved away and its service exits. No other resources move, and no other service"
             + " is restarted.",
-        "A failed host must be fenced or confirmed to be off: rulemaker fence confirm NODE."
+        "A failed member must first be fenced, or confirmed as down with 'rulemaker fence confirm"
+            + " NODE --force'."
       })
   static void remove(
       @Mixin ChangeSession session,
       @Option(
               names = "--replace",
               description =
-                  "Keep the member's attributes and constraints for a new host of that name.")
+                  "Keep the member's attributes and constraints for a replacement host with the"
+                      + " same name.")
           boolean replace,
-      @Parameters(paramLabel = "NODE", description = "Member to remove; not the local host.")
+      @Parameters(paramLabel = "NODE", description =
+          "Member to remove. Run the command on a different member.")
           String node) {
     session.apply(MemberChanges.remove(node, replace));
   }
@@ -55,7 +58,8 @@ public final class MemberCommands extends ClusterChangeCommand {
       @Mixin LiveSession session,
       @Option(
               names = "--force",
-              description = "Accept that newer configuration changes may be lost.")
+              description =
+                  "Confirm the recovery, although recent configuration changes may be lost.")
           boolean force) {
     session.apply(MemberChanges.recover(), ChangeOptions.DEFAULT.withForce(force));
   }
@@ -63,8 +67,8 @@ public final class MemberCommands extends ClusterChangeCommand {
   @Command(
       name = "links",
       description = {
-        "Show which nodes this node reaches over each link. There are multiple links if node.yaml"
-            + " lists multiple addresses per member.",
+        "Show which nodes this node can reach over each network link. There are multiple links if"
+            + " node.yaml lists multiple addresses per member.",
         "For a member that is not connected, show its expected address and the result of the last"
             + " connection attempt."
       })

@@ -37,7 +37,7 @@ public final class MemberOptions {
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description = "User name for --server (default: $RULEMAKER_USER).")
+      description = "User name with which to log in to --server (default: $RULEMAKER_USER).")
   private String user;
 
   @Option(

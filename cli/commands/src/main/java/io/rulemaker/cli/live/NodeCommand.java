@@ -99,7 +99,7 @@ public final class NodeCommand extends ClusterChangeCommand {
   @Command(
       name = "attribute",
       description = {
-        "Show or set a node's permanent attributes; NAME= removes one.",
+        "Show, set or remove a node's permanent attributes.",
         "For transient attributes, use 'rulemaker attribute'."
       })
   static void attribute(@Mixin ChangeSession session, @Mixin Values values) {
@@ -108,14 +108,15 @@ public final class NodeCommand extends ClusterChangeCommand {
 
   @Command(
       name = "utilization",
-      description = "Show or set a node's utilization capacities; NAME= removes one.")
+      description = "Show, set or remove a node's capacities, such as cpu or memory.")
   static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
     Arguments.showOrSet(session, ValueSet.NODE_UTILIZATION, values.node, values.pairs);
   }
 
   @Command(
       name = "delete",
-      description = "Delete nodes that are no longer members, with their configuration.")
+      description =
+          "Delete nodes from the configuration. For a member, use 'cluster remove' instead.")
   static void delete(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "NODE", description = "Nodes to delete.")
@@ -123,19 +124,21 @@ public final class NodeCommand extends ClusterChangeCommand {
     session.apply(NodeChanges.delete(nodes));
   }
 
-  @Command(name = "fence", description = "Fence a node immediately, regardless of the policies.")
+  @Command(name = "fence", description =
+      "Fence a node immediately, even if it is healthy. Same as 'fence node'.")
   static void fence(@Mixin MutatingSession session, @Mixin FenceCommand.Target target) {
     FenceCommand.node(session, target);
   }
 
   static final class Values {
-    @Parameters(index = "0", paramLabel = "NODE", description = "Node name.")
+    @Parameters(index = "0", paramLabel = "NODE", description =
+        "Node whose attributes to show or change.")
     private String node;
 
     @Parameters(
         index = "1..*",
         paramLabel = "NAME[=VALUE]",
-        description = "Attributes to show (NAME) or set (NAME=VALUE).")
+        description = "Attributes to show (NAME), set (NAME=VALUE) or remove (NAME=).")
     private List<String> pairs;
   }
 }

@@ -13,10 +13,10 @@ final class NodeNames {
   @Parameters(
       arity = "0..*",
       paramLabel = "NODE",
-      description = "Names of the nodes (default: the local node).")
+      description = "Nodes to change (default: the local node).")
   private List<String> names = List.of();
 
-  @Option(names = "--all", description = "Apply to all nodes.")
+  @Option(names = "--all", description = "Apply the change to all nodes.")
   private boolean all;
 
   List<String> resolve(LiveSession session) {

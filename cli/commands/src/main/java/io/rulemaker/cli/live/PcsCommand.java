@@ -20,50 +20,56 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
   static {
     RESOURCE.put(
         "create",
-        "Create a resource with its recommended operations: ID AGENT [K=V…] [op NAME K=V…]… [meta"
-            + " K=V…] [clone|promotable [K=V…]] [--group GROUP] [--disabled]");
-    RESOURCE.put("update", "Change a resource: ID [K=V…] [meta K=V…] [op NAME K=V…]…");
-    RESOURCE.put("delete", "Delete resources and their members: ID…");
+        "Create a resource with the operations that its agent recommends. Syntax: ID AGENT"
+            + " [NAME=VALUE…] [op ACTION NAME=VALUE…]… [meta NAME=VALUE…] [clone|promotable"
+            + " [NAME=VALUE…]] [--group GROUP] [--disabled]");
+    RESOURCE.put("update", "Change the parameters, meta attributes or operations of a resource. Syntax: ID"
+            + " [NAME=VALUE…] [meta NAME=VALUE…] [op ACTION NAME=VALUE…]…");
+    RESOURCE.put("delete", "Delete resources, including the members of a group or clone. Syntax: ID…");
     RESOURCE.put(
         "group",
-        "Change a group: add GROUP RESOURCE… [--before ID|--after ID], remove GROUP RESOURCE…, or"
-            + " delete GROUP");
-    RESOURCE.put("ungroup", "Remove members from a group: GROUP [RESOURCE…]");
-    RESOURCE.put("clone", "Run a resource on several nodes: RESOURCE [ID] [K=V…]");
-    RESOURCE.put("promotable", "Create a promotable clone: RESOURCE [ID] [K=V…]");
-    RESOURCE.put("master", "Create a promotable clone (legacy syntax): [ID] RESOURCE [K=V…]");
-    RESOURCE.put("unclone", "Remove a clone, but keep its resource: CLONE|RESOURCE");
+        "Manage a resource group. Syntax: add GROUP RESOURCE… [--before ID|--after ID], remove"
+            + " GROUP RESOURCE…, or delete GROUP");
+    RESOURCE.put("ungroup", "Remove resources from a group (default: all). Syntax: GROUP [RESOURCE…]");
+    RESOURCE.put("clone", "Clone a resource so that it runs on several nodes. Syntax: RESOURCE [ID] [NAME=VALUE…]");
+    RESOURCE.put("promotable", "Create a promotable clone. Syntax: RESOURCE [ID] [NAME=VALUE…]");
+    RESOURCE.put("master", "Create a promotable clone, as older pcs versions do. Syntax: [ID] RESOURCE [NAME=VALUE…]");
+    RESOURCE.put("unclone", "Remove a clone, but keep its resource. Syntax: CLONE|RESOURCE");
     RESOURCE.put(
         "bundle",
-        "Run a resource in containers: create|update ID [container docker|podman image=…"
-            + " replicas=N] [network K=V…] [port-map K=V…]… [storage-map K=V…]… [meta K=V…]");
-    RESOURCE.put("op", "Change operations: add|remove RESOURCE NAME [K=V…], or defaults K=V…");
-    RESOURCE.put("defaults", "Set the default meta attributes of resources: K=V…");
+        "Run a resource in containers. Syntax: create|update ID [container docker|podman image=…"
+            + " replicas=N] [network NAME=VALUE…] [port-map NAME=VALUE…]… [storage-map"
+            + " NAME=VALUE…]… [meta NAME=VALUE…]");
+    RESOURCE.put("op", "Manage resource operations and their defaults. Syntax: add|remove RESOURCE ACTION"
+            + " [NAME=VALUE…], or defaults NAME=VALUE…");
+    RESOURCE.put("defaults", "Set the default meta attributes of resources. Syntax: NAME=VALUE…");
   }
 
   private static final Map<String, String> SUBJECTS =
       Map.of(
           "constraint",
-          "Manage constraints: location|order|colocation|ticket …, or remove ID…. Examples: 'order"
-              + " start vip then start web', 'colocation add web with vip INFINITY', 'location web"
-              + " prefers n1=50'.",
+          "Manage constraints in pcs syntax. Subcommands: location, order, colocation, ticket and"
+              + " remove. Examples: 'order start vip then start web', 'colocation add web with"
+              + " vip INFINITY', 'location web prefers n1=50'.",
           "stonith",
-          "Manage fence devices and levels: create ID AGENT [K=V…], update, delete, or level"
-              + " add|delete N NODE DEVICE…",
+          "Manage fence devices and fencing levels in pcs syntax. Subcommands: 'create ID AGENT"
+              + " [NAME=VALUE…]', 'update', 'delete' and 'level add|delete LEVEL NODE DEVICE…'.",
           "alert",
-          "Manage alert agents: create path=PROGRAM [id=ID] [options K=V…], recipient add ID"
-              + " value=V, update, or remove",
+          "Manage alert agents in pcs syntax. Subcommands: 'create path=PROGRAM [id=ID] [options"
+              + " NAME=VALUE…]', 'recipient add ID value=RECIPIENT', 'update' and 'remove'.",
           "acl",
-          "Manage access control lists: enable, disable, role create ID [read|write|deny xpath"
-              + " PATH|id ID]…, user|group create NAME [ROLE…], role assign ROLE NAME, or delete",
+          "Manage access control lists in pcs syntax. Subcommands: 'enable', 'disable', 'role"
+              + " create ID [read|write|deny xpath PATH|id ID]…', 'user|group create NAME"
+              + " [ROLE…]', 'role assign ROLE NAME' and 'role|user|group delete'.",
           "tag",
-          "Manage resource tags: create ID RESOURCE…, update ID [add|remove RESOURCE…]…, or"
-              + " remove ID…");
+          "Manage resource tags in pcs syntax. Subcommands: 'create ID RESOURCE…', 'update ID"
+              + " [add|remove RESOURCE…]…' and 'remove ID…'.");
 
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "WORD", description = "Arguments in pcs syntax.")
+  @Parameters(arity = "0..*", paramLabel = "WORD", description =
+      "Arguments in pcs syntax, as described above.")
   private List<String> words = List.of();
 
   /** Creates a top-level pcs-style command, such as {@code constraint} or {@code stonith}. */

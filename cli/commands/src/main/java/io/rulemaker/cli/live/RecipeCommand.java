@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Lists, shows and applies recipes: configuration templates for common applications. */
 @Command(
     name = "recipe",
-    description = "Configure a common application from a recipe and its parameters.")
+    description = "Configure a common application, such as a web server, from a template (recipe).")
 public final class RecipeCommand extends ClusterChangeCommand {
 
   @Command(name = "list", description = "List the recipes and their required parameters.")
@@ -76,8 +76,8 @@ public final class RecipeCommand extends ClusterChangeCommand {
       name = "apply",
       description =
           "Apply a recipe. Shows the generated configuration and what the cluster would do, then"
-              + " asks for confirmation. Afterwards, change the result like any other"
-              + " configuration: 'configure edit', 'configure delete'.")
+              + " asks for confirmation. To change the created resources later, use 'configure"
+              + " edit' or 'configure delete'.")
   static void apply(
       @Mixin ChangeSession session,
       @Option(
@@ -89,7 +89,8 @@ public final class RecipeCommand extends ClusterChangeCommand {
               paramLabel = "RECIPE",
               description = "Recipe name, or path to a .yml recipe file.")
           String name,
-      @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description = "Recipe parameters.")
+      @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description =
+          "Values for the parameters that 'recipe show' lists.")
           List<String> given) {
     Recipe recipe = Recipe.read(name);
     Map<String, String> values = Arguments.parse(given);

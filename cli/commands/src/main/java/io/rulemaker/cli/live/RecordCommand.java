@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
       LiveExitCodes.DENIED,
       LiveExitCodes.NOT_CONNECTED,
       LiveExitCodes.EXISTS,
-      "124:the duration ended before recording could start"
+      "124:the --for duration expired before anything was recorded"
     })
 public final class RecordCommand implements Callable<Integer> {
   /**
@@ -56,7 +56,8 @@ public final class RecordCommand implements Callable<Integer> {
       names = {"-o", "--out"},
       required = true,
       paramLabel = "FILE",
-      description = "File to write; must not exist. Compressed if its name ends in .gz.")
+      description =
+          "Recording file to create; must not exist. It is compressed if its name ends in .gz.")
   private Path file;
 
   @Option(
@@ -65,7 +66,8 @@ public final class RecordCommand implements Callable<Integer> {
       description = "Stop recording after this duration, such as 10m (default: no limit).")
   private String duration;
 
-  @Option(names = "--until-idle", description = "Stop recording when the cluster is idle.")
+  @Option(names = "--until-idle", description =
+      "Stop recording when the cluster has no pending actions.")
   private boolean untilIdle;
 
   private final CountDownLatch closed = new CountDownLatch(1);

@@ -59,20 +59,22 @@ public final class ResourceCommand extends ClusterChangeCommand {
       aliases = "locate",
       description = {
         "Show where a resource is running.",
-        "For scripts, --here and --on print no text and exit with 0 if the resource is fully active"
-            + " on that node (all members of a group, any instance of a clone), otherwise with 1."
+        "With --here or --on, prints nothing and exits with 0 if the resource runs on that node,"
+            + " otherwise with 1. A group counts only if all its members run there."
       })
   static int where(
       @Mixin LiveSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "Resource ID.") String id,
-      @Option(names = "--here", description = "Test whether the resource runs on the local node.")
+      @Parameters(paramLabel = "RESOURCE", description = "ID of the resource.") String id,
+      @Option(names = "--here", description =
+          "Exit with 0 if the resource runs on the local node, otherwise with 1.")
           boolean here,
       @Option(
               names = "--on",
               paramLabel = "NODE",
-              description = "Test whether the resource runs on NODE.")
+              description = "Exit with 0 if the resource runs on NODE, otherwise with 1.")
           String on,
-      @Option(names = "--promoted", description = "Consider only the promoted role.")
+      @Option(names = "--promoted", description =
+          "Consider only the nodes on which the resource is promoted.")
           boolean promoted) {
     if (here || on != null) {
       ClusterQueries.ResourcePresence presence =
@@ -115,12 +117,13 @@ public final class ResourceCommand extends ClusterChangeCommand {
       description = "Show resource fail counts by node; 'resource cleanup' resets them.")
   static void failCounts(
       @Mixin LiveSession session,
-      @Option(names = "--on", paramLabel = "NODE", description = "Show only the counts of NODE.")
+      @Option(names = "--on", paramLabel = "NODE", description =
+          "Show only the fail counts on NODE.")
           String on,
       @Parameters(
               arity = "0..1",
               paramLabel = "RESOURCE",
-              description = "Resource ID (default: all).")
+              description = "Resource whose fail counts to show (default: all).")
           String id) {
     List<ClusterQueries.ResourceFailures> failures = session.admin().cluster().failCounts(id, on);
     List<String> lines = new ArrayList<>();
@@ -134,42 +137,42 @@ public final class ResourceCommand extends ClusterChangeCommand {
     session.output.show(failures, lines);
   }
 
-  @Command(name = "show", description = "Show the configuration of a resource.")
+  @Command(name = "show", description = "Show the configuration of a resource as XML.")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "Resource ID.") String id) {
+      @Parameters(paramLabel = "RESOURCE", description = "ID of the resource.") String id) {
     Element xml = session.admin().configuration().resource(id);
     session.output.show(
         new ElementJson(xml), () -> session.line(CibWriter.write(xml).stripTrailing()), () -> xml);
   }
 
-  @Command(name = "param", description = "Show or set a resource's parameters; NAME= removes one.")
+  @Command(name = "param", description = "Show, set or remove a resource's agent parameters.")
   static void param(@Mixin ChangeSession session, @Mixin Values values) {
     Arguments.showOrSet(session, ValueSet.PARAMETERS, values.id, values.pairs);
   }
 
   @Command(
       name = "meta",
-      description = "Show or set a resource's meta attributes; NAME= removes one.")
+      description = "Show, set or remove a resource's meta attributes, such as priority.")
   static void meta(@Mixin ChangeSession session, @Mixin Values values) {
     Arguments.showOrSet(session, ValueSet.META_ATTRIBUTES, values.id, values.pairs);
   }
 
   @Command(
       name = "utilization",
-      description = "Show or set a resource's utilization; NAME= removes one.")
+      description = "Show, set or remove the capacity that a resource needs, such as cpu.")
   static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
     Arguments.showOrSet(session, ValueSet.UTILIZATION, values.id, values.pairs);
   }
 
   static final class Values {
-    @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "ID of the resource.")
     private String id;
 
     @Parameters(
         index = "1..*",
         paramLabel = "NAME[=VALUE]",
-        description = "Settings to show (NAME) or change (NAME=VALUE).")
+        description = "Settings to show (NAME), set (NAME=VALUE) or remove (NAME=).")
     private List<String> pairs;
   }
 }

@@ -14,8 +14,9 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       name = "move",
       description = {
         "Move a resource to a node, or away from its current node.",
-        "This creates a location constraint (cli-prefer-RESOURCE with score INFINITY, or a ban),"
-            + " which remains until 'resource clear' removes it."
+        "Creates the location constraint cli-prefer-RESOURCE or, without NODE, a ban from the"
+            + " current node. The constraint remains until --lifetime expires or 'resource clear'"
+            + " removes it."
       })
   static void move(@Mixin ChangeSession session, @Mixin Target target) {
     session.apply(ResourceChanges.move(target.id, target.node, target.lifetime, target.promoted));
@@ -25,7 +26,8 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       name = "ban",
       description = {
         "Ban a resource from a node (default: its current node).",
-        "The constraint (cli-ban-RESOURCE-on-NODE) remains until 'clear' removes it."
+        "Creates the location constraint cli-ban-RESOURCE-on-NODE, which remains until --lifetime"
+            + " expires or 'resource clear' removes it."
       })
   static void ban(@Mixin ChangeSession session, @Mixin Target target) {
     session.apply(ResourceChanges.ban(target.id, target.node, target.lifetime, target.promoted));
@@ -37,20 +39,21 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       description = "Remove the constraints created by 'move' and 'ban'.")
   static void clear(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.") String id,
+      @Parameters(index = "0", paramLabel = "RESOURCE", description = "ID of the resource.") String id,
       @Parameters(
               index = "1",
               arity = "0..1",
               paramLabel = "NODE",
               description = "Remove only the constraints for NODE.")
           String node,
-      @Option(names = "--expired", description = "Remove only expired constraints.")
+      @Option(names = "--expired", description =
+          "Remove only the constraints whose --lifetime has expired.")
           boolean expired) {
     session.apply(ResourceChanges.clear(id, node, expired));
   }
 
   static final class Target {
-    @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "ID of the resource.")
     private String id;
 
     @Parameters(
@@ -63,12 +66,13 @@ public final class ResourcePlacement extends ClusterChangeCommand {
     @Option(
         names = {"-u", "--lifetime"},
         paramLabel = "DURATION",
-        description = "Expire the constraint after a duration such as PT1H (default: never).")
+        description =
+            "Expire the constraint after an ISO 8601 duration, such as PT1H (default: never).")
     private String lifetime;
 
     @Option(
         names = {"--promoted", "--master"},
-        description = "Apply only to the promoted role.")
+        description = "Move or ban only the promoted role of a promotable clone.")
     private boolean promoted;
   }
 }

@@ -32,7 +32,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
   @Command(name = "promote", description = "Allow instances of a promotable clone to be promoted.")
   static void promote(
       @Mixin ChangeSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "Clone ID.") String id) {
+      @Parameters(paramLabel = "RESOURCE", description = "ID of the promotable clone.") String id) {
     session.apply(ResourceChanges.promote(id));
   }
 
@@ -41,11 +41,12 @@ public final class ResourceRequests extends ClusterChangeCommand {
       description = "Demote a promotable clone, keeping all instances unpromoted.")
   static void demote(
       @Mixin ChangeSession session,
-      @Parameters(paramLabel = "RESOURCE", description = "Clone ID.") String id) {
+      @Parameters(paramLabel = "RESOURCE", description = "ID of the promotable clone.") String id) {
     session.apply(ResourceChanges.demote(id));
   }
 
-  @Command(name = "manage", description = "Return resources to cluster management.")
+  @Command(name = "manage", description =
+      "Let the cluster start and stop resources again after 'unmanage'.")
   static void manage(@Mixin ChangeSession session, @Mixin Resources resources) {
     session.apply(ResourceChanges.manage(resources.ids));
   }
@@ -63,7 +64,8 @@ public final class ResourceRequests extends ClusterChangeCommand {
       description = "Restart a resource and its dependents, and wait for completion.")
   static void restart(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.") String id,
+      @Parameters(index = "0", paramLabel = "RESOURCE", description =
+          "ID of the resource to restart.") String id,
       @Parameters(
               index = "1",
               arity = "0..1",
@@ -101,7 +103,8 @@ public final class ResourceRequests extends ClusterChangeCommand {
   }
 
   static final class Resources {
-    @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "Resource IDs.")
+    @Parameters(arity = "1..*", paramLabel = "RESOURCE", description =
+        "IDs of the resources to change.")
     private List<String> ids;
   }
 
@@ -111,7 +114,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
         index = "0",
         arity = "0..1",
         paramLabel = "RESOURCE",
-        description = "Resource to clear (default: all).")
+        description = "Resource whose history to clear (default: all).")
     private String id;
 
     @Parameters(
@@ -130,7 +133,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
     @Option(
         names = {"-f", "--force"},
         hidden = true,
-        description = "Ignored; this command never needs to be forced.")
+        description = "Accepted for compatibility with crm and pcs; has no effect.")
     private boolean force;
 
     private String node() {

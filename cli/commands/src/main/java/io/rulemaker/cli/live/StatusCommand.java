@@ -34,7 +34,7 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
       arity = "0..1",
       fallbackValue = "2",
       paramLabel = "SECONDS",
-      description = "Refresh the status at this interval (default: 2 seconds) until interrupted.")
+      description = "Refresh the status every SECONDS (2 if omitted) until interrupted.")
   private Integer watchSeconds;
 
   @Option(

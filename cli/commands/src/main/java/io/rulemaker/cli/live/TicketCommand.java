@@ -12,10 +12,12 @@ import picocli.CommandLine.Parameters;
 /** Commands for tickets, which authorize this site to run the resources that depend on them. */
 @Command(
     name = "ticket",
-    description = "Manage tickets, which authorize this site to run dependent resources.")
+    description =
+        "Manage tickets. A resource with a ticket constraint starts only while the ticket is"
+            + " granted to this cluster.")
 public final class TicketCommand extends ClusterQueryCommand {
 
-  @Command(name = "list", description = "List all tickets.")
+  @Command(name = "list", description = "List the tickets and whether each is granted.")
   static void list(@Mixin LiveSession session) {
     List<TicketState> tickets = session.admin().cluster().tickets();
     session.output.list(tickets, TicketCommand::line, "tickets", "ticket");
@@ -27,12 +29,14 @@ public final class TicketCommand extends ClusterQueryCommand {
         + (ticket.standby() ? " (standby)" : "");
   }
 
-  @Command(name = "grant", description = "Grant a ticket to this site.")
+  @Command(name = "grant", description =
+      "Grant a ticket to this cluster, so that its dependent resources may run.")
   static void grant(@Mixin MutatingSession session, @Mixin Target ticket) {
     ticket.apply(session, TicketAction.GRANT);
   }
 
-  @Command(name = "revoke", description = "Revoke a ticket from this site.")
+  @Command(name = "revoke", description =
+      "Revoke a ticket from this cluster, applying each constraint's loss-policy.")
   static void revoke(@Mixin MutatingSession session, @Mixin Target ticket) {
     ticket.apply(session, TicketAction.REVOKE);
   }
@@ -50,7 +54,7 @@ public final class TicketCommand extends ClusterQueryCommand {
   }
 
   static final class Target {
-    @Parameters(paramLabel = "TICKET", description = "Ticket ID.")
+    @Parameters(paramLabel = "TICKET", description = "Name of the ticket.")
     private String ticket;
 
     @Option(

@@ -6,7 +6,8 @@ import picocli.CommandLine.Option;
 
 /** The options of a command that can wait for the effects of its change. */
 class WaitingSession extends MutatingSession {
-  @Option(names = "--wait", description = "Wait until the resulting actions are complete.")
+  @Option(names = "--wait", description =
+      "Wait until the cluster has completed the actions that the change causes.")
   private boolean await;
 
   @Option(

@@ -59,7 +59,8 @@ public final class AgentActionCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE", description = "Primitive resource ID.")
+  @Parameters(index = "0", paramLabel = "RESOURCE", description =
+      "ID of the primitive resource whose agent to run.")
   private String id;
 
   @Parameters(

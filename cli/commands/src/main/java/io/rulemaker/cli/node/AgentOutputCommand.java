@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "output",
     description =
-        "Show the output of a resource's agent on this host. Includes the time, action and exit"
-            + " code. The same lines are in the service log.",
+        "Show the saved output of a resource's agent on this host, with the time, action and exit"
+            + " code of each call. The service log also contains this output.",
     exitCodeList = {
       "0:success",
       "65:the saved output cannot be read",
@@ -33,14 +33,15 @@ public final class AgentOutputCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
+  @Parameters(index = "0", paramLabel = "RESOURCE", description =
+      "Resource whose agent output to show.")
   private String resource;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "ACTION",
-      description = "Show only the output of this action.")
+      description = "Show only the output of this action, such as start.")
   private String task;
 
   @Mixin private NodeConfigOption nodeConfig;

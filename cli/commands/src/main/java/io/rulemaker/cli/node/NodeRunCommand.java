@@ -22,9 +22,10 @@ import picocli.CommandLine.Option;
             + " status 0.",
     exitCodeList = {
       "0:the node shut down gracefully",
-      "1:the node had to leave the cluster immediately",
+      "1:the node left the cluster without a graceful shutdown; see the log",
       "65:all stored copies of the configuration are corrupt",
-      "69:an address, the key, or the socket cannot be used",
+      "69:a listen address, the cluster key or the local socket is unusable, or the node was"
+          + " fenced",
       "70:internal error",
       "78:node.yaml or a policy is invalid"
     })

@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "witness",
     description = {
-      "Run a witness, which gives its vote to one of two members when they are partitioned. It runs"
-          + " on a third machine, needs very few resources, and serves any number of clusters.",
+      "Run a witness, the tie-breaker for two-node clusters. If the nodes are partitioned, the"
+          + " witness votes for only one of them. It runs on a third machine, needs very few"
+          + " resources, and serves any number of clusters.",
       "  on the third machine:  rulemaker witness run",
       "  on either member:      rulemaker cluster witness add HOST"
     })
@@ -34,10 +35,10 @@ public final class WitnessCommand {
   @Command(
       name = "run",
       description =
-          "Run the witness in the foreground, logging to standard error. Clusters do not"
-              + " have to be registered in advance. The witness keeps its state in the data"
-              + " directory; never restore that directory from a backup. If the directory is"
-              + " lost, clusters treat the witness as a new one.",
+          "Run the witness in the foreground, logging to standard error. Clusters do not have to"
+              + " be registered in advance. The witness keeps its state in the data directory;"
+              + " never restore that directory from a backup. If the directory is lost, run"
+              + " 'rulemaker cluster witness add' again in each cluster.",
       exitCodeList = {
         "64:invalid option or argument",
         "69:cannot listen on the address, or the key is invalid",
