@@ -132,7 +132,7 @@ final class ClusterInput {
     return state.cib();
   }
 
-  /** Returns the command that lists the resources of the input cluster. */
+  /** Returns the command that error messages suggest for listing the cluster's resources. */
   String listing() {
     return live ? "status" : "simulate -x " + (file == null ? "FILE" : file);
   }
@@ -147,7 +147,7 @@ final class ClusterInput {
     return policies(activePolicies);
   }
 
-  /** Like {@link #policies()}, for a cluster with the given policies that is read elsewhere. */
+  /** Returns the built-in policies, the given policies and those on the command line. */
   PolicySet policies(List<PolicySource> active) {
     return EffectivePolicies.of(active, policyFiles);
   }

@@ -113,13 +113,13 @@ final class CommandRegistry {
     for (Class<?> part : classes.subList(1, classes.size())) {
       Collection<CommandLine> subcommands =
           new CommandLine(part, factory).getSubcommands().values();
-      // A subcommand appears once per alias.
+      // picocli lists a subcommand once per alias, so remove the duplicates.
       subcommands.stream().distinct().forEach(command::addSubcommand);
     }
     switch (name) {
       case "resource" -> PcsCommand.addTo(command, factory);
       case "configure" -> DefineCommand.addTo(command, factory);
-      // The remaining arguments belong to the tool.
+      // Pass everything after the tool's name to the tool, including options.
       case "tool" -> command.setStopAtPositional(true);
       default -> {}
     }

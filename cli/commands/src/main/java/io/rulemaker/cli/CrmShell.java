@@ -70,7 +70,7 @@ final class CrmShell {
   }
 
   /**
-   * Returns whether a command line starts the shell. It does if it names a script, is only a level
+   * Returns whether a command line starts the shell: it names a script, consists only of a level
    * name such as {@code configure}, or is {@code crm} without arguments.
    */
   static boolean isFor(TranslatedCommandLine typed) {
@@ -107,10 +107,10 @@ final class CrmShell {
    *     interactive session continues after a failed command and returns 0
    */
   int run(String begin, BufferedReader input) {
-    int worst = enter(begin);
+    int firstFailure = enter(begin);
     StringBuilder line = new StringBuilder();
     try {
-      while (worst == ExitCodes.OK || interactive) {
+      while (firstFailure == ExitCodes.OK || interactive) {
         prompt();
         String next = input.readLine();
         if (next == null) {
@@ -127,7 +127,7 @@ final class CrmShell {
           break;
         }
         int code = words.isEmpty() ? ExitCodes.OK : executeLine(words);
-        worst = worst == ExitCodes.OK ? code : worst;
+        firstFailure = firstFailure == ExitCodes.OK ? code : firstFailure;
       }
     } catch (IOException e) {
       console.warn("cannot read the commands: " + e.getMessage());
@@ -135,12 +135,12 @@ final class CrmShell {
     }
     // At the end of the input, a script commits pending changes; an interactive user is warned.
     if (draft != null && draft.changed()) {
-      if (!interactive && worst == ExitCodes.OK) {
+      if (!interactive && firstFailure == ExitCodes.OK) {
         return executeLine(List.of("commit"));
       }
       console.warn("uncommitted changes were discarded");
     }
-    return interactive ? ExitCodes.OK : worst;
+    return interactive ? ExitCodes.OK : firstFailure;
   }
 
   private void prompt() {
@@ -214,8 +214,8 @@ final class CrmShell {
       }
       return enter(words.size() > 1 && LEVELS.contains(words.get(1)) ? words.get(1) : "");
     }
-    boolean below = !level.isEmpty() && !CrmCommandNames.leaves(level, first);
-    if (!below && words.size() == 1 && LEVELS.contains(first) && draft == null) {
+    boolean withinLevel = !level.isEmpty() && !CrmCommandNames.leaves(level, first);
+    if (!withinLevel && words.size() == 1 && LEVELS.contains(first) && draft == null) {
       return enter(first);
     }
     if (first.equals("cib") && words.size() > 1) {
@@ -237,7 +237,7 @@ final class CrmShell {
       draft.changes().forEach(console::line);
       return ExitCodes.OK;
     }
-    List<String> all = new ArrayList<>(below ? List.of(level) : List.of());
+    List<String> all = new ArrayList<>(withinLevel ? List.of(level) : List.of());
     all.addAll(words);
     Draft changes = draft;
     return run(all, changes == null ? live : member -> changes);

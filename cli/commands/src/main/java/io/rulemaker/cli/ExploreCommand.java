@@ -127,8 +127,8 @@ final class ExploreCommand implements Callable<Integer> {
     Explorer.Options options =
         new Explorer.Options(
             seed, faults(), positive("--steps", steps), positive("--max-down", maxDown));
-    int unlimited = time == null ? DEFAULT_RUNS : Integer.MAX_VALUE;
-    int maxRuns = runs == null ? unlimited : positive("--runs", runs);
+    int defaultRuns = time == null ? DEFAULT_RUNS : Integer.MAX_VALUE;
+    int maxRuns = runs == null ? defaultRuns : positive("--runs", runs);
     long maxMs = time == null ? Long.MAX_VALUE : Arguments.durationMs("--time", time);
     ExploreReport.requireWritable(out);
 

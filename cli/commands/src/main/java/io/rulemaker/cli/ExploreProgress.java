@@ -17,7 +17,7 @@ final class ExploreProgress implements Explorer.Progress {
   private final long startNs = System.nanoTime();
   private long nextReportMs;
 
-  /** Starts the clock. A limit is absent if it has the maximum value of its type. */
+  /** Starts timing the search. Pass {@code MAX_VALUE} for a limit that does not apply. */
   ExploreProgress(Console console, Path directory, int maxRuns, long maxMs) {
     this.console = console;
     this.directory = directory;
@@ -28,7 +28,7 @@ final class ExploreProgress implements Explorer.Progress {
   @Override
   public boolean continues(int completedRuns, int findings) {
     long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-    // A search without any run would pass without having tested anything.
+    // Always allow one run, so that a short time limit cannot pass without testing anything.
     if (completedRuns >= maxRuns || (completedRuns > 0 && elapsedMs >= maxMs)) {
       return false;
     }

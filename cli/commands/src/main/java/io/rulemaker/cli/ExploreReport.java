@@ -32,7 +32,7 @@ record ExploreReport(
   /** A {@link Finding} whose scenario was saved in {@code file}. */
   record Failure(String expected, String actual, int run, List<String> steps, String file) {}
 
-  /** Creates the output directory, so that a long search cannot end without a place to save. */
+  /** Creates the output directory and checks that it is writable, before a long search begins. */
   static void requireWritable(Path directory) {
     try {
       if (Files.isRegularFile(directory)) {
@@ -84,7 +84,7 @@ record ExploreReport(
     }
   }
 
-  /** Returns the text form. */
+  /** Returns the report as lines of text, ending with the verdict. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
     failures.forEach(failure -> describe(failure, lines));

@@ -42,7 +42,8 @@ final class RuleTrace {
 
   /**
    * Runs the scheduler on a CIB and lists the conclusions that contain {@code word}, or all
-   * conclusions if {@code word} is null. Explains each custom rule that has none.
+   * conclusions if {@code word} is null. For each custom rule without such a conclusion, adds the
+   * reason.
    */
   static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
@@ -52,7 +53,7 @@ final class RuleTrace {
             .schedule(snapshot);
     decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
     List<String> lines = trace.lines();
-    policies.user().ifPresent(user -> lines.addAll(trace.silentRules(snapshot, policies, word)));
+    policies.user().ifPresent(user -> lines.addAll(trace.explainRulesWithoutConclusion(snapshot, policies, word)));
     return lines;
   }
 
@@ -66,8 +67,8 @@ final class RuleTrace {
         .toList();
   }
 
-  /** Explains the custom rules without a listed conclusion. Overrides are not analyzed. */
-  private List<String> silentRules(ClusterSnapshot snapshot, PolicySet policies, String word) {
+  /** Explains why custom rules reached no conclusion. Skips overrides of built-in rules. */
+  private List<String> explainRulesWithoutConclusion(ClusterSnapshot snapshot, PolicySet policies, String word) {
     UserPolicies user = policies.user().orElseThrow();
     List<Derivation> silent =
         user.rules().stream()

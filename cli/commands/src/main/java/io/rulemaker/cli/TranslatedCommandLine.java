@@ -77,7 +77,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
     }
     Path file = null;
     Path script = null;
-    List<String> behind = new ArrayList<>();
+    List<String> trailingOptions = new ArrayList<>();
     while (!words.isEmpty() && words.get(0).startsWith("-")) {
       String option = words.get(0);
       boolean crmFile = program.equals("crm") && (option.equals("-f") || option.equals("--file"));
@@ -89,7 +89,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
         file = Path.of(words.get(1));
         words.subList(0, 2).clear();
       } else if (option.equals("-w") || option.equals("--wait") || option.equals("--force")) {
-        behind.add(option.equals("-w") ? "--wait" : option);
+        trailingOptions.add(option.equals("-w") ? "--wait" : option);
         words.remove(0);
       } else if (shell && (option.equals("-D") || option.equals("--display"))) {
         words.subList(0, Math.min(2, words.size())).clear();
@@ -99,7 +99,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
         break; // Stop at the first option that Rulemaker itself handles.
       }
     }
-    words.addAll(behind);
+    words.addAll(trailingOptions);
     if (program.equals("pcs")) {
       if (words.stream().anyMatch(word -> word.matches("--output-format=(cmd|json)"))) {
         throw new UnsupportedCommandException(

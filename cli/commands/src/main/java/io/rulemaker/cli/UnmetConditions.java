@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Finds the first condition of a custom rule that no combination of facts meets. */
+/**
+ * Finds the first condition of a custom rule that no combination of facts meets. Uses probes:
+ * generated rules that match only the leading conditions of the original rule.
+ */
 final class UnmetConditions {
   private static final int MAX_LISTED = 5;
 
@@ -27,10 +30,10 @@ final class UnmetConditions {
   private final Map<String, SortedSet<String>> matches = new HashMap<>();
 
   /**
-   * Repeats a decision with probes in the given files.
+   * Adds probes to the given policy files, runs the scheduler, and records the matches.
    *
    * @throws PolicyException if the probes cannot be compiled
-   * @throws PolicyFailure if they exceed the limits of a policy
+   * @throws PolicyFailure if the probes exceed the limits of a policy
    */
   UnmetConditions(ClusterSnapshot snapshot, PolicySet policies, Set<String> files)
       throws PolicyException {
@@ -58,7 +61,8 @@ final class UnmetConditions {
   /**
    * Describes why a rule has no conclusion.
    *
-   * @param word if a variable is bound to this word, follow only such matches; may be null
+   * @param word restricts the analysis to matches that bind a variable to this word, if there are
+   *     any; may be null
    */
   List<String> describe(String file, String rule, String word) {
     List<String> reached = List.of();

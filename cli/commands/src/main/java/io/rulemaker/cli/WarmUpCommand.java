@@ -21,8 +21,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Runs typical short commands so that the launcher can archive the classes they load. This runs
- * once per installation; without the archive, commands work but start more slowly.
+ * Runs typical commands so that the launcher can add their classes to a class data archive. This
+ * runs once per installation; without the archive, commands work but start more slowly.
  */
 @Command(name = "warm-up", hidden = true, description =
     "Run sample commands so that the launcher can cache their classes for faster startup.")

@@ -66,7 +66,7 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
       ClusterKey.generate(key);
       for (String name : OTHERS) {
         children.add(startMember(bus, key, name, members));
-        TimeUnit.SECONDS.sleep(3); // The delay makes the first member the most senior.
+        TimeUnit.SECONDS.sleep(3); // Stagger the starts so that the first member leads.
       }
       try (BenchNetwork self = BusMember.open(bus, key, SELF, members)) {
         awaitConverged(self);

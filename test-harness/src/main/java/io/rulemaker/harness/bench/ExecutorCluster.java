@@ -70,7 +70,7 @@ record ExecutorCluster(int executors, int places) {
         """);
     for (int i = 0; i < executors; i++) {
       for (int place = 0; place < places; place++) {
-        // Spread out each resource's allowed nodes, so that they are not all killed together.
+        // Spread each resource's allowed nodes, so that the benchmark does not kill all of them.
         int node = (i + place * (executors / places)) % executors;
         constraints.append(
             """

@@ -165,7 +165,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
         printWarmRow(
             size, "from scratch", THREAD_CPU, run -> {}, () -> scheduler.schedule(snapshot));
       } else {
-        // Stream the graph: one probe per resource and node is too much to keep in memory.
+        // Discard the graph as it is built: a probe per resource and node does not fit in memory.
         printWarmRow(
             size,
             "graph not kept",
@@ -188,7 +188,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
     }
   }
 
-  /** Measures the decision after one monitor has failed, and leaves the CIB healthy. */
+  /** Measures the decision that follows a monitor failure, then clears that failure. */
   private void printEventRow(
       Size size, String name, Element cib, LongSupplier cpuNanos, Runnable decision) {
     int[] last = {0};

@@ -30,7 +30,7 @@ final class WorkerDecisions implements AutoCloseable {
             WorkerLimits.withTimeout(TIMEOUT_MS), timers, input -> result.complete(input));
   }
 
-  /** Waits until the plan has arrived in this process. */
+  /** Computes a decision in the worker, and waits until this process has received the plan. */
   void decide(ClusterSnapshot snapshot) {
     result = new CompletableFuture<>();
     runner.begin(new MemberOutput.Decide(0, snapshot, policies));

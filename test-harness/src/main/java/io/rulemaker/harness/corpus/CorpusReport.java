@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reports the results of a corpus run as tables, and as files for an independent checker. */
+/** Reports the results of a corpus run as tables, and writes the output of each case to files. */
 public record CorpusReport(List<CaseResult> results) {
   /** Returns a table that counts cases, errors and passes per comparison level, for each tier. */
   public List<String> table() {

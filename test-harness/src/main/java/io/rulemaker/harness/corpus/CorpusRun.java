@@ -73,8 +73,9 @@ public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
   }
 
   /**
-   * Simulates a case, producing the summary, graph and scores in a single run (SO-43 uses two
-   * runs). If the simulation fails, the result contains the error and the output written so far.
+   * Simulates a case, producing the summary, graph and scores in a single run instead of the two
+   * that SO-43 describes. If the simulation fails, the result contains the error and the output
+   * written so far.
    */
   private CaseOutput simulate(CorpusCase corpusCase) {
     List<String> summary = new ArrayList<>();

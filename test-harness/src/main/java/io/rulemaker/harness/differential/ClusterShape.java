@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Answers questions about a CIB that help explain why the two schedulers disagree on it. */
+/** Detects the features of a CIB that cause known differences from {@code crm_simulate}. */
 final class ClusterShape {
   private final LocalDecisionFacts own;
   private boolean inquorate;
@@ -26,7 +26,7 @@ final class ClusterShape {
 
   private final Set<String> joining = new HashSet<>();
   private final Set<String> active = new HashSet<>();
-  private final Set<String> maintained = new HashSet<>();
+  private final Set<String> nodesInMaintenance = new HashSet<>();
   private final Set<String> recordedInMaintenance = new HashSet<>();
   private final Map<String, Map<String, Integer>> capacities = new HashMap<>();
 
@@ -55,7 +55,7 @@ final class ClusterShape {
         if (element.children().stream().anyMatch(ClusterShape::indicatesActive)) {
           active.add(activity(nodeOf(element), element.id()));
         }
-        if (maintained.contains(nodeOf(element))) {
+        if (nodesInMaintenance.contains(nodeOf(element))) {
           recordedInMaintenance.add(withoutInstance(element.id()));
         }
       }
@@ -67,7 +67,7 @@ final class ClusterShape {
       case "nvpair" -> {
         if ("maintenance".equals(element.get("name"))
             && element.parent().is("instance_attributes")) {
-          maintained.add(nodeOf(element));
+          nodesInMaintenance.add(nodeOf(element));
         }
         if (element.parent().is("cluster_property_set")) {
           properties.put(element.get("name"), element.get("value"));
@@ -133,8 +133,8 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether two nodes have different capacities that tie, because each node is larger in
-   * the same number of utilization attributes.
+   * Returns whether two nodes have different capacities but compare as equal, because each one is
+   * larger in the same number of utilization attributes.
    */
   boolean hasCapacityTie() {
     List<Map<String, Integer>> all = new ArrayList<>(capacities.values());

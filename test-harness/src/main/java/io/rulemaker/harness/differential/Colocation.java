@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** An {@code rsc_colocation} element. */
+/** Reads the resources and scores of an {@code rsc_colocation} element. */
 record Colocation(Element element) {
   /** Returns the dependent resources, including all members of sets. */
   List<String> dependents() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the decisions of both schedulers for a cluster.
+ * Compares the decisions of Rulemaker and {@code crm_simulate} for a cluster.
  *
  * @param now the decision time for clusters that do not record one, in seconds since the Unix epoch
  */

@@ -95,9 +95,9 @@ final class InstanceDifferences {
   private InstanceDifferences() {}
 
   /**
-   * Returns whether a difference is a side effect of Rulemaker retrying an instance's placement. A
-   * retry prints extra score lines and, in a cloned group, may cancel an unconfigured monitor.
-   * Returns false if {@code all} contains any other kind of difference.
+   * Returns whether a differing line is a side effect of Rulemaker retrying an instance's
+   * placement. A retry prints extra score lines and, in a cloned group, may cancel an unconfigured
+   * monitor. Returns false if {@code all} contains any other kind of difference.
    */
   private static boolean isRepeatedPlacementAttempt(
       ClusterShape cluster, MatchResult line, List<String> all) {

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Classifies differences from release 2.1.5 of the peer scheduler. The differences count as known
+ * Classifies differences from {@code crm_simulate} 2.1.5. The differences count as known
  * if every line matches a known reason, or if they disappear when the causes of known differences
  * are removed from the CIB.
  */
@@ -29,7 +29,7 @@ record KnownDifferences(Comparison comparison) {
     if (unexplained(cib, differences, reasons).isEmpty()) {
       return Optional.of(reasons);
     }
-    // Remove the causes one at a time, since removing one may uncover another.
+    // Remove each cause from the same copy in turn, because one removal may reveal another cause.
     List<KnownDifference> causes = new ArrayList<>();
     Element cured = cib.copy();
     for (KnownDifference explanation : EXPLANATIONS) {

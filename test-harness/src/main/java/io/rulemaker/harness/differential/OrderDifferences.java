@@ -75,8 +75,8 @@ final class OrderDifferences {
   private OrderDifferences() {}
 
   /**
-   * Returns whether a line orders a clone instance after a bundle. The peer waits for the
-   * container, whereas Rulemaker waits for the resource inside the container.
+   * Returns whether a line orders a clone instance after a bundle. {@code crm_simulate} waits for
+   * the container, whereas Rulemaker waits for the resource inside the container.
    */
   private static boolean isOrderAfterContainer(
       ClusterShape cluster, MatchResult line, List<String> all) {

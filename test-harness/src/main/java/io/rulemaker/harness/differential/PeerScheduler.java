@@ -99,7 +99,9 @@ record PeerScheduler(Path directory) {
         .replaceFirst("promotion score on none: \\S+", "promotion score (inactive): -INFINITY");
   }
 
-  /** Returns the peer's decision; empty if it rejects the input, crashes or times out. */
+  /**
+   * Returns the decision; empty if {@code crm_simulate} rejects the input, crashes or times out.
+   */
   Optional<ComparableDecision> decide(Element cib) throws IOException, InterruptedException {
     Path input = directory.resolve("cluster.xml");
     Path graph = directory.resolve("graph.xml");

@@ -30,8 +30,8 @@ final class PlacementDifferences {
               (cluster, colocation) ->
                   !colocation.isMandatory()
                       && colocation.anyResource(cluster::hasMandatoryColocation)),
-          // The peer does not multiply finite score factors or propagate preferences through
-          // groups.
+          // crm_simulate 2.1.5 does not scale preferences along a chain of finite colocations,
+          // and does not propagate them through groups.
           causedByColocation(
               "chained colocations, including those of groups, are scored differently"
                   + " (corpus: coloc-dependee-should-stay, group-dependents)",

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
+/** Searches XML element trees. */
 public final class Elements {
   private Elements() {}
 

@@ -9,7 +9,7 @@ import io.rulemaker.harness.generate.HistoryEntries.Operation;
 import java.util.List;
 
 /**
- * Generates large, regular clusters for benchmarks. Each primitive prefers one node, and every
+ * Generates large, uniform clusters for benchmarks. Each primitive prefers one node, and every
  * fourth primitive is colocated with and ordered after its predecessor.
  */
 public final class ScaleClusters {

@@ -86,14 +86,14 @@ public final class Guests {
         "LC_ALL=C.UTF-8 exec " + quoted);
   }
 
-  /** Returns the socket to which the local socket of a guest's cluster service is forwarded. */
+  /** Returns the socket on this machine that is forwarded to a guest's cluster service. */
   Path serviceSocket(String host) {
     return lab.hostDirectory(host).resolve("node.sock");
   }
 
   /**
-   * Sends a signal to a guest's kernel process only. The other processes are skipped because they
-   * run under the guest kernel's ptrace and would receive the signal inside the guest.
+   * Sends a signal to a guest's kernel process only. The guest's own processes are traced by that
+   * kernel, which would deliver the signal to them inside the guest.
    */
   void signalKernel(String host, String signal) throws LabException {
     String pidFile = lab.hostDirectory(host).resolve("uml/" + host + "/pid").toString();

@@ -85,7 +85,7 @@ public record LabFaults(Lab lab) {
   }
 
   private void installAgentWrapper(String host, String path) throws LabException {
-    // Move the real agent only once. Keep its path, because agents derive their name from it.
+    // Move the real agent aside once. Keep its file name, from which agents derive their own name.
     String script =
         "real=/var/lib/lab/agents$0; [ -e \"$real\" ] || { mkdir -p \"${real%/*}\" && mv \"$0\""
             + " \"$real\" && cp /var/lib/lab/faulty-agent \"$0\"; }";

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  *
  * @param name the host name, which is also the node name
  * @param address the IPv4 address in the lab's network
- * @param executor whether its service is an executor
+ * @param executor whether the host is a non-voting executor instead of a member
  */
 public record LabHost(String name, String address, boolean executor) {
   /** Creates a host whose service is a voting member. */

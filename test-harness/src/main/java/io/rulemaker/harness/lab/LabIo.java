@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 public final class LabIo {
   private LabIo() {}
 
+  /** An I/O operation without a result. */
   public interface Task {
     void run() throws Exception;
   }

@@ -76,8 +76,8 @@ final class LabTeardown {
         throw new LabException("process " + pid + " did not exit after SIGKILL");
       }
       LocalCommandRunner.attempt("kill", "-KILL", pid);
-      // Freezing a host also stops the outside parents of its processes. Resume those parents so
-      // that they can reap their killed children.
+      // Freezing a host also stops parent processes outside the host, such as nsenter. Resume them
+      // so that they can reap their killed children.
       processes.thaw();
       Lab.pause(10);
     }

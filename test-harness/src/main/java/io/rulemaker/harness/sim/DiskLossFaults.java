@@ -54,8 +54,8 @@ final class DiskLossFaults {
   }
 
   /**
-   * Commits a change while one member is off, and then wipes the victim's disk. The member that
-   * missed the change and the victim then restart before the members that have the change.
+   * Commits a change while one member is off, then wipes the disk of another member (the victim).
+   * These two members, which both lack the change, restart before all others.
    */
   private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();

@@ -282,8 +282,9 @@ public final class InputFuzzer {
   }
 
   /**
-   * Returns whether fuzzing changed the leader, term or operation of an action. Such an action is
-   * not sent, because members would execute it and the safety checker would report two leaders.
+   * Returns whether fuzzing changed the leader, term or operation of an action. The fuzzer drops
+   * those actions, because members would execute it and the safety checker would report two
+   * leaders.
    */
   private static boolean isForged(Message action, Message corrupted) {
     return action instanceof Effect.PerformOperation one

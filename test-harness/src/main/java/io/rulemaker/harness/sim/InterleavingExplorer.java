@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /**
  * Simulates one fault in a small cluster repeatedly, with a different message order each time.
  * Messages are normally delivered instantly. After the fault, up to {@code bound} messages are
- * delayed, along with later messages between the same sender and receiver. The search skips the
- * extensions of an interleaving if every member received the same sequence of input types and
- * senders as in an earlier interleaving.
+ * delayed, along with later messages between the same sender and receiver. If every member receives
+ * the same sequence of input types and senders as in an earlier run, the search adds no further
+ * delays to that run.
  */
 public final class InterleavingExplorer {
 

@@ -155,8 +155,8 @@ public final class LivenessRun {
 
   /**
    * Returns the fault kinds that may be permanent in this run. With two members, a network fault
-   * leaves both members quorate, so it is unclear which member is the healthy one. Such faults are
-   * therefore used only if they also disconnect the faulty member from a witness.
+   * leaves both quorate and neither clearly faulty, so it is included only if it also disconnects
+   * the faulty member from a witness.
    */
   private List<Kind> permanentFaults(boolean slowCore) {
     boolean two = cluster.machines().size() == 2;
@@ -170,9 +170,9 @@ public final class LivenessRun {
   }
 
   /**
-   * Returns the longest acceptable outage, in ms. The limit allows 60 s for rebooting, startup and
-   * agents, 20 failure timeouts for elections, and two watchdog waits, because a new leader starts
-   * the wait again.
+   * Returns the longest acceptable outage, in ms. It is the sum of 60 s for rebooting, startup and
+   * agents, 20 failure timeouts for elections, and twice the watchdog fencing delay, because a new
+   * leader restarts that delay.
    */
   private long maxOutageMs() {
     long deviceMs =

@@ -13,8 +13,9 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 
 /**
- * Decides on a copy of the CIB that receives only changes, as a worker process does, and checks
- * that the copy is exact. It would become stale if a leader put an element into two documents.
+ * Runs the scheduler on an incrementally updated copy of the CIB, as a worker process does, and
+ * checks that the copy equals the original. This detects an element shared between two documents,
+ * whose changes the copy would miss.
  */
 final class MirroredDecider implements Controller.Decider {
   private final ElementEncoder encoder = new ElementEncoder();

@@ -8,7 +8,7 @@ import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Injects random faults for a period of time. */
+/** Injects random host, network, disk and agent faults into a simulated cluster. */
 final class RandomFaults {
 
   private final VirtualCluster cluster;
@@ -124,7 +124,7 @@ final class RandomFaults {
     machine.stepClock(byMs);
   }
 
-  /** Temporarily delays the fence agents' confirmation until long after the power is switched. */
+  /** Temporarily makes fence agents report success long after they have switched the power. */
   private void confirmFencingLate() {
     log("fencing", "confirms late");
     cluster.fencer().setConfirmDelay(random.between(1_000, 30_000));
@@ -229,9 +229,9 @@ final class RandomFaults {
   }
 
   /**
-   * Hides a join from the cluster. Machine A joins while machine B is isolated. The leader is then
-   * restarted, and A is isolated just as B reconnects, so the connected members may have no record
-   * that A joined.
+   * Tries to make the cluster forget that a machine has joined. Machine A joins while machine B is
+   * isolated. The leader is then restarted, and A is isolated just as B reconnects, so the
+   * connected members may have no record that A joined.
    */
   private void joinDuringIsolation() {
     SimulatedMachine joins = random.pick(cluster.all());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+/** Generates random quorum settings and failure timeouts for simulated clusters. */
 final class RandomSettings {
   private RandomSettings() {}
 

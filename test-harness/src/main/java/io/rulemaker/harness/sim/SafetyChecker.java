@@ -251,7 +251,7 @@ class SafetyChecker implements Watcher {
     }
   }
 
-  /** Records the result of an agent call. */
+  /** Updates the nodes on which a resource may be active from the result of an agent call. */
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
     boolean stopped = request.is(Task.STOP) && result.exitCode() == ExitCode.OK;
@@ -295,7 +295,7 @@ class SafetyChecker implements Watcher {
     confirmedDown(node);
   }
 
-  /** Handles an operator's confirmation that a machine is off. */
+  /** Records that a machine is confirmed to be off, so its resources may start elsewhere. */
   void confirmedDown(String node) {
     unconfirmed.remove(node);
     mayRun.values().forEach(nodes -> nodes.remove(node));

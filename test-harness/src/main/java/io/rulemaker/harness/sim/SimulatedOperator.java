@@ -43,8 +43,8 @@ final class SimulatedOperator {
    */
   private record UnreplicatedChange(String run, String otherRun, Set<String> base) {
     /**
-     * Returns whether two changes were concurrent: neither was based on the other, and one was
-     * acknowledged while the service instance that acknowledged the other was running.
+     * Returns whether two changes were concurrent: neither was based on the other, and both
+     * acknowledging services were running when one of the changes was made.
      */
     boolean isConcurrentWith(String marker, UnreplicatedChange other, String otherMarker) {
       return !base.contains(otherMarker)

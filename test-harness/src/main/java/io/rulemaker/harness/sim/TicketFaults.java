@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Changes tickets while members are isolated, and checks that no acknowledged change is undone.
- * Each ticket is changed twice. No resource depends on these tickets.
+ * Each ticket is changed and then changed back. No resource depends on these tickets.
  */
 final class TicketFaults {
   private final VirtualCluster cluster;

@@ -49,7 +49,7 @@ final class AdoptionBlockers {
   }
 
   /**
-   * Reports everything that blocks adoption.
+   * Reports each agent and resource setting that blocks adoption.
    *
    * @param isMissing tests whether an agent is not installed on this host
    */

@@ -29,7 +29,7 @@ public final class AdoptionPlan {
   private final FailureTimeout failureTimeout;
 
   /**
-   * Examines a cluster.
+   * Creates the plan from a cluster's CIB and its Corosync or Heartbeat settings.
    *
    * @param membership {@code corosync.conf} or {@code ha.cf}
    * @param sbd the environment file of sbd; null if there is none

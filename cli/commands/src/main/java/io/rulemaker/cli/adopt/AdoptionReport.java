@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What adopting a cluster would change.
+ * The result of an adoption check: the imported settings, differences and blockers.
  *
  * @param members the addresses of each member, by name
  * @param settings the settings that are carried over

@@ -45,7 +45,7 @@ public final class AddMemberCommand extends InvitationCommand {
       description =
           "Do not print join commands. Use this if the new hosts already have the cluster key and"
               + " node.yaml.")
-  private boolean uninvited;
+  private boolean noInvite;
 
   @Override
   void execute() throws CommandFailure {
@@ -66,7 +66,7 @@ public final class AddMemberCommand extends InvitationCommand {
       }
     }
     ChangeResult result = session.execute(MemberChanges.add(added), session.options());
-    if (uninvited || guests.isEmpty() || result.dryRun()) {
+    if (noInvite || guests.isEmpty() || result.dryRun()) {
       session.output.show(result);
     } else {
       invite(session.output, guests, result);

@@ -52,7 +52,7 @@ final class AddressArgumentParser {
         return found.getHostAddress();
       }
     } catch (UnknownHostException e) {
-      // The error below covers both unknown names and names of loopback addresses.
+      // Fall through to the error below, which also covers a name that resolves to loopback.
     }
     throw INVALID_ARGUMENT.exception(
         "Cannot resolve '%1$s': specify its address as %1$s=IP.", name);

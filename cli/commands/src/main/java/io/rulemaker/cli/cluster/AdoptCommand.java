@@ -95,7 +95,7 @@ public final class AdoptCommand implements Callable<Integer> {
         description =
             "Stop Pacemaker and start Rulemaker on this host, or the reverse with --back."
                 + " Resources keep running.")
-    private boolean change;
+    private boolean switchHost;
 
     @Option(
         names = "--finish",
@@ -179,15 +179,15 @@ public final class AdoptCommand implements Callable<Integer> {
     if (session.options().dryRun()) {
       throw INVALID_ARGUMENT.exception("Adoption does not support --dry-run. Use --check.");
     }
-    if (back && !step.change && !step.finish) {
+    if (back && !step.switchHost && !step.finish) {
       throw INVALID_ARGUMENT.exception("--back requires --switch or --finish");
     }
-    if (!step.change && !step.finish) {
+    if (!step.switchHost && !step.finish) {
       return checkAndPrepare();
     }
-    if (step.change && back) {
+    if (step.switchHost && back) {
       switchBack();
-    } else if (step.change) {
+    } else if (step.switchHost) {
       switchOver();
     } else if (back) {
       finishSwitchBack();

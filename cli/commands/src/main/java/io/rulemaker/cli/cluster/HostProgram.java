@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Runs local programs on behalf of a command and shows their output to the operator. */
 final class HostProgram {
-  /** The command that enables the service at boot and starts it. */
+  /** The command that starts the node service and enables it at boot. */
   static final String START = "systemctl enable --now rulemaker";
 
   private HostProgram() {}

@@ -139,13 +139,13 @@ final class Invitation implements AutoCloseable {
   }
 
   private void admit(Socket raw) {
-    HandshakeLimiter.Slot place = handshakes.acquire(raw);
-    DaemonThread.begin(() -> answer(raw, place), "invitation");
+    HandshakeLimiter.Slot slot = handshakes.acquire(raw);
+    DaemonThread.begin(() -> answer(raw, slot), "invitation");
   }
 
-  private void answer(Socket raw, HandshakeLimiter.Slot place) {
+  private void answer(Socket raw, HandshakeLimiter.Slot slot) {
     Offer offer;
-    try (place;
+    try (slot;
         SSLSocket socket =
             (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true)) {
       socket.setUseClientMode(false);

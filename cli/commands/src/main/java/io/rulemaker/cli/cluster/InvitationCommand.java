@@ -149,7 +149,7 @@ abstract class InvitationCommand implements Callable<Integer> {
         : Integer.parseInt(config.addresses().get(0).replaceFirst(".*:", ""));
   }
 
-  /** Returns the key for a joining host. Members share one key; each executor is issued its own. */
+  /** Returns the key for a joining host: the shared key for a member, a new one for an executor. */
   private static byte[] key(NodeConfig config, Invitation.Guest guest) throws IOException {
     try (TemporaryDirectory directory = new TemporaryDirectory()) {
       ClusterKey shared = ClusterKey.read(config.key());

@@ -4,7 +4,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cli.console.Console;
 import picocli.CommandLine.Option;
 
-/** The options of a command that changes the configuration. */
+/** Adds {@code --force} and {@code --undo-after} for commands that change the configuration. */
 final class ChangeSession extends WaitingSession {
   @Option(
       names = {"-f", "--force"},

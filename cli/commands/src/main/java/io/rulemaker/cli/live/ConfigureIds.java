@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Configuration commands that address objects by ID alone. */
+/** The {@code configure} subcommands that delete, rename or change objects given by ID. */
 @Command(name = "configure")
 public final class ConfigureIds extends ClusterChangeCommand {
 

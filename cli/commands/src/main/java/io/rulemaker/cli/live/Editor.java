@@ -40,7 +40,7 @@ final class Editor {
   }
 
   /**
-   * Saves edited text that could not be applied to a temporary file, and returns the file's path.
+   * Saves rejected edits in a temporary file so that they are not lost, and returns its path.
    */
   static Path keep(String text, String suffix) {
     try {

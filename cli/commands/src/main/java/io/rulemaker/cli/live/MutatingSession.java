@@ -5,7 +5,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cli.console.Console;
 import picocli.CommandLine.Option;
 
-/** The options of a command that changes the cluster. */
+/** Adds {@code --dry-run} to the options of a command that changes the cluster. */
 public class MutatingSession extends LiveSession {
   @Option(
       names = {"-n", "--dry-run"},

@@ -129,7 +129,7 @@ public final class RecordCommand implements Callable<Integer> {
     interrupted = true;
     try {
       if (closed.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-        // Give the main thread time to print the summary.
+        // Give the main thread time to print the summary before the JVM halts.
         TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
       }
     } catch (InterruptedException e) {

@@ -111,7 +111,7 @@ public final class ReportCommand implements Callable<Integer> {
     return missing.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  /** Returns the hosts that are up. */
+  /** Returns the names of the connected members and of all other online nodes. */
   private List<String> hosts() {
     Reply.State state = session.admin().state();
     List<String> hosts = new ArrayList<>(state.members());

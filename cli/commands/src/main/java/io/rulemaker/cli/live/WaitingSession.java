@@ -4,7 +4,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cli.console.Console;
 import picocli.CommandLine.Option;
 
-/** The options of a command that can wait for the effects of its change. */
+/** Adds {@code --wait} and {@code --timeout} for commands that can wait for a change's effects. */
 class WaitingSession extends MutatingSession {
   @Option(names = "--wait", description =
       "Wait until the cluster has completed the actions that the change causes.")

@@ -2,7 +2,7 @@ package io.rulemaker.cli.node;
 
 import picocli.CommandLine.Command;
 
-/** The {@code rulemaker node} subcommands that concern the node service itself. */
+/** The {@code rulemaker node} subcommands that run the service or act on this host's agents. */
 @Command(
     name = "node",
     subcommands = {NodeRunCommand.class, AgentOutputCommand.class, AgentActionCommand.class})

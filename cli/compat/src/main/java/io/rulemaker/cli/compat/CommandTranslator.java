@@ -20,10 +20,7 @@ import java.util.stream.Stream;
 public final class CommandTranslator {
   private static final String TABLE = "known-words.txt";
 
-  /**
-   * Matches the options shared by all commands that make changes. Group 1 captures an option that
-   * takes a value.
-   */
+  /** Matches the options of all mutating commands. Group 1 is set if the option takes a value. */
   private static final Pattern COMMON =
       Pattern.compile("--(?:dry-run|wait|force|(undo-after|timeout)(?:=.*)?)");
 

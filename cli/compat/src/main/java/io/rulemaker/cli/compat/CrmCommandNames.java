@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * unique subsequence of a name.
  */
 public final class CrmCommandNames {
-  /** Session commands, which are available at every level and are never expanded. */
+  /** Navigation and help commands, which are available at every level and are never expanded. */
   private static final Set<String> SESSION =
       Set.of("up", "back", "end", "cd", "ls", "help", "quit", "exit", "bye");
 

@@ -42,7 +42,7 @@ public record LifecycleResult(String application, Map<LifecycleStep, Outcome> st
    * Returns a Markdown table of times in seconds, by application and step, followed by the
    * failures.
    *
-   * @param peers Pacemaker's results, shown after a slash in each cell; may be empty
+   * @param peers the results under Pacemaker, shown after a slash in each cell; may be empty
    */
   public static String table(List<LifecycleResult> results, List<LifecycleResult> peers) {
     StringBuilder text = new StringBuilder("| application |");

@@ -87,6 +87,6 @@ public interface ClusterStack extends AutoCloseable {
   @Override
   default void close() throws LabException {}
 
-  /** Returns the value of {@link #writeMarker} that a host reports, or empty if unavailable. */
+  /** Reads the marker that {@link #writeMarker} stored; empty if the host does not report one. */
   Optional<String> readMarker(Lab lab, String host) throws LabException;
 }

@@ -7,8 +7,8 @@ import io.rulemaker.harness.lab.LabIo;
 import java.util.Random;
 
 /**
- * Continuously writes increasing marker values to the configuration through random hosts. If the
- * final marker is lower than the last acknowledged value, a change was lost.
+ * Continuously writes an increasing number, the marker, to a cluster property through random hosts.
+ * If the final marker is lower than the last acknowledged value, a change was lost.
  */
 final class ConfigurationMarkerWriter implements AutoCloseable {
   private final Lab lab;

@@ -14,8 +14,8 @@ final class ExecutorConnections {
   private ExecutorConnections() {}
 
   /**
-   * Adds a node entry and a connection resource for each executor. The leader creates these when an
-   * executor first joins, and a replacement configuration without them would remove them.
+   * Adds a node entry and a connection resource for each executor. The leader creates both when an
+   * executor first joins, so a replacement configuration must include them.
    */
   static void add(Element configuration, List<LabHost> executors) {
     for (LabHost executor : executors) {

@@ -56,8 +56,8 @@ public enum SafetyFault {
   }
 
   /**
-   * Returns whether this fault forces the virtual IP off the active host, although that host may
-   * keep serving for a while. Recovery then counts only once the address has been acquired again.
+   * Returns whether this fault forces the virtual IP off the active host. That host may keep
+   * serving for a while, so recovery counts only after a host has newly acquired the address.
    */
   boolean takesHostDown() {
     return Set.of(FREEZE_ACTIVE_SERVICE, HANGING_STOP, PARTITION_OF_ACTIVE, UNPLUG_ACTIVE)

@@ -124,6 +124,7 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
     return true;
   }
 
+  /** A condition that {@link #await} polls. */
   public interface Condition {
     boolean holds() throws LabException;
   }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of testing one setup.
+ * The result of the failover test of one {@link FailoverSetup}.
  *
  * @param outages one outage for each fault from which the cluster recovered
  * @param acknowledged the number of acknowledged writes that were looked up in the storage

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Injects faults into a setup while clients write. After each fault the service must recover, the
- * cluster must regain redundancy, no two servers may have accepted writes at the same time, and the
- * storage must contain every acknowledged write.
+ * Injects faults into a storage cluster while clients write to it. After each fault the service
+ * must recover, the cluster must regain redundancy, no two servers may have accepted writes at the
+ * same time, and the storage must contain every acknowledged write.
  */
 public final class FailoverTestRun {
   private static final int DISK_MB = 512;
