@@ -88,7 +88,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void importsClassesOfAllModules() {
+  void checksCoverEveryDeterministicModule() {
     for (String module : DETERMINISTIC) {
       assertTrue(product.stream().anyMatch(resideInAPackage(module)), module);
     }

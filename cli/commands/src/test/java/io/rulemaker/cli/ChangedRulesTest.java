@@ -316,7 +316,7 @@ class ChangedRulesTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void overriddenRuleChangesDecisionAndAppearsInExplanation(Change change) throws IOException {
+  void explanationNamesOverrideThatChangedDecision(Change change) throws IOException {
     String text = BuiltInTexts.all().get(change.file());
     assertTrue(text.contains(change.from()), change.from());
     Path mine = directory.resolve("mine.drl");
@@ -392,7 +392,7 @@ class ChangedRulesTest {
 
   /** {@code policy test} must give an overriding rule the same facts as the built-in rule. */
   @Test
-  void overriddenRuleCanBeTestedAndTimed() throws IOException {
+  void overridingRuleReceivesBuiltInFactsInPolicyTest() throws IOException {
     String text = BuiltInTexts.all().get("place/stickiness.drl");
     Files.writeString(
         directory.resolve("mine.drl"), text.replace("$node, $score", "$node, 2 * $score"));

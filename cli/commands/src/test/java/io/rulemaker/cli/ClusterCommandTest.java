@@ -118,7 +118,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void initAndJoinPrintJson() throws IOException {
+  void setupCommandsPrintResultAsJson() throws IOException {
     String data = "--data=" + directory.resolve("other");
     run("j1", "init", "shop", "a=10.0.0.1", "b=10.0.0.2", "--node=a", data, "--json");
     JsonNode created = parse(out.toString());
@@ -184,7 +184,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void initAndJoinWriteValidConfigWithMultipleAddresses() throws Exception {
+  void setupCommandsWriteOneAddressPerLinkToNodeYaml() throws Exception {
     String[] words = {
       "demo",
       "s1=10.0.0.1:7800,10.1.0.1:7800",
@@ -216,7 +216,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void initAndJoinWriteValidKafkaConfig() throws Exception {
+  void setupCommandsWriteKafkaSettingsToNodeYaml() throws Exception {
     List<String> words =
         List.of("demo s1 s2 s3 --node s1 --bootstrap k1:9092 --replication 1".split(" "));
     List<String> all = new ArrayList<>(words);
@@ -287,7 +287,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void joinFailsWithoutKeyAndLeavesNoConfig() throws Exception {
+  void joinLeavesNoNodeYamlWhenKeyIsMissing() throws Exception {
     Files.delete(NodeConfigReader.read(config("s1")).key());
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", "--from", invitation, "--node", "s2"));
@@ -311,7 +311,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void addsListsAndRemovesUsers() throws Exception {
+  void userCommandsMaintainUsersFile() throws Exception {
     assertEquals(
         ExitCodes.OK, run("s1", "user", "add", "alice", "--role", "operator"), () -> "" + err);
     assertTrue(out.toString().strip().matches("[A-Za-z0-9_-]{43}"), out.toString());
@@ -338,7 +338,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void createsAndShowsCertificate() throws Exception {
+  void certificateShowPrintsGeneratedCertificate() throws Exception {
     assertEquals(ExitCodes.OK, run("s1", "certificate", "make", "--name", "a.b"), () -> "" + err);
     Path file = config("s1").resolveSibling("https.pem");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));

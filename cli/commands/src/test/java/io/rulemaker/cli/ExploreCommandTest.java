@@ -105,7 +105,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void passesClusterThatToleratesSingleFaults() throws IOException {
+  void reportsNoViolationIfClusterToleratesSingleFaults() throws IOException {
     String cluster = file("c.crm", FENCED);
     assertEquals(
         ExitCodes.OK,
@@ -140,7 +140,7 @@ class ExploreCommandTest {
   }
 
   @Test
-  void startsFromScenarioStepsAndIncludesThemInShrinking() throws IOException {
+  void shrinksInitialScenarioStepsToThoseThatCauseViolation() throws IOException {
     String scenario =
         file(
             "s.yaml",
@@ -182,7 +182,7 @@ class ExploreCommandTest {
 
   @Test
   @Tag("long")
-  void findsOutageAfterRollingRebootWithoutAnyInvariant() throws IOException {
+  void defaultChecksFindOutageCausedByRollingReboot() throws IOException {
     String policy =
         file(
             "p.drl",

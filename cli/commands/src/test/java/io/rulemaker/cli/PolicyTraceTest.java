@@ -68,7 +68,7 @@ class PolicyTraceTest {
   }
 
   @Test
-  void showsFirstUnmetConditionWithTheValuesThatReachedIt() throws IOException {
+  void showsFirstUnmetConditionWithVariableBindings() throws IOException {
     String trace = trace();
     String expected =
         """
@@ -94,7 +94,7 @@ class PolicyTraceTest {
   }
 
   @Test
-  void listsFactsThatNoRuleMatches() throws IOException {
+  void factsOptionListsFactsEvenIfNoRuleMatchesThem() throws IOException {
     String facts = trace("--facts", "n1");
     assertTrue(facts.contains("NodeAttribute[node=n1, name=rack, value=a]\n"), facts);
     assertFalse(facts.contains("value=b"), facts);

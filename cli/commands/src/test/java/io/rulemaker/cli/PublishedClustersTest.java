@@ -43,7 +43,7 @@ class PublishedClustersTest {
   }
 
   @Test
-  void acceptsBomAndCrlfButRejectsEmptyFile() throws IOException {
+  void acceptsWindowsTextFileButRejectsEmptyFile() throws IOException {
     String text = "\uFEFF" + TWO_NODES + "primitive a Dummy\n";
     assertEquals(0, run(text.replace("\n", "\r\n"), "verify"));
     assertEquals(65, run("", "verify"));

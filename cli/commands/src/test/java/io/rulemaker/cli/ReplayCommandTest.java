@@ -67,7 +67,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void printsJson() throws IOException {
+  void printsFailedExpectationAsJson() throws IOException {
     assertEquals(ExitCodes.PROBLEM_FOUND, run("[]", "--json"));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
     assertEquals("one node", replay.get("title").asText());

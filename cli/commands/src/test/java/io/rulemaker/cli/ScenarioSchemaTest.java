@@ -38,7 +38,7 @@ class ScenarioSchemaTest {
   }
 
   @Test
-  void acceptsAllScenarios() throws IOException {
+  void allBundledScenariosConformToSchema() throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(SCENARIOS)) {
       files = all.filter(file -> file.toString().matches("(?!.*/target/).*\\.yaml")).toList();

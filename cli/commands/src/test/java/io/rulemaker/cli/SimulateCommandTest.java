@@ -235,7 +235,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void profileOptionPrintsTimingForEachFile() {
+  void profilePrintsTimingForEachFile() {
     assertEquals(0, simulate("-P", directory.toString(), "-N", "2"));
     assertTrue(
         output.matches("(?s)Timings:\n  \\* Testing \\S+cib.xml \\.\\.\\. \\d+\\.\\d\\d secs\n"),

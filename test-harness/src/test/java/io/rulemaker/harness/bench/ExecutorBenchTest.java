@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExecutorBenchTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 3}) // 0 allows a resource on all executors; 3 on only three.
-  void startsAllResourcesAndRecoversFromExecutorFailures(int places) throws Exception {
+  void recoversAllResourcesAfterExecutorsFail(int places) throws Exception {
     List<String> reported = new ArrayList<>();
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);
     assertTrue(

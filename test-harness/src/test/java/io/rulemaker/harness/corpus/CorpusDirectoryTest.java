@@ -29,7 +29,7 @@ class CorpusDirectoryTest {
   }
 
   @Test
-  void discoveryIgnoresCasesWithMissingOutputOrMissingDate() throws IOException {
+  void discoverySkipsCasesThatLackExpectedOutputOrExecutionDate() throws IOException {
     add("plain", "<cib/>", OUTPUT);
     add("dated", "<cib execution-date='1'><date_expression/></cib>", OUTPUT);
     add("undated", "<cib><date_expression/></cib>", OUTPUT);

@@ -116,13 +116,13 @@ class LabTest {
   }
 
   @Test
-  void bootingHostRejectsCommandsAndCanBePoweredOff() throws Exception {
+  void hostAcceptsOnlyPowerOperationsWhileBooting() throws Exception {
     lab.powerOff("b");
     try (HeldBoot boot = new HeldBoot(lab)) {
       Process power = boot.begin("b");
       assertEquals("booting", lab.status("b"));
       assertFalse(lab.isOn("b"));
-      // A command run now would see this machine's file system, so it must be rejected.
+      // The host's file system is not mounted yet, so the lab must reject commands.
       assertThrows(LabException.class, () -> lab.run("b", "true"));
       assertEquals(0, lab.attempt("a", "fence_lab", "-o", "status", "-n", "b").exitCode());
       // Kill the power script, as a timeout would; the host keeps booting.
@@ -217,7 +217,7 @@ class LabTest {
   }
 
   @Test
-  void injectsFullDiskAndAgentFailure() throws LabException {
+  void injectedHostFaultsLastUntilCleared() throws LabException {
     lab.faults().fillDisk("b");
     assertFalse(lab.attempt("b", "sh", "-c", "echo x > /var/x && cat /var/x").succeeded());
     lab.faults().freeDiskSpace("b");

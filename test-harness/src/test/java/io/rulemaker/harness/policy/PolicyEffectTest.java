@@ -104,7 +104,7 @@ class PolicyEffectTest {
     assertNotEquals(0, changed, "omitting the policy changed no decision");
   }
 
-  /** Each rule is copied with a cosmetic change, so that it counts as overriding the built-in. */
+  /** Each copy has a cosmetic change, so that it counts as an override of the built-in rule. */
   @Test
   void copiedRulesProduceSameDecisionsAsBuiltInRules() throws CibException, PolicyException {
     List<PolicySource> copies = new ArrayList<>();

@@ -196,7 +196,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void startsResourcesEvenIfRemovedMemberHadRejoinedMinorityPartition() {
+  void removedMemberThatRejoinedMinorityDoesNotBlockResourceStarts() {
     VirtualCluster cluster = start(List.of("n1", "n2", "n3", "n4", "n5"), false);
     List<SimulatedMachine> minority = List.of(cluster.machine("n4"), cluster.machine("n5"));
     List<SimulatedMachine> majority = THREE.stream().map(cluster::machine).toList();
@@ -207,7 +207,7 @@ class MemberChangesTest {
     restart(cluster, minority);
 
     cluster.retire(cluster.machine("n4"));
-    cluster.setDecisionDuration(500); // Slow decisions let the leader store the active nodes first.
+    cluster.setDecisionDuration(500); // Let the leader persist the active nodes before it decides.
     restart(cluster, majority);
 
     assertEquals(1, cluster.actualState().nodesOf("p1").size());

@@ -100,7 +100,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  void detectsStartAndPromoteInitiatedByExecutor() {
+  void rejectsStartOrPromoteInitiatedByExecutor() {
     safety.ordered("x1-2", action("x1", 64, "one"));
     assertTwoLeaders("x1-2", own("start", "x1-2"));
     assertTwoLeaders("x1-2", own("promote", "x1-2"));
@@ -111,7 +111,7 @@ class SafetyCheckerTest {
     safety.ordered("x1-2", action("x1", 64, "one"));
     assertTwoLeaders("x1-2", own("stop", "x2-2")); // The action comes from another node.
     assertTwoLeaders("x1-2", own("stop", "x1-1")); // The action comes from an earlier process.
-    assertTwoLeaders("x1-2~2", own("stop", "x1-2")); // The action is from an earlier session.
+    assertTwoLeaders("x1-2~2", own("stop", "x1-2")); // The action comes from an earlier session.
     assertTwoLeaders("x1-2", own("stop", "x1-2-3"));
     assertTwoLeaders(null, own("stop", "x1-2")); // Members never initiate actions themselves.
     PerformOperation counted =

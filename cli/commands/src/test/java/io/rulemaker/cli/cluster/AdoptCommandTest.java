@@ -161,7 +161,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void importsLastManStanding() throws Exception {
+  void importsLastManStandingWindow() throws Exception {
     corosync(4, "", "wait_for_all: 1;last_man_standing: 1;last_man_standing_window: 25000");
     QuorumCounter.Settings quorum = adopted().quorum();
     assertTrue(quorum.waitForAll());
@@ -169,7 +169,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void importsMembersAndReportsUnusedSettings() throws Exception {
+  void reportsUnusedCorosyncOptionsWithoutTheirValues() throws Exception {
     membership(
         "corosync.conf",
         "totem {;cluster_name: shop;consensus: 9000;key: s3cret;interface {;linknumber: 0;};};"
@@ -185,7 +185,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void importsHeartbeatHaCf() throws Exception {
+  void importsSettingsFromHeartbeatConfiguration() throws Exception {
     membership(
         "ha.cf", "keepalive 2;deadtime 20;node web db # both;ping 10.0.0.254;watchdog /dev/w");
     NodeConfig config = adopted();

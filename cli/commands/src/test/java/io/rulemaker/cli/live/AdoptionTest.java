@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that an adopted cluster either continues unchanged or stays frozen. */
+/** Verifies that adoption ends maintenance mode only if no resource has moved. */
 class AdoptionTest extends LiveConnectionTest {
   private final StringWriter output = new StringWriter();
   private Element former;
@@ -44,21 +44,21 @@ class AdoptionTest extends LiveConnectionTest {
   }
 
   @Test
-  void freezesClusterDuringHandover() throws CommandFailure {
+  void keepsClusterInMaintenanceModeDuringHandover() throws CommandFailure {
     assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
     assertTrue(options().contains("name=\"stonith-enabled\" value=\"false\""), options());
     assertEquals(List.of(), Adoption.actions(cluster.cib));
   }
 
   @Test
-  void unfreezesWhenNoResourceHasMoved() throws CommandFailure {
+  void endsMaintenanceModeWhenNoResourceHasMoved() throws CommandFailure {
     session.apply(Adoption.finish(former, false, 0));
     assertFalse(options().contains("maintenance-mode"), options());
     assertFalse(options().contains("before-adoption"), options());
   }
 
   @Test
-  void staysFrozenWhenResourceIsMissing() {
+  void staysInMaintenanceModeWhenResourceIsMissing() {
     cluster.cib.walk(
         element ->
             element.removeChildren(child -> "vip".equals(child.id()) && child.is("lrm_resource")));

@@ -47,7 +47,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void loadsListsShowsAndRemovesPolicy() {
+  void loadedPolicyIsListedUntilRemoved() {
     assertEquals("No custom policies.\n", ok("policy", "list"));
     assertEquals("Loaded full.drl\n", ok("policy", "load", directory.toString()));
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
@@ -83,7 +83,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void replaceWithCrmshTextKeepsPolicies() throws IOException {
+  void replacingConfigurationWithCrmshTextKeepsPolicies() throws IOException {
     ok("policy", "load", file.toString());
     Path other =
         Files.writeString(directory.resolve("other.crm"), "primitive x ocf:heartbeat:Dummy\n");
@@ -112,7 +112,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void requiresAnnotationToIgnoreQuorumAndShowsItInStatus() throws Exception {
+  void policyThatIgnoresQuorumMustDeclareDataRisk() throws Exception {
     String text =
         """
         import io.rulemaker.rules.demand.QuorumDemand;
@@ -181,7 +181,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void rollsBackAndRemovesEvenIfRemainingPolicyFails() throws IOException {
+  void failingPolicyDoesNotBlockRollbackOrRemoval() throws IOException {
     loadFragilePolicy();
     Path other = Files.writeString(directory.resolve("other.drl"), NEVER_ON_N1);
     ok("policy", "load", other.toString());
@@ -271,7 +271,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void showsAndUndoesConfigurationChange() {
+  void undoRevertsChangeListedInHistory() {
     String before = section("resources");
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     assertTrue(ok("configure", "history").startsWith("0.6  "), output);

@@ -73,7 +73,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
   }
 
   @Test
-  void loadAddsAndReplacesObjects() throws IOException {
+  void loadReplacesOnlyObjectsWithSameId() throws IOException {
     ok(
         "configure",
         "load",

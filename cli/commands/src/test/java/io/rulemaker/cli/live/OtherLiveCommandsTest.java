@@ -89,7 +89,7 @@ Fencing History:
   }
 
   @Test
-  void listsAllLinksAndShowsDownLinksInStatus() throws IOException {
+  void reportsLinkThatIsDown() throws IOException {
     assertFalse(ok("status").contains("Links"));
     assertEquals("No redundant links. Connected members: n1, n2, n3\n", ok("cluster", "links"));
     assertEquals("[ ]\n", ok("cluster", "links", "--output-as=json"));
@@ -152,7 +152,7 @@ Fencing History:
   }
 
   @Test
-  void setsAndClearsStandbyAndMaintenance() {
+  void nodeStateCommandsUpdateNodeAttributes() {
     ok("node", "standby");
     assertTrue(section("nodes").contains("id=\"nodes-1-standby\" name=\"standby\" value=\"on\""));
     ok("node", "online", "n1");
@@ -175,7 +175,7 @@ Fencing History:
   }
 
   @Test
-  void showsAndSetsPermanentAndTransientAttributes() {
+  void attributeIsTransientUnlessPermanentIsRequested() {
     assertEquals("b\n", ok("node", "attribute", "n2", "rack"));
     ok("attribute", "--permanent", "-N", "n2", "rack=c");
     assertEquals("rack=c\n", ok("node", "attribute", "n2"));
@@ -193,7 +193,7 @@ Fencing History:
   }
 
   @Test
-  void listsSetsAndUnsetsProperties() {
+  void propertyIsReadableUntilUnset() {
     assertEquals("stonith-enabled=false\ncluster-name=demo\n", ok("property", "list"));
     ok("property", "set", "maintenance-mode=true", "no-quorum-policy=freeze");
     assertEquals("freeze\n", ok("property", "get", "no-quorum-policy"));
@@ -257,7 +257,7 @@ Fencing History:
   }
 
   @Test
-  void listsAndChangesTickets() {
+  void ticketCommandsSubmitTicketChangedEvents() {
     assertEquals("T\trevoked\n", ok("ticket", "list"));
     ok("ticket", "grant", "T");
     assertEquals(
@@ -273,7 +273,7 @@ Fencing History:
   }
 
   @Test
-  void simulateExplainAndVerifyAcceptLiveCluster() {
+  void analysisCommandsAcceptLiveOption() {
     assertTrue(ok("simulate", "--live", "-R").contains("Transition Summary"));
     assertTrue(ok("explain", "--live", "web").contains("web"));
     assertTrue(

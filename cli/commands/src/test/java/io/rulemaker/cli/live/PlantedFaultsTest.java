@@ -63,13 +63,13 @@ class PlantedFaultsTest extends LiveConnectionTest {
   }
 
   @Test
-  void detectsAndFixesForgottenBan() throws Exception {
+  void suggestsWorkingFixForForgottenBan() throws Exception {
     begin("location cli-ban-web-on-n2 web -inf: n2\nlocation cli-ban-web-on-n3 web -inf: n3\n");
     assertRemedied("node n1 loses power", "stopped", "[\"web\"]", "resource clear web");
   }
 
   @Test
-  void detectsAndFixesNodeNotCoveredByFenceDevice() throws Exception {
+  void suggestsWorkingFixForNodeWithoutFenceDevice() throws Exception {
     begin("");
     ok("resource", "param", "power", "pcmk_host_list=n2,n3");
     assertRemedied(
@@ -80,7 +80,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
   }
 
   @Test
-  void detectsAndFixesCloneWithoutInterleave() throws Exception {
+  void suggestsWorkingFixForCloneWithoutInterleave() throws Exception {
     begin(
         """
         primitive lock ocf:pacemaker:controld op monitor interval=10s
@@ -97,7 +97,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
   }
 
   @Test
-  void detectsAndFixesTwoServicesSharingDisk() throws Exception {
+  void suggestsWorkingFixForTwoServicesSharingDisk() throws Exception {
     String disk = "ocf:heartbeat:Filesystem params device=/dev/drbd1 fstype=ext4 directory=";
     begin(
         "primitive data %s/data op monitor interval=10s\n".formatted(disk)

@@ -71,7 +71,7 @@ class RecipesTest extends LiveConnectionTest {
   }
 
   /**
-   * This test only checks that the resources start in a simulation. The lab tests run the recipes
+   * Checks only that the resources start in a simulation. The lab tests run the recipes
    * with real applications.
    */
   @Test

@@ -99,7 +99,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void lifetimeCreatesExpiryRule() {
+  void moveWithLifetimeCreatesExpiringConstraint() {
     ok("resource", "move", "web", "n2", "--lifetime", "P1DT1H");
     assertTrue(section("constraints").contains("cli-prefer-lifetime-end-web"));
     assertTrue(
@@ -135,7 +135,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void promoteDemoteManageAndUnmanageSetMetaAttributes() {
+  void roleOrManagementRequestSetsMetaAttribute() {
     ok("resource", "demote", "ms");
     assertTrue(section("resources").contains("value=\"Unpromoted\""));
     ok("resource", "promote", "ms");
@@ -147,7 +147,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void showsSetsAndRemovesParameters() {
+  void resourceSettingsCanBeReadBackAfterChange() {
     assertEquals("ip=10.0.0.1\n", ok("resource", "param", "vip"));
     assertEquals("10.0.0.1\n", ok("resource", "param", "vip", "ip"));
     ok("resource", "param", "vip", "ip=10.0.0.2", "nic=eth0");
@@ -212,14 +212,14 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void dryRunShowsActionsAndSendsNothing() {
+  void dryRunShowsActionsWithoutSendingChange() {
     String shown = ok("resource", "move", "web", "n2", "--dry-run");
     assertTrue(shown.contains("Move       vip"), shown);
     assertTrue(cluster.receivedCommands.isEmpty());
   }
 
   @Test
-  void restartStopsResourceAndRestoresTargetRole() {
+  void restartRestoresTargetRoleAfterStoppingResource() {
     cluster.carriesOut = true;
     ok("resource", "meta", "web", "target-role=Started");
     cluster.receivedCommands.clear();

@@ -85,7 +85,7 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-  void fencingIsVerifiedOnlyBySuccessWithCurrentDeviceConfiguration() {
+  void fencingCountsAsVerifiedOnlyIfItSucceededWithCurrentDeviceSettings() {
     lostWithDeviceFor("n1 n2 n3");
     long now = System.currentTimeMillis();
     String digest = FencingDigest.of(cluster.cib);
@@ -115,7 +115,7 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-  void explainsPendingFencingAndCollapsesRepeatedFailures() {
+  void showsRepeatedFencingFailuresAsOneEntry() {
     lostWithDeviceFor("n1 n2 n3");
     assertTrue(ok("explain", "--live", "web").contains("only after the fencing of n1"), output);
     for (int second = 1; second <= 3; second++) {
@@ -193,7 +193,7 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-  void namesMissingNodesAndSuggestsPowerCheckWithoutQuorum() {
+  void advisesCheckingPowerOfMissingNodesWhenQuorumIsLost() {
     lostWithDeviceFor("n1 n2 n3");
     cluster.members = List.of("n2");
     cluster.quorate = false;

@@ -104,7 +104,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void scriptOutputMatchesOriginalTools() {
+  void outputParsedByScriptsMatchesPacemakerTools() {
     assertEquals("n1\n", ok("crm_resource", "-QWr", "vip"));
     assertEquals("resource web is running on: n1\n", ok("crm_resource", "-W", "-r", "web"));
     assertEquals("", ok("crm_resource", "-W", "-Q", "-r", "db").replace("n2\n", ""));
@@ -267,7 +267,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void acceptsFirstResourceAndExplainsMissingFenceDevice() {
+  void explainsThatFirstResourceCannotStartWithoutFenceDevice() {
     cluster.cib = FakeCluster.read(VALID_CIB.replaceAll("<primitive id=\"f\".*", ""));
     ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
     assertTrue(section("resources").contains("id=\"web\""));

@@ -101,7 +101,7 @@ class FailingPolicyTest {
   }
 
   @Test
-  void failingFileIsDisabledAloneAndKeepsItsBansUntilRolledBack() throws Exception {
+  void disabledPolicyKeepsItsBansUntilRolledBack() throws Exception {
     String fragile = Files.writeString(directory.resolve("fragile.drl"), FRAGILE).toString();
     run("property", "set", "stonith-enabled=false");
     run("policy", "load", fragile);

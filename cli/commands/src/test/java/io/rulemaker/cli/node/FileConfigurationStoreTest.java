@@ -112,7 +112,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void loadsOlderVersionAndNewestVoteIfNewestFileIsTruncated() throws Exception {
+  void keepsNewestVoteWhenFallingBackFromTruncatedFile() throws Exception {
     store().store(document(64, 1));
     store().store(document(129, 2));
     byte[] content = Files.readAllBytes(newest());

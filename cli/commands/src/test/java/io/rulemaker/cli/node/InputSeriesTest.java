@@ -91,7 +91,7 @@ class InputSeriesTest {
   }
 
   @Test
-  void simulateAndExplainReadSavedInputAtDecisionTime() throws Exception {
+  void savedInputIsSimulatedAtItsOriginalDecisionTime() throws Exception {
     Path cib =
         Files.writeString(
             directory.resolve("cib.xml"),

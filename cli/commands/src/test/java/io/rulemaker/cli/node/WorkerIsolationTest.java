@@ -69,7 +69,7 @@ class WorkerIsolationTest {
   }
 
   @Test
-  void restartsKilledWorkerAndStopsItWithTheService() throws Exception {
+  void replacesKilledWorkerWithoutLeaderChange() throws Exception {
     long term = node.state().term();
     long first = node.decisionWorker();
     ProcessHandle.of(first).orElseThrow().destroyForcibly();

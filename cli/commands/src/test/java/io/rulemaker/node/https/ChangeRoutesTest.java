@@ -53,7 +53,7 @@ class ChangeRoutesTest extends HttpsTest {
   }
 
   @Test
-  void appliesChangeAndRecordsItsAuthor() throws Exception {
+  void recordsHttpsUserAsAuthorOfChange() throws Exception {
     call(200, "/resources/move?dryRun=false", "{'resource':'web','node':'n2'}");
     assertTrue(cluster.text().contains("cli-prefer-web"), cluster.text());
     Command.ChangeConfiguration change =

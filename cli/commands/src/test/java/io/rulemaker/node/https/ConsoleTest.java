@@ -100,7 +100,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void showsVerdictStepsAndRejoinedNodeInReplay() throws Exception {
+  void replayPageShowsStepsOfScenarioUntilNodeRejoins() throws Exception {
     String scenario =
         """
         cluster: |
@@ -211,7 +211,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void showsRejectionAndDisablesApplyButton() throws Exception {
+  void disablesApplyButtonWhenPreviewIsRejected() throws Exception {
     open("alice", alicesToken);
     browser.value("location.hash = '#/do/resource/stop/missing'");
     browser.await("document.querySelector('dialog .problem.bad')?.innerText.includes('missing')");
@@ -220,7 +220,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void operatorMovesResourceAndUndoesMove() throws Exception {
+  void operatorCanUndoResourceMove() throws Exception {
     open("alice", alicesToken);
     assertTrue(node("n1").contains("apache"), node("n1"));
     browser.click(".group > a", "web");
@@ -315,7 +315,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void loadsRuleInShadowModeAndPromotesIt() throws Exception {
+  void operatorCanActivateRuleLoadedInShadowMode() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
     browser.click(".rule button", "Load in shadow mode");
@@ -391,7 +391,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void switchesLanguage() throws Exception {
+  void translatesPageWhenLanguageIsSelected() throws Exception {
     open("alice", alicesToken);
     browser.value(
         "(s => { s.value = 'ja'; s.dispatchEvent(new Event('change', {bubbles: true})) })"

@@ -22,7 +22,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void attributesConfigurationChangeToOperator() throws Exception {
+  void recordsOperatorAsAuthorOfConfigurationChange() throws Exception {
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "node", "standby", "n2"), errors);
     Command.ChangeConfiguration change =
         (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
@@ -127,7 +127,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void reloadsRenewedCertificateAndIgnoresCorruptOne() throws Exception {
+  void reloadsRenewedCertificateOnlyIfValid() throws Exception {
     assertEquals(200, statusOf("vera", verasToken));
     Path renewed = directory.resolve("renewed.pem");
     ServerCertificate.make(renewed, List.of("localhost"));
@@ -152,7 +152,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void senderCannotReadStatusAndViewerCannotPostToIntegration() throws Exception {
+  void deniesRequestsOutsideRoleOfSenderOrViewer() throws Exception {
     String token = User.newToken();
     UsersFile.write(users(), List.of(vera, User.make("sam", UserRole.SENDER, token)));
     assertEquals(403, statusOf("sam", token));

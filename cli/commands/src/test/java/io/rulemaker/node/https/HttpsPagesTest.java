@@ -172,7 +172,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void healthRequiresNoLoginAndRevealsNoDetails() throws Exception {
+  void healthEndpointAnswersAnonymousClientWithoutDetails() throws Exception {
     assertEquals(
         0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
     Thread.sleep(1_100); // Wait for the one-second state cache to expire.
@@ -222,7 +222,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void healthFailsWithoutLeader() throws Exception {
+  void healthEndpointReturns503WithoutLeader() throws Exception {
     cluster.leader = null;
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(503, answer.statusCode());

@@ -72,7 +72,7 @@ abstract class HttpsTest {
     return directory.resolve("https.pem");
   }
 
-  /** A real worker, so that every analysis of the API crosses the process boundary. */
+  /** A real worker process, so that the tests also cover the serialization of analyses. */
   private static final Worker WORKER =
       new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), new NodeTimers(1));
 

@@ -150,7 +150,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void openApiDocumentMatchesRoutesRolesAndFlags() {
+  void openApiDocumentMatchesServedRoutes() {
     Router router = new Router(null);
     new HttpsApi("n1", null, null, null, null).addRoutes(router);
     Set<String> served = new TreeSet<>();
@@ -174,7 +174,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void examplesSucceedAndResponsesMatchSchemas() throws Exception {
+  void documentedExamplesReturnResponsesThatMatchSchemas() throws Exception {
     prepareCluster();
     for (Operation operation : operations) {
       if (!operation.isStream() && !operation.isChange()) {
@@ -188,7 +188,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void dryRunOfEveryChangeSucceedsAndChangesNothing() throws Exception {
+  void dryRunOfEveryChangeSucceedsWithoutSideEffects() throws Exception {
     prepareCluster();
     String before = cluster.text();
     for (Operation change : operations.stream().filter(Operation::isChange).toList()) {

@@ -44,7 +44,7 @@ class PrometheusTest extends HttpsTest {
   private int port;
 
   @Test
-  void everyDashboardPanelHasDataAndEveryAlertRuleEvaluates() throws Exception {
+  void documentedQueriesWorkInRealPrometheus() throws Exception {
     assumeTrue(Files.isExecutable(PROGRAM), "prometheus is not installed");
     cluster.playLosses();
     StatusDocument.setTransientAttribute(

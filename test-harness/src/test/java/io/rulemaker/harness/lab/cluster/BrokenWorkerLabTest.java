@@ -19,7 +19,7 @@ class BrokenWorkerLabTest {
       Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
   @Test
-  void anotherMemberTakesOverAndCanUseTheFormerLeader() throws LabException {
+  void leaderWithoutWorkerStepsDownButStillRunsResources() throws LabException {
     try (LiveCluster cluster =
         LiveCluster.start(
             "worker", LabPlan.numbered(3), "/usr/lib/ocf/resource.d/pacemaker/Dummy")) {

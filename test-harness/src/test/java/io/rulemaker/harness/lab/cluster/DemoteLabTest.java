@@ -70,7 +70,7 @@ class DemoteLabTest {
   }
 
   @Test
-  void demotesAndPromotesFailedInstanceWithoutStoppingIt() throws LabException {
+  void recoversFailedPromotedInstanceWithoutStoppingIt() throws LabException {
     cluster.configure(
         """
         <configuration>

@@ -33,7 +33,7 @@ class EveryBusTest {
 
   @ParameterizedTest
   @EnumSource(Bus.class)
-  void failsOverOnPowerLossAndDoesNotFailBack(Bus bus) throws Exception {
+  void failsOverOnPowerLossWithoutFailingBack(Bus bus) throws Exception {
     Scenario scenario = ScenarioReader.read(Path.of("..", "scenarios", SCENARIO));
     if (bus == Bus.IN_PROCESS) {
       assertEquals(List.of(), Replay.run(scenario, new ReplayListener() {}).failures());

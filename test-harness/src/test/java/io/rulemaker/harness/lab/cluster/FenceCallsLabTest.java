@@ -64,12 +64,12 @@ class FenceCallsLabTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> rulemaker() throws IOException {
+  Stream<DynamicTest> rulemakerMakesExpectedFenceAgentCalls() throws IOException {
     return cases("rulemaker", new RulemakerStack());
   }
 
   @TestFactory
-  Stream<DynamicTest> pacemaker() throws IOException {
+  Stream<DynamicTest> pacemakerMakesExpectedFenceAgentCalls() throws IOException {
     assumeTrue(
         PacemakerStack.unmetRequirement().isEmpty(),
         () -> PacemakerStack.unmetRequirement().orElseThrow());

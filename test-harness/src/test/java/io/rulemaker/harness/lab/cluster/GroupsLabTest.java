@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the web-samba and mariadb-drbd example clusters with real processes. Two small LSB scripts
- * replace the Samba daemons, and {@code ocf:pacemaker:Stateful} replaces DRBD.
+ * Tests failover of the example clusters web-samba and mariadb-drbd with real processes. Two small
+ * LSB scripts replace the Samba daemons, and {@code ocf:pacemaker:Stateful} replaces DRBD.
  */
 @Tag("long")
 class GroupsLabTest {

@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends inputs that once caused a crash, hang or split brain to a real two-host web cluster. After
- * each input, the service processes and the leader must be unchanged, no host may have been fenced,
- * and the page must still be served.
+ * Tests a real two-host web cluster with inputs that once caused a crash, hang or split brain.
+ * After each input, the service processes and the leader must be unchanged, no host may have been
+ * fenced, and the page must still be served.
  */
 @Tag("long")
 class HostileLabTest {

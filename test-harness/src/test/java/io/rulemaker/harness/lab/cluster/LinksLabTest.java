@@ -83,7 +83,7 @@ class LinksLabTest {
   }
 
   @Test
-  void toleratesOneLinkFailureAndFencesWhenBothLinksFail() throws LabException {
+  void fencesNodeOnlyWhenBothLinksFail() throws LabException {
     run();
     String leader = leader();
     int powered = cluster.lab().powerLog().size();

@@ -121,7 +121,7 @@ class OnFailLabTest {
   }
 
   @Test
-  void onFailBlockBlocksResource() throws LabException {
+  void onFailBlockPreventsRecovery() throws LabException {
     run(monitor("block"));
     killService();
     awaitFailure("r_monitor_1000");

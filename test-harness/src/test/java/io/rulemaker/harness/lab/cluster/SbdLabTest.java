@@ -69,7 +69,7 @@ class SbdLabTest {
   }
 
   @Test
-  void requiresSbdDaemonToStartResourcesAndResetsNodeIfDaemonExits() throws LabException {
+  void nodeRunsResourcesOnlyWhileItsSbdDaemonRuns() throws LabException {
     startCluster();
     cluster.command("node2", "resource", "stop", "db");
     cluster.await("db stops", () -> !runsDatabase("node1"));
@@ -114,7 +114,7 @@ class SbdLabTest {
   }
 
   @Test
-  void systemdUnitStartsSbdAndResetsNodeIfSbdExitsWhileInUse() throws LabException, IOException {
+  void systemdUnitResetsNodeIfSbdExitsWhileInUse() throws LabException, IOException {
     cluster = LiveCluster.bare("sbd", LabPlan.numbered(1), "/usr/sbin/sbd", "/lib/systemd/systemd");
     lab = cluster.lab();
     for (String unit : List.of("rulemaker.service", "rulemaker-sbd.service")) {

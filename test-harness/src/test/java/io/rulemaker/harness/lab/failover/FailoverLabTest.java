@@ -22,7 +22,7 @@ class FailoverLabTest {
 
   @ParameterizedTest
   @EnumSource(FailoverSetup.class)
-  void survivesEachFault(FailoverSetup setup) throws LabException {
+  void storageClusterSurvivesEachFaultWithoutLosingWrites(FailoverSetup setup) throws LabException {
     FailoverResult result = run(setup, List.of(Fault.values()), true);
 
     assertEquals(List.of(), result.violations());
