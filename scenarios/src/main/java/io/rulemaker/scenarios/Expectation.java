@@ -46,10 +46,10 @@ public sealed interface Expectation {
   /** Expects no resource to change in this step, or some to change if {@code expected} is false. */
   record NothingMoved(int line, boolean expected) implements Expectation {}
 
-  /** Expects all actions but probes and monitors to end within {@code ms} of the step's start. */
+  /** Expects that all actions, other than probes and monitors, end in the first {@code ms} milliseconds of the step. */
   record Within(int line, long ms) implements Expectation {}
 
-  /** Expects no action but probes and monitors to begin within {@code ms} of the step's start. */
+  /** Expects that no action, other than probes and monitors, starts in the first {@code ms} milliseconds of the step. */
   record NotBefore(int line, long ms) implements Expectation {}
 
   /** Expects the reasons given for a resource or node in this step to contain this text. */

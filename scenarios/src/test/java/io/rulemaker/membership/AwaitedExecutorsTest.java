@@ -224,7 +224,7 @@ class AwaitedExecutorsTest {
       cluster.run(1);
       assertTrue(cluster.nodesOf("db").size() < 2, cluster.describe());
     }
-    assertEquals("clean: its resources have stopped", x.left);
+    assertEquals("clean: all local resources have stopped", x.left);
     cluster.settle();
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
     assertEquals(List.of(), cluster.fenced);

@@ -218,7 +218,7 @@ class ExecutorNodeTest {
     Reply reply = host.answer(new Command.SubmitEvent(new Event.ShutdownRequested(host.name)));
     assertInstanceOf(Reply.Done.class, reply);
     cluster.until(() -> host.left != null);
-    assertEquals("clean: its resources have stopped", host.left);
+    assertEquals("clean: all local resources have stopped", host.left);
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
     cluster.run(5_000);
     assertEquals(List.of(), cluster.fenced);

@@ -48,8 +48,8 @@ public final class RunningAgents {
         String[] fields = Files.readString(file).split(" ", 3);
         if (fields.length == 3 && fields[0].equals(startTime(pid))) {
           LOG.warn(
-              "Agent process {} survived the service restart; operations on resource '{}'"
-                  + " wait until it exits",
+              "Agent process {} was started before Rulemaker restarted and is still running;"
++ " operations on resource '{}' wait until it exits",
               pid,
               fields[2]);
           orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
@@ -91,8 +91,8 @@ public final class RunningAgents {
       Files.writeString(file(pid), startTime(pid) + " " + deadlineNanos + " " + resource);
     } catch (IOException e) {
       LOG.warn(
-          "Cannot record the agent process of resource '{}'; if the service restarts, it will"
-              + " not wait for that process: {}",
+          "Cannot write the PID file for the agent of resource '{}'; if Rulemaker restarts, it"
++ " will not wait for the agent to exit: {}",
           resource,
           e.toString());
     }
@@ -104,7 +104,7 @@ public final class RunningAgents {
       Files.deleteIfExists(file(pid));
     } catch (IOException e) {
       LOG.warn(
-          "Cannot delete '{}', the record of an agent process that has exited: {}",
+          "Cannot delete the stale agent PID file '{}': {}",
           file(pid),
           e.toString());
     }

@@ -116,32 +116,32 @@ final class SimulateOptions {
         names = {"-q", "--quorum"},
         paramLabel = "BOOL",
         description =
-            "Simulate that the cluster has quorum (true) or not (false). As in crm_simulate,"
-                + " ignored unless another change is injected too.")
+            "Set whether the simulated cluster has quorum (true or false). As in"
++ " crm_simulate, this takes effect only if you also inject another change.")
     String quorum;
 
     @Option(
         names = {"-w", "--watchdog"},
         paramLabel = "BOOL",
-        description = "Simulate that the cluster has a watchdog (true) or not (false).")
+        description = "Set whether the simulated cluster has a watchdog (true or false).")
     String watchdog;
 
     @Option(
         names = {"-u", "--node-up"},
         paramLabel = "NODE",
-        description = "Simulate that this node comes online.")
+        description = "Simulate NODE coming online.")
     List<String> nodesUp = new ArrayList<>();
 
     @Option(
         names = {"-d", "--node-down"},
         paramLabel = "NODE",
-        description = "Simulate that this node has shut down cleanly.")
+        description = "Simulate a clean shutdown of NODE.")
     List<String> nodesDown = new ArrayList<>();
 
     @Option(
         names = {"-f", "--node-fail"},
         paramLabel = "NODE",
-        description = "Simulate that this node fails.")
+        description = "Simulate a failure of NODE.")
     List<String> nodesFailed = new ArrayList<>();
 
     @Option(

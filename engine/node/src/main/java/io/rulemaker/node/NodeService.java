@@ -360,7 +360,7 @@ public final class NodeService {
       alerts.dispatch(alert.event());
     } else if (output instanceof MemberOutput.Failed failure) {
       LOG.error(
-          "Internal error '{}' while the member processed a {} input",
+          "Internal error (ID {}) while processing an input of type {}",
           failure.id(),
           failure.during(),
           failure.cause());

@@ -49,7 +49,7 @@ final class ServiceShutdown {
   void evacuate(String node, MemberLoop loop, NodeTimers timers, Consumer<String> onTimeout) {
     LOG.info("Shutdown requested; moving resources off this node first");
     timers.after(
-        ESCALATION_TIMEOUT_MS, () -> onTimeout.accept("its resources did not stop in time"));
+        ESCALATION_TIMEOUT_MS, () -> onTimeout.accept("the local resources did not stop in time"));
     requestShutdown(node, loop, timers, 1);
   }
 

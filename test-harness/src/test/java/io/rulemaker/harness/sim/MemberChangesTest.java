@@ -191,7 +191,7 @@ class MemberChangesTest {
     third.setBroken(false);
     cluster.boot(third);
     cluster.pass(5_000);
-    assertEquals(Map.of("n3", "it was removed from the cluster"), left);
+    assertEquals(Map.of("n3", "this node is no longer a member"), left);
     assertEquals(List.of(), moves);
   }
 

@@ -230,7 +230,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void viewAccepted(View view) {
     for (ViewTracker.Members seen : tracker.next(view.getMembers())) {
       members = seen;
-      LOG.info("New JGroups view with the nodes {}", seen.view().members());
+      LOG.info("JGroups membership changed; connected nodes: {}", seen.view().members());
       arrivalListener.accept(new Arrival.View(seen.view()));
     }
   }

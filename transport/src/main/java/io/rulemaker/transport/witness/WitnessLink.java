@@ -158,7 +158,7 @@ public final class WitnessLink implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      LOG.debug("Interrupted; closing the connection to the witness");
+      LOG.debug("Closing the connection to the witness because its thread was interrupted");
     }
     disconnect();
   }

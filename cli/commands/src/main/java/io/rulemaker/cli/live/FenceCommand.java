@@ -70,7 +70,7 @@ public final class FenceCommand extends ClusterChangeCommand {
       @Parameters(paramLabel = "NODE", description =
           "Node that you have verified to be powered off.") String node,
       @Option(names = "--force", description =
-          "State that you have verified that the node is powered off. Required.")
+          "Acknowledge that you have checked that the node is powered off (required).")
           boolean force) {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
   }

@@ -70,7 +70,7 @@ public final class NodeCommand extends ClusterChangeCommand {
   static void standby(
       @Mixin ChangeSession session,
       @Mixin NodeNames nodes,
-      @Option(names = "--until-restart", description = "End the standby when the node restarts.")
+      @Option(names = "--until-restart", description = "Keep the nodes in standby only until their next restart.")
           boolean untilRestart) {
     session.apply(NodeChanges.standby(nodes.resolve(session), untilRestart));
   }

@@ -253,7 +253,7 @@ public final class ExecutorNode implements Participant {
     if (!resources.stuck().isEmpty()) {
       leave(false, resources.stuck() + " cannot be stopped");
     } else if (resources.empty() && dismissed) {
-      leave(true, "its resources have stopped");
+      leave(true, "all local resources have stopped");
     } else if (resources.isConfirmedEmpty()) {
       leave(true, "no quorate leader is connected, and no resources are running");
     } else if (resources.empty()) {

@@ -89,7 +89,7 @@ final class Role {
             || leader.term().guard().isLeaseInDoubt(),
         "a leader that has voted in a later term dispatches no actions");
     if (leader != null && leader.isHandingOver()) {
-      stepDown.stop(true, "its resources have stopped");
+      stepDown.stop(true, "all local resources have stopped");
     }
   }
 
@@ -154,11 +154,11 @@ final class Role {
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
-          stepDown.stop(true, "its resources have stopped, but no leader confirmed the shutdown");
+          stepDown.stop(true, "all local resources have stopped, but no leader confirmed the shutdown");
         }
       }
       case Timers.ESCALATION ->
-          stepDown.stop(false, "its resources did not stop within shutdown-escalation");
+          stepDown.stop(false, "the local resources did not stop within shutdown-escalation");
       default -> state.ifLeading(leadership -> leadership.handleTimer(name));
     }
   }
@@ -237,7 +237,7 @@ final class Role {
     out.cancel(Timers.LEASE);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {
-      stepDown.stop(true, "its resources have stopped, and its leader was lost");
+      stepDown.stop(true, "all local resources have stopped, and the leader was lost");
     } else {
       campaigner.seekLeader();
     }

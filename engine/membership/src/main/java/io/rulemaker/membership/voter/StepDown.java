@@ -58,7 +58,7 @@ final class StepDown {
   /** Shuts down if this node was removed from the cluster. Returns true if it was removed. */
   boolean stopIfRemoved() {
     if (quorum.wasSelfRemoved()) {
-      stop(localActions.runsNothing(), "it was removed from the cluster");
+      stop(localActions.runsNothing(), "this node is no longer a member");
     }
     return quorum.wasSelfRemoved();
   }

@@ -118,7 +118,7 @@ public final class SurvivalRunner {
       results.accept(new MemberInput.SurvivalFound(summary));
     } else {
       LOG.warn(
-          "Cannot analyze which failures the cluster survives; retrying after the next"
+          "Cannot analyze the fault tolerance of the cluster; retrying after the next"
               + " change: {}",
           failure.getMessage());
     }

@@ -68,7 +68,7 @@ public final class EventLogger {
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
           && !result.remaining().isEmpty()) {
         LOG.info(
-            "Cannot fence {} from this node: devices {} cannot run here",
+            "Cannot fence {} from this node, which may not use the fence devices {}",
             fencing,
             result.remaining());
       } else {
@@ -79,15 +79,15 @@ public final class EventLogger {
 
   private static void operation(OperationRequest request, OperationResult result) {
     String reason = result.exitReason().isEmpty() ? "" : ": " + result.exitReason();
-    String status =
-        result.status() == ExecutionStatus.DONE
-            ? ""
-            : ", " + result.status().name().toLowerCase(Locale.ROOT);
+    String outcome =
+ switch (result.status()) {
+ case DONE -> "returned exit code " + result.exitCode();
+ case TIMEOUT -> "timed out";
+ case CANCELLED -> "was cancelled";
+ default -> "failed (" + result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
+ };
     LOG.info(
-        "Operation '{}' returned exit code {}{} after {} ms{}",
-        describe(request),
-        result.exitCode(),
-        status,
+        "Operation '{}' {} after {} ms{}", describe(request), outcome,
         result.execTimeMs(),
         reason);
   }

@@ -81,7 +81,7 @@ public final class StartedFiles implements StartedResourceStore {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.warn(
-          "Cannot save the start parameters of '{}' to '{}'; if the service restarts, the resource"
+          "Cannot save the start parameters of '{}' to '{}'; if Rulemaker restarts, the resource"
               + " will be stopped with its configured parameters instead: {}",
           started.resource(),
           file,

@@ -67,7 +67,7 @@ public final class Reasons {
       return analyzer.run(new Explain(cib.copy(), policies.get(), decided.summary()));
     } catch (AdminException e) {
       LOG.warn(
-          "Cannot explain decision {}; sending it to integrations without its reasons: {}",
+          "Cannot explain decision {}; notifying the integrations without an explanation: {}",
           decided.transition(),
           e.getMessage());
       return List.of();

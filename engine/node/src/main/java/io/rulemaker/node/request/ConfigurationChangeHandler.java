@@ -112,8 +112,8 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
         .exceptionally(
             failure -> {
               LOG.warn(
-                  "Cannot analyze which failures the cluster survives after a configuration"
-                      + " change; replying without warnings: {}",
+                  "Cannot analyze how a configuration change affects fault tolerance; the client"
++ " receives no warnings about it: {}",
                   failure.getMessage());
               return List.of();
             })

@@ -58,10 +58,10 @@ public final class DiskWriter implements AutoCloseable {
       store.store(requests.get(requests.size() - 1).document());
       requests.forEach(request -> reports.accept(new MemberInput.Stored(request.writeId())));
     } catch (StoreException e) {
-      LOG.error("This node did not store the latest configuration: {}", e.getMessage());
+      LOG.error("Failed to persist the latest configuration: {}", e.getMessage());
       fail(requests, e.getMessage());
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
-      LOG.error("Internal error; this node did not store the latest configuration", e);
+      LOG.error("Internal error while persisting the latest configuration", e);
       fail(requests, "internal error: " + e);
     }
   }

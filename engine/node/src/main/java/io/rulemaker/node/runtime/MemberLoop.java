@@ -141,7 +141,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
       return null;
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       String id = "service-" + failures.incrementAndGet();
-      LOG.error("Internal error '{}' while handling {}; the service keeps running", id, what, e);
+      LOG.error("Internal error (ID {}) while handling {}; Rulemaker keeps running", id, what, e);
       return id;
     }
   }
@@ -190,8 +190,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
     if (tookMs > SLOW_STEP_THRESHOLD_MS) {
       LOG.warn(
-          "Processing a {} input took {} ms, which delayed all other cluster events on this"
-              + " node",
+          "Slow event loop: an input of type {} took {} ms and delayed other cluster events",
           input.getClass().getSimpleName(),
           tookMs);
     }

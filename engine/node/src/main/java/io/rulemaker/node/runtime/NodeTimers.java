@@ -39,7 +39,7 @@ public final class NodeTimers implements TaskTimer, AutoCloseable {
     try {
       task.run();
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-      LOG.error("Internal error in a timer task; the service keeps running", e);
+      LOG.error("Internal error in a timer task; Rulemaker keeps running", e);
     }
   }
 

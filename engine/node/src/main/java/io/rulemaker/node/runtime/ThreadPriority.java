@@ -51,7 +51,7 @@ public final class ThreadPriority {
     try {
       setCompute(THIS_THREAD.toRealPath().getFileName().toString());
     } catch (IOException e) {
-      LOG.debug("Cannot change the priority of a compute thread: {}", e.toString());
+      LOG.debug("Cannot set the scheduling priority of a background thread: {}", e.toString());
     }
   }
 

@@ -150,7 +150,7 @@ public final class Worker implements Analyzer, AutoCloseable {
       throw cannotStart(e);
     }
     readyNanos = System.nanoTime();
-    LOG.info("Started the {} worker process (PID {})", kind, started.pid());
+    LOG.info("Started the '{}' worker process (PID {})", kind, started.pid());
     return started;
   }
 

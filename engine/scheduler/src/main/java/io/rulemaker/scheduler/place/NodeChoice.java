@@ -18,7 +18,12 @@ final class NodeChoice {
     this.cluster = run.cluster;
   }
 
-  /** Assigns the resource to the best node. If that node is unusable, the resource gets no node. */
+  /**
+   * Assigns the resource to the node with the highest score, or to no node if that one is unusable.
+   *
+   * @param prefer the node that wins a tie, even against the current node; may be null
+   * @param last false for a tentative assignment, which may be reverted
+   */
   void choose(Primitive resource, Node prefer, boolean last) {
     Node preferred = prefer;
     if (cluster.options().placementStrategy != Options.Placement.DEFAULT) {
