@@ -24,7 +24,10 @@ import java.util.function.Consumer;
 
 /** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
 final class NodeNetwork implements ClusterLink.Listener {
-  /** The witness connection is reopened after this many failure timeouts without a response. */
+  /**
+   * How long the witness may be silent before its connection is reopened, as a multiple of the
+   * failure timeout.
+   */
   private static final int WITNESS_RECONNECT_TIMEOUTS = 2;
 
   final ClusterLink link;

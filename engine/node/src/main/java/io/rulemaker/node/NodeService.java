@@ -293,7 +293,8 @@ public final class NodeService {
   }
 
   private void sendStepHeartbeat() {
-    // Cap the interval, so that a heartbeat is not late if the failure timeout is lowered.
+    // Cap the interval at the default, so that the timer does not fire too late after a long
+    // failure timeout is lowered.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
     timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();

@@ -45,13 +45,13 @@ public final class Scheduler {
 
   /**
    * Like {@link #observe(ClusterSnapshot)}, but records placement reasons. The recorder is needed
-   * this early because reading failures already bans nodes.
+   * in this phase because failures in the status can ban a resource from nodes.
    */
   public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
     return observe(newCluster(snapshot, recorder));
   }
 
-  /** Creates user rule evaluators that the caller can reuse across decisions. */
+  /** Creates custom rule evaluators that the caller can reuse across decisions. */
   UserRules userRules() {
     return new UserRules(policies);
   }
@@ -64,7 +64,7 @@ public final class Scheduler {
     return new Cluster(snapshot.cib(), snapshot.now(), informed, recorder);
   }
 
-  /** Reads only the configuration, without applying the conclusions of user policies. */
+  /** Reads only the configuration, without applying the conclusions of custom policies. */
   public Cluster readConfiguration(ClusterSnapshot snapshot) {
     Cluster cluster = newCluster(snapshot, PlacementRecorder.NONE);
     ConfigurationReader.read(cluster);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Determines when the passing of time alone requires a new decision from the user policies.
+ * Determines when the passing of time alone requires a new decision from the custom policies.
  *
  * <p>Drools reports when a window or a temporal operator expires. An ordinary comparison such as
  * {@code seconds >= 120} has no timer, so the rules are evaluated for a series of future times. If
@@ -26,7 +26,10 @@ public final class WakeUp {
   /** The minimum budget of trial decisions for one search, regardless of cluster size. */
   private static final int MIN_TRIALS = 12;
 
-  /** The limit on trial decisions times resources. The controller is blocked during a search. */
+  /**
+   * The work budget of one search: the number of trial decisions times the number of resources. The
+   * budget is limited because a search blocks the controller.
+   */
   private static final int MAX_TRIAL_RESOURCES = 10_000;
 
   private final Cluster cluster;
@@ -49,10 +52,12 @@ public final class WakeUp {
   }
 
   /**
-   * Returns the time of the next required decision in epoch seconds, or 0 if none is required
-   * within the horizon. Must be called before the CIB changes and before the scheduler session is
-   * used again. If the decision has actions, only Drools timers are checked, so that the search
-   * never delays a failover. The controller decides again when the actions are complete.
+   * Returns when the next decision is required, in epoch seconds, or 0 if none is required within
+   * {@link #HORIZON_SECONDS}. Must be called before the CIB changes and before the scheduler
+   * session is used again.
+   *
+   * <p>If the decision has actions, only Drools timers are checked, so that the search never delays
+   * a failover. The controller makes another decision anyway once the actions are complete.
    */
   public static long after(Decision decision, TimeDependence dependence) {
     if (!dependence.exists()) {

@@ -163,8 +163,9 @@ public final class WitnessVote {
   }
 
   /**
-   * Releases a witness vote that this member acquired before it restarted. Otherwise the leader
-   * could not get the vote if this member failed again, and would lose quorum.
+   * Releases the witness's vote if a poll shows that this member still holds it from before a
+   * restart. Otherwise, if this member failed again, the leader could not obtain the vote and would
+   * lose quorum.
    */
   public void releaseAbandonedVote(WitnessVoteResponse response) {
     if (self.name().equals(response.holder())
@@ -213,7 +214,10 @@ public final class WitnessVote {
     sinceMs = self.nowMs();
   }
 
-  /** Returns whether this member holds an unexpired vote in a term. */
+  /**
+   * Returns whether this member holds the witness's vote in the given term, with an unexpired
+   * lease.
+   */
   private boolean holdsVote(long inTerm) {
     return term == inTerm && self.nowMs() - grantedAtMs <= grantedLeaseMs;
   }
@@ -276,10 +280,10 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns how long to wait for the current holder's lease on the vote to expire, in ms.
+   * Returns how long to wait for another member's lease on the witness's vote to expire, in ms.
    *
-   * @return 0 if no other member holds the vote, or if the holder has kept renewing it during
-   *     earlier waits
+   * @return 0 if no other member holds the vote, or if this member has already waited too long
+   *     because the holder keeps renewing its lease
    */
   public long waitMs() {
     if (last == null || last.refusal() != Refusal.HELD) {

@@ -26,7 +26,7 @@ public final class CampaignRules {
    */
   private boolean regrouped;
 
-  /** The nodes for which this leader's last re-election restarted the wait for a watchdog reset. */
+  /** The nodes whose watchdog resets this leader was waiting for at its last re-election. */
   private List<String> interruptedWaits = List.of();
 
   public CampaignRules(MemberContext member) {
@@ -78,11 +78,12 @@ public final class CampaignRules {
   }
 
   /**
-   * Returns whether a leader may campaign again to admit a member that has voted in a higher term.
-   * A new term restarts every wait for a watchdog reset. Each wait may therefore be interrupted
-   * only once, or a flapping member could delay watchdog fencing forever.
+   * Returns whether a leader may start a re-election to admit a member that has voted in a higher
+   * term. A new term restarts every wait for a watchdog reset. A leader with quorum may therefore
+   * interrupt each wait only once; otherwise a flapping member could delay watchdog fencing
+   * forever.
    *
-   * @param waits the nodes whose watchdogs the leader is waiting for
+   * @param waits the nodes whose watchdog resets the leader is waiting for
    */
   public boolean tryInterruptWaits(Term term, List<String> waits) {
     boolean allowed = !term.hasConfirmedQuorum() || Collections.disjoint(waits, interruptedWaits);

@@ -89,8 +89,10 @@ public final class Candidacy {
   }
 
   /**
-   * Requests the other members' votes once this member's own vote is persisted. The problem is null
-   * if the write succeeded.
+   * Handles the result of persisting this member's own vote. If the write succeeded, requests the
+   * other members' votes.
+   *
+   * @param problem why the write failed; null if it succeeded
    */
   public Outcome handleVotePersisted(Election election, String problem) {
     if (problem != null) {

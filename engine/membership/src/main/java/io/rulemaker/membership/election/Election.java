@@ -126,7 +126,10 @@ public final class Election {
     return term;
   }
 
-  /** Returns the monotonic time at which this election began, in ms. All its votes are newer. */
+  /**
+   * Returns the monotonic time at which this election began, in ms. All votes were cast after this
+   * time.
+   */
   public long startedMs() {
     return startedMs;
   }
@@ -284,9 +287,10 @@ public final class Election {
   }
 
   /**
-   * Returns whether a member's rejection is final. A rejection in favor of another leader is
-   * provisional until that leader has also responded. The sender may not have detected the leader's
-   * failure yet, and would otherwise be fenced.
+   * Returns whether a member has rejected the request and is not expected to change its response.
+   * If the member named another leader, the rejection is final only once that leader has also
+   * rejected the request. Until then, the leader may have failed without the member noticing.
+   * Ending the election at that point would leave the member out, and it would be fenced.
    */
   private boolean isRejectionFinal(String member) {
     VoteRejection rejection = rejections.get(member);

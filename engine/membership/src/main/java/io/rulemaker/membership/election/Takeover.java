@@ -37,9 +37,10 @@ import java.util.function.Predicate;
  * The initial state of a new leader: the newest configuration among its voters, and the best copy
  * of each node's status (L-5).
  *
- * <p>For a follower, the best copy is the newest one from the term of that follower's previous
- * leader, which was the last leader to receive its reports. For any other node, the best copy is
- * the most recently confirmed copy. A follower without a status has just started and is probed.
+ * <p>A follower's status is taken from the newest copy that its previous leader produced, because
+ * that leader was the last to receive the follower's reports. A follower without a status has just
+ * started and is probed. For a node that is not a follower, the most recently confirmed copy is
+ * used.
  */
 public final class Takeover {
   private final LocalNode self;
@@ -118,10 +119,10 @@ public final class Takeover {
   }
 
   /**
-   * Returns whether a leader with quorum may ignore what a partition without quorum recorded about
-   * an absent member. A member can have started resources only if the newest CIB lists it as
-   * possibly active. If an unlisted member rebooted and then joined a minority, it therefore need
-   * not be fenced again.
+   * Returns whether a leader with quorum may ignore an absent member's entry in a status copy. This
+   * is the case if the copy comes from a partition without quorum, the CIB does not list the member
+   * as possibly active, and {@code no-quorum-policy} is not {@code ignore}. Such a member cannot
+   * have started resources, so it need not be fenced.
    */
   public static boolean isIrrelevant(
       Quorum quorum, Element cib, StatusSnapshot source, String member) {
@@ -299,7 +300,10 @@ public final class Takeover {
     return cib;
   }
 
-  /** Returns the committed tickets. Grants expire if all their holders were restarted or lost. */
+  /**
+   * Returns the committed tickets. All grants are revoked unless a service instance that holds them
+   * is part of the new partition.
+   */
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(self.instance()));
     votes.values().forEach(vote -> instances.add(vote.instance()));

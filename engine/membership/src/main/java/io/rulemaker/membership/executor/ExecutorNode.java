@@ -279,8 +279,8 @@ public final class ExecutorNode implements Participant {
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
-        // This node has accepted a higher term that has no leader. Report that term so that the
-        // sender starts a re-election.
+        // This node has already accepted a higher term than the sender's, but has no leader in that
+        // term. Report the term so that the sender starts a re-election.
         out.send(sender, registration(disk.promised()));
       }
       return;

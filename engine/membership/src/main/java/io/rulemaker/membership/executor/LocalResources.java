@@ -70,7 +70,7 @@ final class LocalResources {
   private long localActionCount;
   private boolean hasLocalChanges;
 
-  /** Whether a leader has probed every resource since the service started. */
+  /** Whether a leader has probed every resource since this node's Rulemaker service started. */
   private boolean probed;
 
   LocalResources(String node, Disk disk, Outbox out) {
@@ -229,8 +229,8 @@ final class LocalResources {
   }
 
   /**
-   * Handles the result of a probe or monitor, which may find a resource that an earlier instance of
-   * the service started.
+   * Handles the result of a probe or monitor. The operation may discover a resource that was
+   * started before this node's Rulemaker service restarted.
    *
    * @return whether the resource was newly found to be running or promoted
    */

@@ -149,9 +149,9 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Validates a fencing result, turning an unproven watchdog success into a failure. A watchdog
-   * timeout proves nothing if the target's service has restarted in the meantime, or if the target
-   * itself reported the timeout.
+   * Returns a fencing result, replacing it with a failure if it reports a watchdog reset that
+   * cannot have happened. That is the case if the Rulemaker service on the target has restarted
+   * during the wait, or if the target itself reported the result.
    */
   public FencingFinished validate(String fencer, FencingFinished event) {
     PendingFencing fencing = find(fencer, event);

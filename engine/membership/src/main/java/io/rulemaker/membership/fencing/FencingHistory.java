@@ -25,7 +25,10 @@ public final class FencingHistory {
 
   private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
 
-  /** Two leaders' entries count as the same fencing if they are at most this far apart, in ms. */
+  /**
+   * The maximum time between two entries from different leaders that describe the same fencing, in
+   * ms.
+   */
   private static final long DUPLICATE_WINDOW_MS = 2_000;
 
   public static final String CLUSTER = "the cluster";

@@ -101,7 +101,12 @@ public final class PendingFencing {
     return events;
   }
 
-  /** Returns whether a client requested this fencing and it makes {@code other} unnecessary. */
+  /**
+   * Returns whether this fencing was requested by a client and makes the controller's action {@code
+   * other} unnecessary.
+   *
+   * @param instance the service instance that {@code other} targets; null if unknown
+   */
   boolean satisfies(FenceNode other, String instance, long nowMs) {
     String kind = action.request().action();
     return client != null

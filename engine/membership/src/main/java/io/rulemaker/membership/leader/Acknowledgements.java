@@ -37,8 +37,8 @@ final class Acknowledgements {
   }
 
   /**
-   * Schedules an acknowledgement. Acknowledgements are batched; the short delay is harmless because
-   * an executor resends a report only after half a lease period.
+   * Schedules an acknowledgement for the next batch. The delay is shorter than half a lease period,
+   * so it does not cause the executor to resend its report.
    */
   void scheduleAcknowledgement(String node) {
     // A report proves that the executor received the probe request.

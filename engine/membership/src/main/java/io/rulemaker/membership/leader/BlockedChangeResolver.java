@@ -45,8 +45,8 @@ final class BlockedChangeResolver {
   }
 
   /**
-   * Resolves the oldest blocked change, unless the first attempt to fence the peer may still
-   * succeed.
+   * Resolves the oldest blocked change once fencing the peer has failed, or if no fencing is
+   * pending or expected.
    */
   void check() {
     if (retrying || replication.idle() || replication.isSoleWriter()) {

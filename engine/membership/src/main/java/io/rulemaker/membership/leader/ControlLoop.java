@@ -127,7 +127,10 @@ public final class ControlLoop {
     control.publish(replication.isSettled());
   }
 
-  /** Returns whether the controller is idle and replication has no change that it can commit. */
+  /**
+   * Returns whether the controller is idle and every pending configuration change, if any, is
+   * blocked.
+   */
   public boolean isSettled() {
     return control.isIdle() && replication.isSettled();
   }

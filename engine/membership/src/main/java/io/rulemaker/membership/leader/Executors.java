@@ -122,7 +122,8 @@ public final class Executors {
     if (restarted) {
       loop.submit(new Event.RemoteLost(node, false));
     }
-    // Earlier leaders may have acknowledged reports that this leader has not seen.
+    // If the executor has acknowledgements for reports that this leader has not seen, its recorded
+    // history is outdated.
     boolean missed = message.acknowledged() > publisher.lastProcessedReport(node, instance);
     Runnable acknowledge =
         () -> publisher.acknowledge(new ReportAck(node, instance, message.acknowledged()));
@@ -141,8 +142,8 @@ public final class Executors {
       loop.submit(new Event.HistoryCleared(node, null, true));
     }
     if (missed) {
-      // Acknowledge only after the history has been discarded. Otherwise the next leader would
-      // trust the outdated history.
+      // Record the earlier acknowledgements only after the outdated history has been discarded.
+      // Otherwise the next leader would trust that history.
       term.whenLeaseValid(acknowledge);
     }
     if (!instance.equals(before)) {
@@ -258,8 +259,8 @@ public final class Executors {
   }
 
   /**
-   * Returns the event of a report. An operation result is attributed to the leader's node, as if
-   * that node held the connection.
+   * Returns the event in a report. An operation result is attributed to the leader's node, as if
+   * that node ran the executor's connection resource.
    */
   private Event eventOf(Report report) {
     return report.event() instanceof OperationFinished done
@@ -268,9 +269,9 @@ public final class Executors {
   }
 
   /**
-   * Returns whether a report is stale. That is the case if it predates the executor's registration,
-   * and an earlier leader's action on the same resource was still pending at registration. A probe
-   * determines the resource's actual state instead.
+   * Returns whether a report is an operation result that must be ignored. That is the case if the
+   * result predates the executor's registration, and another action on the same resource was still
+   * pending at registration. A probe determines the resource's actual state instead.
    */
   private boolean isOutdated(String node, Report report) {
     MemberMessage.RegisterExecutor first = initialRegistrations.get(node);

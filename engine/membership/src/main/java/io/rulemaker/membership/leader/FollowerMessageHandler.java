@@ -68,7 +68,7 @@ public final class FollowerMessageHandler {
       reports.handle(sender, report);
     } else if (message instanceof MemberMessage.RegisterExecutor registration) {
       if (registration.term() > term.number()) {
-        // The executor has accepted a higher term that has no leader.
+        // The executor has accepted a higher term and rejects this leader, so start a new term.
         view.observeTerm(registration.term());
         partition.requestNewTerm();
       } else {

@@ -32,9 +32,12 @@ record JoinEvaluation(
     String node,
     VoteResponse vote) {
   /**
-   * Returns whether admitting the node requires a new election. That is the case if the node has a
-   * newer configuration than the leader, or a more recently confirmed status of an absent node that
-   * is not being fenced.
+   * Returns whether admitting the node requires a new election, because the node has newer state
+   * than the leader. Newer state is either a newer configuration, or a more recently confirmed
+   * status of an absent node.
+   *
+   * @param beingFenced the nodes whose status a leader with quorum ignores, because they are being
+   *     fenced
    */
   boolean needsNewTerm(List<String> beingFenced) {
     if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
@@ -86,7 +89,8 @@ record JoinEvaluation(
       return null;
     }
     if (vote.statusTerm() == term.number()) {
-      // The node followed this leader before, so its status is known unless it was marked down.
+      // The node is rejoining in the same term, so this leader still has its history, unless the
+      // node was marked as down.
       StatusReplica.NodeEntry known = replica.node(node);
       boolean lost = known != null && "member".equals(known.head().get("expected"));
       return lost ? delivered(known.copy()) : null;

@@ -82,9 +82,9 @@ public final class Partition {
   }
 
   /**
-   * Handles the confirmation that a node is down. Once all absent members are known to be down,
-   * quorum no longer requires that all members have been seen ({@code two_node}, {@code
-   * wait_for_all}).
+   * Handles the confirmation that a node is down. With {@code two_node} or {@code wait_for_all},
+   * quorum initially requires that all members have been seen. That requirement is lifted once all
+   * absent members are known to be down.
    */
   void confirmedDown() {
     if (registry.othersAreDown()) {

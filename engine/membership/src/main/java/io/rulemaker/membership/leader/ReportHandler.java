@@ -83,7 +83,8 @@ public final class ReportHandler {
     if (!next) {
       // The report is a duplicate or is out of order. An out-of-order report will be resent.
       if (registered.has(node) && !report.instance().equals(instance)) {
-        // Another instance has registered for this node since, so the sender must register again.
+        // The report comes from an instance other than the registered one, so tell the sender to
+        // register again.
         out.send(node, new MemberMessage.Resign(term.number(), "another instance has registered"));
       }
       return;

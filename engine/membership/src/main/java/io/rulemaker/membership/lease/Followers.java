@@ -9,7 +9,9 @@ import java.util.TreeMap;
 
 /** A leader's followers, including itself, and the time of each one's last response. */
 public final class Followers {
-  /** The send time of a request of unknown age, whose response therefore grants no lease. */
+  /**
+   * A placeholder for an unknown send time. A response to such a request does not extend the lease.
+   */
   public static final long LONG_AGO_MS = Long.MIN_VALUE;
 
   private final LocalNode self;
@@ -113,7 +115,10 @@ public final class Followers {
     return names;
   }
 
-  /** Returns the followers that joined before this time and answered no request sent since. */
+  /**
+   * Returns the followers that joined before {@code sinceMs} and have not answered any request sent
+   * since then.
+   */
   List<String> silentSince(long sinceMs) {
     List<String> silent = new ArrayList<>(all.keySet());
     silent.removeAll(respondedSince(sinceMs));

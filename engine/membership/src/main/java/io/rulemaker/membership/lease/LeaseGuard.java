@@ -55,7 +55,10 @@ public final class LeaseGuard {
     applyDecision = null;
   }
 
-  /** Sets the callback that {@link #catchUp} runs, now that the decision has arrived or failed. */
+  /**
+   * Records that the decision has completed or failed. The next call to {@link #catchUp} runs
+   * {@code continuation}, unless deferred events have made the decision obsolete.
+   */
   public void endDecision(Runnable continuation) {
     applyDecision = continuation;
   }
@@ -74,9 +77,9 @@ public final class LeaseGuard {
   }
 
   /**
-   * Runs the deferred work unless a decision is being computed; the lease must be valid. Events
-   * about lost nodes come first and invalidate any decision that arrived in the meantime, because
-   * that decision assumed the nodes were up.
+   * Runs the deferred work, unless a decision is still being computed. The lease must be valid.
+   * Deferred events about lost nodes are processed first. If there are any, a decision that
+   * completed in the meantime is discarded, because it assumed that those nodes were up.
    *
    * @param run receives the deferred events
    * @return whether all deferred work has been done

@@ -19,9 +19,9 @@ public final class EventReplica {
   private final Map<Long, Element> entries = new TreeMap<>();
 
   /**
-   * Returns the history that a new leader continues: the copy with the newest entry that was
-   * recorded with quorum. Copies are not merged, because an isolated minority wrongly records
-   * healthy nodes as lost.
+   * Returns the event history that a new leader continues from. Selects the copy that has the
+   * newest entry recorded with quorum. Copies are not merged, because an isolated minority wrongly
+   * records healthy nodes as lost.
    */
   public static List<Element> mostAuthoritative(List<StatusSnapshot> copies) {
     return copies.stream()

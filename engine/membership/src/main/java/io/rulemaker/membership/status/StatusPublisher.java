@@ -197,8 +197,9 @@ public final class StatusPublisher {
   }
 
   /**
-   * Returns whether a node has just been confirmed to be up or down. Becoming unreachable confirms
-   * nothing, so it must not make this copy look more reliable to a new leader that compares copies.
+   * Returns whether a node has just been confirmed to be up or down. A new leader prefers the most
+   * recently confirmed copy of a node's status. Becoming unreachable is not a confirmation, because
+   * the node's state is then unknown.
    */
   private static boolean becameConfirmed(Element before, Element now) {
     boolean member = "member".equals(now.get("join")) && !"member".equals(before.get("join"));

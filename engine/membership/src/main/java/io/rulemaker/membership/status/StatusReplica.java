@@ -194,7 +194,10 @@ public final class StatusReplica {
         events.all());
   }
 
-  /** Returns a copy of a CIB that has no status section, with this status added. */
+  /**
+   * Returns a copy of {@code configured} with this status added. The argument must have no status
+   * section.
+   */
   public Element withStatus(Element configured) {
     Element cib = configured.copy();
     applyRoot(root, cib);

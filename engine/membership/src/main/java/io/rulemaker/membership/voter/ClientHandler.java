@@ -75,8 +75,8 @@ final class ClientHandler {
 
   private void shutDown(long request, Command command) {
     if (disk.isRecovering() && state.current().votedFor() == null) {
-      // A recovering member cannot elect itself to stop its resources, and a leader may never
-      // appear, so exit now.
+      // Exit now. Stopping the resources needs a leader, but a recovering member cannot elect
+      // itself, and no other leader may ever appear.
       requests.reply(request, new Reply.Done(self.name() + " is shutting down immediately"));
       boolean neverConfigured = disk.durable().writtenIn() == 0;
       stepDown.stop(

@@ -104,8 +104,8 @@ record ElectionHandler(
     candidacy.reset();
     List<String> asked = view.members();
     quorum.adopt(won.newestDocument());
-    // Repeat the election if the adopted member list adds a connected member whose vote was not
-    // requested, or removes a member that voted.
+    // Repeat the election if the new member list changes who should have voted: it adds a connected
+    // member that was not asked, or removes a member that voted.
     boolean valid =
         asked.containsAll(view.members()) && view.members().containsAll(won.votes().keySet());
     if (!valid || quorum.wasSelfRemoved()) {

@@ -59,7 +59,7 @@ final class LeaderMessageHandler {
   }
 
   /**
-   * Withdraws this node's leave request after it votes for a candidate, because the candidate has
+   * Withdraws this node's leave request. Called when this member votes for a candidate, which has
    * not seen the request.
    */
   void cancelDeparture() {
@@ -152,9 +152,9 @@ final class LeaderMessageHandler {
   }
 
   /**
-   * Rejects an action from the leader that this member voted for but is not currently following.
-   * That leader would otherwise wait until the action times out. The rejection is sent as soon as
-   * this member follows that leader again.
+   * Rejects an action that arrives while this member is not a follower, if the action belongs to
+   * the term that this member voted in. Otherwise the leader would wait until the action times out.
+   * The rejection is sent as soon as this member follows that leader again.
    */
   private void rejectAction(Message message) {
     if (message instanceof Effect.PerformOperation action && action.term() == disk.promised()) {

@@ -104,7 +104,8 @@ record MessageHandler(
       return false;
     }
     out.send(sender, new MemberMessage.FencedInstance(disk.latest().promised(), sender, instance));
-    // A message without an instance ID is still processed: a restarted service may have sent it.
+    // Drop the message only if it names the fenced instance itself. Otherwise it may come from a
+    // new instance that is not in the view yet.
     return claimedInstance != null;
   }
 

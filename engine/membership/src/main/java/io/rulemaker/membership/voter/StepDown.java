@@ -39,8 +39,8 @@ final class StepDown {
   }
 
   /**
-   * Steps down if this member leads other members, one of which then takes over. This member still
-   * votes, so the quorum is unchanged.
+   * Steps down if this member is the leader and has another follower that can take over. This
+   * member still votes, so the quorum is unchanged.
    */
   void resignIfReplaceable(String reason) {
     if (state.leadership() != null && !state.leadership().term().followers().others().isEmpty()) {

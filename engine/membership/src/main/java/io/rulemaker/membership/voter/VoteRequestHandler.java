@@ -89,9 +89,9 @@ final class VoteRequestHandler {
   }
 
   /**
-   * Returns the state in which this member follows its current leader, or null if it has no leader.
-   * A leader that is being re-elected still counts, so that a flapping member cannot take over
-   * during the re-election.
+   * Returns this member's follower state, or null if it has no leader. While the leader is being
+   * re-elected, returns the previous follower state until its lease expires, so that a flapping
+   * member cannot take over during the re-election.
    */
   private Follower supportedLeader() {
     if (state.current() instanceof Voted voted && voted.incumbent() != null) {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param http the HTTPS server settings; null if the server is disabled
  * @param lossDetectionMs how long a member may be silent before it is considered lost
  * @param decisionTimeoutMs how long a decision may take before it is aborted
- * @param policies the files and directories of user policies
+ * @param policies the files and directories of custom policies
  * @param watchdog the device that resets this machine if the service hangs; null for none
  * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's default
  * @param logLevel {@code error}, {@code warn}, {@code info} or {@code debug}

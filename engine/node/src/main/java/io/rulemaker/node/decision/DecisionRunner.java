@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class DecisionRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DecisionRunner.class);
 
-  /** The share of the time limit after which custom rules are asked to stop. */
+  /** The fraction of the decision timeout after which custom rules are cancelled. */
   private static final double CANCEL_AFTER = 0.8;
 
   /** The delay before a worker process that has exited is restarted. */

@@ -57,7 +57,7 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
   private static final class ProcessState {
     static final ProcessState INSTANCE = new ProcessState();
 
-    /** The cluster size (nodes times resources) from which the heap may grow to gain speed. */
+    /** The cluster size (nodes times resources) at which {@link #adaptHeap} lets the heap grow. */
     private static final long LARGE_CLUSTER = 5_000;
 
     private final ElementDecoder cib = new ElementDecoder();
@@ -86,8 +86,8 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
     }
 
     /**
-     * Lets the heap grow once the cluster is large. The worker starts with a tight heap, which
-     * keeps an idle node small, but would need a full collection during each large decision.
+     * Lets the heap grow once the cluster is large. The worker starts with a small heap to save
+     * memory, but that would cause a full garbage collection during every large decision.
      */
     private void adaptHeap(Cluster cluster) {
       if (!roomyHeap

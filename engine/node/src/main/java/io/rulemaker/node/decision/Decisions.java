@@ -89,7 +89,10 @@ public final class Decisions implements AutoCloseable {
     compilations.every(PRELOAD_INTERVAL_MS, this::preload);
   }
 
-  /** Loads changed policies into a follower's worker, so that it can decide promptly as leader. */
+  /**
+   * Loads changed policies into the worker process while this node is not the leader, so that its
+   * first decision as leader is fast.
+   */
   private void preload() {
     List<PolicySource> active = userPolicies();
     if (!loop.leads() && !active.equals(preloaded)) {

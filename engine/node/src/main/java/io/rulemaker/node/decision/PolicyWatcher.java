@@ -67,7 +67,10 @@ public final class PolicyWatcher {
     timers.every(RETRY_INTERVAL_MS, () -> retry(member));
   }
 
-  /** Compiles the policies again if the compiler failed last time, and reports a new result. */
+  /**
+   * Recompiles the policies if the compiler was unavailable at the previous attempt, and notifies
+   * the member if the result has changed.
+   */
   synchronized void retry(Consumer<MemberInput> member) {
     if (compilerUnavailable) {
       MemberInput.PoliciesLoaded before = loaded;
@@ -132,7 +135,10 @@ public final class PolicyWatcher {
     }
   }
 
-  /** Reads a file, or the {@code .drl} files in a directory, unless other users can modify it. */
+  /**
+   * Reads a policy file, or the {@code .drl} files in a directory. A path that cannot be read, or
+   * that untrusted users can modify, is added to {@code unreadable} with the reason.
+   */
   private static void read(
       Path path, List<PolicySource> sources, SortedMap<String, String> unreadable) {
     try {

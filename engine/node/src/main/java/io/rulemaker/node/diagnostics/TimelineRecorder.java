@@ -69,7 +69,8 @@ public final class TimelineRecorder implements AutoCloseable {
   private Element lastIdleCib;
 
   /**
-   * Whether the incident analysis has run since the last recorded step, and can be skipped.
+   * Whether incidents have already been reported for the current idle period. Reset by each new
+   * step or term.
    */
   private boolean idleReported;
 

@@ -19,7 +19,10 @@ final class LoginRateLimiter {
   private final LongSupplier nanos;
   private final LRUMap<String, Failures> failures = new LRUMap<>(16, MAX_CLIENTS);
 
-  /** A client's number of failed logins, and the time from which they start to expire. */
+  /**
+   * A client's failed logins. One failure expires per refill interval, measured from {@code
+   * sinceNanos}.
+   */
   private record Failures(long count, long sinceNanos) {}
 
   LoginRateLimiter(LongSupplier nanos) {

@@ -40,8 +40,8 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
   }
 
   /**
-   * Returns the client for an HTTPS user. A null user bypasses the ACLs and is only for data that
-   * all users may see.
+   * Returns the client for an HTTPS user. Passing null bypasses the ACLs, so do that only to read
+   * data that all users may see.
    */
   public MemberClient https(String user) {
     return user == null

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param links supplies this node's connections, which the member does not track
  * @param analyses tests configuration changes
- * @param policies supplies the active user policies
+ * @param policies supplies the active custom policies
  */
 public record ClientRequestRouter(
     MemberClient member,

@@ -129,7 +129,8 @@ public final class UnconfirmedChangeWatcher {
           "Cannot revert the unconfirmed change (version {}) yet: {}",
           expired.after(),
           refused.text());
-      // If reverting only this change is invalid, the next attempt also reverts later changes.
+      // If the cluster rejects reverting this change alone as invalid, the next attempt also
+      // reverts all later changes.
       revertLaterChanges |= refused.kind() == Reply.Kind.INVALID;
     }
     requestPending = false;

@@ -170,8 +170,9 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     stepHeartbeats.recordStepStart(nowMs);
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
-    // The outputs must be sent as leader, so notify the bus of gained leadership before sending
-    // them and of lost leadership afterwards, unless the bus itself revoked the leadership.
+    // The outputs must be sent while the bus considers this node the leader. Therefore report
+    // gained leadership before sending them, and lost leadership afterwards. The exception is a
+    // leadership that the bus itself has revoked.
     if (member.supersedesOtherLeaders() && !leadershipReported) {
       leadershipReported = true;
       notifyLeadershipChange(true);
@@ -211,8 +212,9 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
 
   private void handleOutput(MemberOutput output) {
     if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
-      // Without the lock, a new follower could receive its response and then an older heartbeat
-      // that does not list it. It would assume that it had been removed and discard its actions.
+      // The lock keeps a heartbeat from another thread from being sent out of order. Otherwise a
+      // new follower could receive an outdated heartbeat that does not list it, assume that it had
+      // been removed, and discard its actions.
       synchronized (stepHeartbeats) {
         stepHeartbeats.saw(output);
         attempt(output, () -> outputs.accept(output));

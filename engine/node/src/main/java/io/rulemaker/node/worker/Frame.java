@@ -47,7 +47,10 @@ final class Frame {
     COMPILE,
     /** The result of {@link #ANALYSIS} or {@link #COMPILE}. */
     RESULT,
-    /** The {@link Failure} of {@link #ANALYSIS} or {@link #COMPILE}. */
+    /**
+     * The response if an {@link #ANALYSIS} or {@link #COMPILE} request fails. The value is a {@link
+     * Failure}.
+     */
     FAILURE
   }
 

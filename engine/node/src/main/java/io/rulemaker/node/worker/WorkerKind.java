@@ -16,13 +16,17 @@ public enum WorkerKind {
   BACKGROUND(19, "--idle", 16);
 
   /**
-   * The shell script that sets the nice value of the worker's session and its scheduling policy. The worker has its own session, so that terminal signals for the service do not reach it. With autogroups, the kernel divides the CPU between sessions first, so a session with a negative nice value could starve the service.
+   * The shell script that sets the nice value of the worker's session (autogroup) and the worker's
+   * scheduling policy. The worker has its own session, so that terminal signals for the node
+   * service do not reach it. The session's nice value is never negative: the kernel divides CPU
+   * time between sessions first, so the worker could otherwise starve the node service.
    */
   private static final String WRAPPER =
       "{ echo %d > /proc/self/autogroup; } 2> /dev/null; exec chrt %s 0 \"$0\" \"$@\"";
 
   /**
-   * The nice value of the process. It is set relative to the nice value for decisions, which the process inherits if the service runs as root.
+   * The nice value of the process. If the node service runs as root, a new process inherits the
+   * nice value of {@link #DECISIONS}, so only the difference is applied.
    */
   private final int niceness;
 

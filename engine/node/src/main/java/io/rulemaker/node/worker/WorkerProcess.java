@@ -29,7 +29,10 @@ import org.slf4j.LoggerFactory;
 final class WorkerProcess {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
 
-  /** The exit status of a JVM with {@code -XX:+ExitOnOutOfMemoryError}. */
+  /**
+   * The exit status with which {@code -XX:+ExitOnOutOfMemoryError} terminates a JVM that runs out
+   * of memory.
+   */
   private static final int OUT_OF_MEMORY = 3;
 
   /** A process killed by a signal has this offset plus the signal number as its exit status. */

@@ -116,8 +116,8 @@ final class ConnectionOrderings {
   }
 
   /**
-   * Orders a moving resource's stop after the start of the target's connection, so that the
-   * resource stays on its current node if the connection fails (BR-39).
+   * Orders a moving resource's stop after the start of the connection to its target node. The
+   * resource then stays on its current node if the connection fails to start (BR-39).
    */
   private void orderStopAfterConnectionStart(Action start) {
     for (Action stop : Actions.withTask(start.resource, Task.STOP, null)) {

@@ -68,9 +68,10 @@ final class PrimitiveActions {
   }
 
   /**
-   * Repeats a promotion that is still in progress, so that dependents wait for it. A resource with
-   * a pending promotion already counts as Promoted, so the plan would otherwise have no promote
-   * action for them to wait for. The node runs the two promotions in sequence.
+   * Schedules another promote action if a promotion is still in progress, so that dependent actions
+   * have something to wait for. A resource with a pending promotion is already treated as Promoted,
+   * so the plan would otherwise contain no promote action. The node runs the two promotions in
+   * sequence.
    */
   private void repeatPendingPromotion() {
     if (resource.seen.pendingTask() == Task.PROMOTE

@@ -105,7 +105,10 @@ final class PrimitiveProbes {
     resource.plan.keyed(probe.key).putMeta(probe, "op_target_rc", code);
   }
 
-  /** Orders the start of the resource's top-level parent after a task of a guest's launcher. */
+  /**
+   * Orders the start of the resource's top-level ancestor after the given task of {@code launcher},
+   * the resource that runs a guest node.
+   */
   private void startAfter(Primitive resource, Resource launcher, Task task) {
     Orderings.store(cluster, launcher, task, resource.top(), Task.START, Kind.ORDER);
   }

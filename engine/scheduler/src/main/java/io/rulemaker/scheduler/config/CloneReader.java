@@ -219,9 +219,10 @@ final class CloneReader {
   }
 
   /**
-   * Makes instances anonymous because some agent in the clone cannot be globally unique. All
-   * existing instances become anonymous. In the new instance, {@code latest}, only the primitives
-   * that use such an agent do. History matching and status output rely on this difference.
+   * Makes instances anonymous because an agent in the clone does not support {@code
+   * globally-unique}. Earlier instances become anonymous entirely. In the new instance, {@code
+   * latest}, only the primitives that use such an agent become anonymous. History matching and
+   * status output rely on this difference.
    */
   private static void propagateAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {

@@ -78,7 +78,7 @@ public record FailureTimeout(long ms) {
    * Returns how long to wait, in ms, from the start of fencing until the target's watchdog is
    * guaranteed to have reset it.
    *
-   * <p>The wait includes three lease periods:
+   * <p>The wait includes one lease period for each of these delays:
    *
    * <ol>
    *   <li>A deposed leader can still assume that it has quorum.
@@ -86,8 +86,8 @@ public record FailureTimeout(long ms) {
    *   <li>The target can join another quorum before the fencing leader notices.
    * </ol>
    *
-   * <p>The device timeout counts twice, because a process that is paused or killed can feed the
-   * device once more just before it expires.
+   * <p>The device timeout is added twice, because a process that is paused or killed can feed the
+   * device once more just before the timeout expires.
    *
    * @param deviceMs the timeout of the target's watchdog device
    */

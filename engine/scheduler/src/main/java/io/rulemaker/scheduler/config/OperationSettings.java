@@ -95,10 +95,10 @@ public final class OperationSettings {
   }
 
   /**
-   * Returns the {@code on-fail} value that a demote inherits when a user policy sets one for the
-   * monitor (CF-55). Without this, a demote that fails during recovery would override the policy.
-   * {@code ignore} and {@code demote} are not inherited, because the instance may still be
-   * promoted.
+   * Returns the {@code on-fail} value that a demote operation inherits from the monitor, if a
+   * custom policy sets the monitor's value (CF-55). Otherwise a demote that fails during recovery
+   * would use its default reaction and bypass the policy. The values {@code ignore} and {@code
+   * demote} are not inherited, because the instance may still be promoted.
    */
   private static Optional<String> inheritedPolicyOnFail(
       Cluster cluster, Primitive resource, String task, OperationDefinition definition) {
@@ -149,7 +149,7 @@ public final class OperationSettings {
   }
 
   /**
-   * Returns the {@code on-fail} value that a user policy sets for the resource. For a clone
+   * Returns the {@code on-fail} value that a custom policy sets for the resource. For a clone
    * instance, falls back to the value set for the cloned resource.
    */
   public static Optional<String> policyOnFail(Cluster cluster, Primitive resource, String task) {

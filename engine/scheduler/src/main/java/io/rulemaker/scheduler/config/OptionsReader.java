@@ -58,7 +58,12 @@ public final class OptionsReader {
     return policy;
   }
 
-  /** Sets the effective no-quorum policy, derived by the rules from a lower-case value. */
+  /**
+   * Sets the effective no-quorum policy, which the rules derive from the requested policy and the
+   * cluster's state.
+   *
+   * @param policy the requested {@code no-quorum-policy}, in lower case
+   */
   public static void applyQuorumPolicy(Cluster cluster, String policy) {
     boolean everQuorate = Integers.parse(cluster.cib.get("no-quorum-panic"), 0) != 0;
     QuorumPosture posture =
@@ -82,8 +87,8 @@ public final class OptionsReader {
   }
 
   /**
-   * Returns whether any resource or the resource defaults require or provide unfencing. Rules are
-   * ignored (CF-28).
+   * Returns whether a resource or the resource defaults set {@code requires} or {@code provides} to
+   * {@code unfencing}. Rules on the attribute sets are not evaluated (CF-28).
    */
   private boolean unfencingInUse() {
     Element resources = cluster.document.configuration("resources");

@@ -61,8 +61,8 @@ final class TopologyCheck {
   }
 
   /**
-   * Returns whether an ID names a fence device. Matches on the definition ID, because old
-   * configurations clone their devices and levels refer to the cloned primitive.
+   * Returns whether an ID names a fence device. Compares the ID without the instance number,
+   * because a device may be cloned while the fencing levels name its primitive.
    */
   private static boolean isDevice(Cluster cluster, String id) {
     return cluster.primitives().stream()

@@ -102,7 +102,10 @@ public final class OrderConstraints {
     return requireAll == null || Booleans.isTrue(requireAll) ? 0 : 1;
   }
 
-  /** Converts one side of a constraint that names a tag or template to a resource set. */
+  /**
+   * Converts one side of an ordering constraint to a resource set. Used when either side names a
+   * tag or template.
+   */
   private static Element asSet(Cluster cluster, String id, String action) {
     Element set = new Element("resource_set").set("id", id).set("action", action);
     if (cluster.isTemplateOrTag(id)) {

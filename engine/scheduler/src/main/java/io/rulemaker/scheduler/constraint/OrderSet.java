@@ -80,7 +80,8 @@ record OrderSet(
       Task thenAction,
       OrderingSemantics constraint,
       boolean inverse) {
-    // Between sets, the task of the "then" set determines whether the ordering is blocking.
+    // Between sets, whether the ordering is blocking depends on the task of the "then" set, not on
+    // that of the "first" set.
     int kinds = constraint.kinds(inverse, thenAction);
     if (!first.requireAll && !Tasks.deactivates(firstAction)) {
       Action any = atLeast(cluster, "one-or-more:" + first.id, 1, first.members, firstAction);

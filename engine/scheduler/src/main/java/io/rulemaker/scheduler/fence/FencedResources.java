@@ -115,7 +115,8 @@ final class FencedResources {
           Subjects.about(cluster, action.resource, target)
               .askOne(Phase.FENCE, situation, WaitForFencing.class);
       if (wait != null) {
-        // GUEST_OK keeps this link even if it makes a launcher wait for its guest's fencing.
+        // GUEST_OK prevents this link from being disabled if it makes a launcher wait for the
+        // fencing of its own guest node.
         int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);
         Orderings.link(fencing, action, kinds);
       }

@@ -22,8 +22,8 @@ public final class Action {
   public final String key;
 
   /**
-   * The resource that this action belongs to; null for node-level actions and for actions that
-   * count runnable predecessors.
+   * The resource that this action belongs to. Null for node-level actions, and for pseudo-actions
+   * that wait for a minimum number of runnable predecessors.
    */
   public final Resource resource;
 

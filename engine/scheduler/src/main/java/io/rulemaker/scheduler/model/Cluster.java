@@ -41,7 +41,7 @@ public final class Cluster {
 
   public final PolicySet policies;
 
-  /** The conclusions of the user policies; empty if there are none. */
+  /** The conclusions of the custom policies; empty if there are none. */
   public final Conclusions userConclusions = new Conclusions();
 
   /** The conclusions of the built-in placement rules. */
@@ -50,16 +50,16 @@ public final class Cluster {
   /** Maps each conclusion of an overridden built-in rule to the rule that produced it. */
   public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
 
-  /** The {@code on-fail} values set by user policies, keyed by {@code resource/operation}. */
+  /** The {@code on-fail} values set by custom policies, keyed by {@code resource/operation}. */
   public final Map<String, String> policyOnFail = new HashMap<>();
 
-  /** The {@code migration-threshold} values set by user policies, by resource. */
+  /** The {@code migration-threshold} values set by custom policies, by resource. */
   public final Map<Resource, Integer> policyThresholds = new HashMap<>();
 
   /** Records the reasons for placement decisions, including bans found while reading the status. */
   public final PlacementRecorder placementRecorder;
 
-  /** The nodes whose fencing is blocked by user policies. */
+  /** The nodes whose fencing is blocked by custom policies. */
   public final Set<Node> fencingHeld = new HashSet<>();
 
   public final boolean quorate;
@@ -210,9 +210,9 @@ public final class Cluster {
   }
 
   /**
-   * Returns the resource that a constraint names, or null if there is none (CL-13). The name is a
-   * resource id, or the history name of a clone instance, which resolves to the clone. Call only
-   * after the history has been read.
+   * Returns the resource that a constraint names, or null if there is none (CL-13). If no resource
+   * has this id but a clone instance is recorded under it in the history, returns the clone. Call
+   * only after the history has been read.
    */
   public Resource named(String id) {
     Resource exact = resource(id);

@@ -35,9 +35,9 @@ public record Colocation(
 
   /**
    * Returns whether the dependent's preferences influence the placement of {@code target}, which is
-   * the primary or one of its instances (PL-25). They always influence an inactive target, because
-   * no move is needed. A bundle connection never influences its own healthy, running container
-   * (BR-13).
+   * the primary or one of its instances (PL-25). An inactive target is always influenced, because
+   * placing it elsewhere interrupts nothing. A bundle connection never influences its own healthy,
+   * running container (BR-13).
    */
   public boolean influences(Resource target) {
     boolean isRunningContainer =

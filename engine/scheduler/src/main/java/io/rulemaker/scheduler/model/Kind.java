@@ -66,8 +66,8 @@ public final class Kind {
   public static final int MIG_GATE = 1 << 14;
 
   /**
-   * If {@code first} is unrunnable, {@code then} becomes a real action that is not part of a
-   * migration.
+   * If {@code first} is unrunnable, {@code then} is no longer a pseudo-action or part of a
+   * migration. This turns the start of a resource that cannot migrate back into a regular start.
    */
   public static final int ELSE_REAL = 1 << 15;
 

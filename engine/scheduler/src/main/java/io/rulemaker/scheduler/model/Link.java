@@ -48,11 +48,11 @@ public final class Link {
   }
 
   /**
-   * Returns whether either action has changed since this link was last applied. If so, marks the
-   * link as applied now.
+   * Returns whether either action has changed since this link's flags were last propagated. If so,
+   * records {@code now} as the time of the last propagation.
    *
    * @param changedAt the logical time at which either action last changed
-   * @param now the current logical time, which counts the changes to action flags
+   * @param now the current logical time, which is the number of flag changes so far
    */
   public boolean isDue(int changedAt, int now) {
     boolean due = changedAt > appliedAt;

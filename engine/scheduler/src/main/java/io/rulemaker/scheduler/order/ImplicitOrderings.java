@@ -136,7 +136,12 @@ public final class ImplicitOrderings {
     }
   }
 
-  /** Orders member {@code m} of an ordered group relative to its predecessor {@code p}. */
+  /**
+   * Orders member {@code m} of an ordered group relative to its predecessor {@code p}.
+   *
+   * @param earlierActive the nearest earlier member that is active; null if there is none
+   * @param promotable whether the group is in a promotable clone
+   */
   private void addSuccessor(Primitive p, Primitive m, Primitive earlierActive, boolean promotable) {
     boolean activeWithoutPredecessor = m.seen.active() && !p.seen.active();
     order(p, Task.START, m, Task.START, FORCE | BLOCK);

@@ -77,8 +77,8 @@ final class InterleavedPropagation {
 
   private int propagateToPair(
       Action first, Resource partner, Action then, Resource instance, Node node, int kind) {
-    // In a bundle, wait for the resource inside the container. For a stop, wait for the container
-    // itself.
+    // For a bundle, use the action of the resource inside the container, except for a stop, which
+    // uses the container's own action.
     Task firstTask = Tasks.atomic(Collectives.subject(first));
     Action firstBelow = below(partner, firstTask, node, firstTask != Task.STOP);
     Action thenBelow = below(instance, then.task(), node, Tasks.isPromoteOrDemote(then.task()));

@@ -136,9 +136,9 @@ final class LinkEffects {
   }
 
   /**
-   * Blocks actions that depend on the stop of a blocked resource, because that stop will not run
-   * (OG-26.15). No reason is recorded: the resource is already shown as blocked, and any other
-   * reason for the action is more informative.
+   * Makes {@code then} unrunnable if it depends on the stop of a blocked resource, because that
+   * stop will not run (OG-26.15). No reason is recorded, so that a more informative reason can be
+   * shown; the resource is already displayed as blocked.
    */
   private int blockDependentsOfBlocked(Link link, Action first, Action then) {
     boolean blocked =

@@ -31,7 +31,7 @@ final class AssignmentRun implements AutoCloseable {
    */
   final Set<Resource> assigning = new HashSet<>();
 
-  /** The user policy constraints that depend on earlier assignments; null if there are none. */
+  /** The custom policy constraints that depend on earlier assignments; null if there are none. */
   private final PlacementDependentConstraints planned;
 
   private final PrimitiveAssignment primitives;
@@ -137,7 +137,7 @@ final class AssignmentRun implements AutoCloseable {
   }
 
   /**
-   * Returns whether user policies currently ban the resource from all available nodes, in which
+   * Returns whether custom policies currently ban the resource from all available nodes, in which
    * case it is assigned last.
    */
   boolean waits(Resource resource) {

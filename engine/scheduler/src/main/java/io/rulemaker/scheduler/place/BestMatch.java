@@ -37,9 +37,9 @@ final class BestMatch {
   }
 
   /**
-   * Returns the score table of {@code source}. Only a group's first member inherits the group's
-   * location scores (PL-12), so they are added here if a later member is the dependent of an
-   * explicit colocation.
+   * Returns the score table of {@code source}. If {@code source} is a group member other than the
+   * first, and is the dependent of an explicit colocation, returns a copy with the group's location
+   * scores added. This is needed because only the first member inherits those scores (PL-12).
    */
   private static NodeTable tableOf(AssignmentRun run, Resource source, Colocation by) {
     NodeTable table = source.placement.allowed();

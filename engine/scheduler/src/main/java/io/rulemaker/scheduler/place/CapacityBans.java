@@ -126,9 +126,9 @@ final class CapacityBans {
   }
 
   /**
-   * Adds the utilization of one clone instance to {@code need}, unless an instance is already in
-   * {@code together}. Uses the instance that has a member in {@code together}, or else the first
-   * instance.
+   * Adds the utilization of one clone instance to {@code need}, unless {@code together} already
+   * contains an instance. For a cloned group, prefers the instance that has a member in {@code
+   * together}. Otherwise uses the first instance.
    */
   private static void addInstance(Clone clone, Set<Resource> together, Map<String, Integer> need) {
     for (Resource instance : clone.instances) {

@@ -72,9 +72,9 @@ final class ColocationConstraints {
   }
 
   /**
-   * Converts one side of a constraint that names a template or tag to a resource set (PL-24). A
-   * member that cannot be resolved, such as the child of a clone, is skipped without affecting the
-   * other members.
+   * Converts one side of a colocation to a resource set. Used when either side names a template or
+   * tag (PL-24). A member that cannot be resolved, such as the child of a clone, is skipped without
+   * affecting the other members.
    */
   private ColocationSet asSet(String id, String role, int score) {
     return new ColocationSet(
@@ -157,8 +157,10 @@ final class ColocationConstraints {
   }
 
   /**
-   * Adds a colocation fact. If the constraint does not set {@code influence}, the {@code critical}
-   * setting of {@code influencing} is used.
+   * Adds a colocation fact, unless the score is 0 or a role is invalid.
+   *
+   * @param influencing the resource whose {@code critical} meta-attribute is the default for the
+   *     constraint's {@code influence}
    */
   private void add(
       Resource dependent,

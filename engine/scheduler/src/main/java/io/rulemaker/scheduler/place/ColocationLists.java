@@ -202,9 +202,10 @@ public final class ColocationLists {
     }
 
     /**
-     * Adds a list of colocations to the result. If the result is not empty, a list of k colocations
-     * adds k copies of its first element instead. This deliberate quirk matches Pacemaker (PL-29),
-     * and affects how a group's dependents are weighted against the dependents of its last member.
+     * Adds a list of colocations to the result. If the result already has entries, adds the list's
+     * first element once per list entry instead of adding the entries themselves. This deliberate
+     * quirk matches Pacemaker (PL-29). It affects how a group's dependents are weighted against the
+     * dependents of its last member.
      */
     private void addAll(List<Colocation> list) {
       if (list.isEmpty()) {

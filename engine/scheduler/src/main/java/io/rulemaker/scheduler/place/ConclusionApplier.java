@@ -102,22 +102,22 @@ final class ConclusionApplier {
   }
 
   /**
-   * Returns the source of a conclusion. For a user-defined rule, this is the rule name and file
-   * followed by the given text.
+   * Returns the label under which a conclusion appears in explanations. For a built-in rule, this
+   * is {@code given}. For a custom rule, it is the rule's name and file, followed by {@code given}.
    */
   String source(Object conclusion, String given) {
     Derivation derivation = userRule(conclusion);
     return derivation == null ? given : derivation + (given.isBlank() ? "" : ": " + given);
   }
 
-  /** Returns the user-defined rule that drew a conclusion, or null if it is a built-in rule. */
+  /** Returns the custom rule that drew a conclusion, or null if it is a built-in rule. */
   private Derivation userRule(Object conclusion) {
     Derivation rule = cluster.userConclusions.derivationOf(conclusion);
     return rule != null ? rule : cluster.changedRules.get(conclusion);
   }
 
   /**
-   * Requires the {@code EndangersData} annotation on a user rule that restricts probes, unless the
+   * Requires the {@code EndangersData} annotation on a custom rule that restricts probes, unless the
    * rule only passes on the {@code resource-discovery} setting of a configured constraint.
    */
   private void checkProbes(LocationScore location) {
@@ -157,7 +157,7 @@ final class ConclusionApplier {
       }
     }
     if (fromUser && location.role() != RoleFilter.PROMOTED) {
-      // User rules often score every node, but a bundle node may run only its bundle's resources.
+      // Custom rules often score every node, but a bundle node may run only its bundle's resources.
       scores.keySet().removeIf(Node::isBundleNode);
     }
     if (!scores.isEmpty() || location.probes() == ProbeMode.EXCLUSIVE) {

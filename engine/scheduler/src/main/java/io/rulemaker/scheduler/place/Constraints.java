@@ -22,7 +22,7 @@ import java.util.List;
 /**
  * Applies node health (PL-9) and the {@code <constraints>} section (phase 8, PL-7, PL-8, §5, T-2,
  * OG-4). Converts the configuration and status to facts, then applies the conclusions of the
- * built-in rules and user policies in CIB order.
+ * built-in rules and custom policies in CIB order.
  */
 public final class Constraints {
   private static final Comparator<LocationScore> LOCATIONS =
@@ -99,7 +99,7 @@ public final class Constraints {
   }
 
   /**
-   * Adds an ordering constraint from a user policy. An ordering between a start or promote and a
+   * Adds an ordering constraint from a custom policy. An ordering between a start or promote and a
    * stop or demote is not symmetrical, because its inverse would create a cycle.
    */
   private void applyOrder(OrderDemand order) {

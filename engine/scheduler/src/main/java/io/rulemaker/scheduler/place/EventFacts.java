@@ -20,12 +20,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Converts the event history to the events that user policies match. */
+/** Converts the event history to the events that custom policies match. */
 final class EventFacts {
   private EventFacts() {}
 
   /**
-   * Returns the events of the types that the user policies match, oldest first. Events after the
+   * Returns the events of the types that the custom policies match, oldest first. Events after the
    * time of the decision are omitted, so that a CIB can be simulated at an earlier time.
    */
   static List<ClusterEvent> of(Cluster cluster, List<Class<? extends Record>> types) {

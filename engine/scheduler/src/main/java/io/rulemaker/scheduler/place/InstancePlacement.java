@@ -87,10 +87,10 @@ final class InstancePlacement {
   }
 
   /**
-   * Repeats a tentative assignment until the instance is assigned to its current node. Whenever a
-   * different node is chosen, that node is reserved for another instance before the next attempt.
-   * The instance therefore keeps its node only if enough other instances remain to fill all the
-   * nodes that it prefers.
+   * Repeats a tentative assignment until the instance is assigned to its current node, and returns
+   * whether that succeeded. Each time a different node is chosen, that node is reserved for another
+   * instance before the next attempt. The instance therefore stays only if there are enough other
+   * instances to occupy all the nodes that score higher.
    */
   private boolean tryToKeep(Resource instance, Node current) {
     Map<Resource, NodeTable> saved = new HashMap<>();

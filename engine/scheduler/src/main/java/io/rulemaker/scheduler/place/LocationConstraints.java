@@ -126,7 +126,8 @@ final class LocationConstraints {
         score.ifPresent(value -> scores.put(node.name, value));
       }
     }
-    // Keep an exclusive constraint that matches no node, because it bans all nodes (PL-7).
+    // Keep a constraint with resource-discovery=exclusive even if its rule matches no node, because
+    // it then bans the resource from all nodes (PL-7).
     if (!scores.isEmpty() || probes(constraint) == ProbeMode.EXCLUSIVE) {
       add(constraint, resource, scores, rule.get("role"));
     }

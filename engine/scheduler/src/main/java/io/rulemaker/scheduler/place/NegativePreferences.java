@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Prevents finite negative scores from user policies from acting as bans. A policy uses such a
- * penalty to mark a node as less preferred, but the scheduler treats any negative total as a ban
- * (PL-20), so penalties could ban a service from every node. To avoid this, the score of every node
- * that would be allowed without the penalties is raised by the size of the resource's largest
- * penalty. The ranking of the nodes is unchanged.
+ * Prevents finite negative scores (penalties) in custom policies from acting as bans. A policy uses
+ * a penalty to mark a node as less preferred, but the scheduler treats any negative total as a ban
+ * (PL-20). Penalties could therefore ban a resource from every node.
+ *
+ * <p>To avoid this, the absolute value of the resource's largest penalty is added to the score of
+ * every node that would be allowed without the penalties. The ranking of those nodes is unchanged.
  */
 final class NegativePreferences {
   private static final String SOURCE = "offset so that policy penalties do not ban the node";

@@ -55,9 +55,9 @@ public final class NodeCriteria {
   }
 
   /**
-   * Returns the stickiness to apply, sorted. Omits the stickiness of a group or clone if the same
-   * rule also sets stickiness on that node for one of its children, which would otherwise receive
-   * it twice.
+   * Returns the stickiness conclusions to apply, sorted. A conclusion about a group or clone is
+   * omitted if the same rule also sets stickiness for one of its children on the same node.
+   * Otherwise that child would receive the stickiness twice.
    */
   private static List<Stickiness> withoutRepeatedStickiness(
       Cluster cluster, Conclusions conclusions) {
@@ -116,7 +116,8 @@ public final class NodeCriteria {
     String source = applier.source(ban, ban.source());
     for (Resource resource : applier.banned(source, ban.resource())) {
       Node node = ban.node().isEmpty() ? null : applier.node(source, ban.node());
-      // Never ban a bundle from bundle nodes, which rules about missing attributes often match.
+      // Never ban a bundle from a bundle node. A rule that bans nodes without a certain attribute
+      // often matches bundle nodes unintentionally.
       boolean inside = node != null && node.isBundleNode() && resource instanceof Bundle;
       if (node != null && !inside || ban.node().isEmpty()) {
         NodeScores.ban(cluster, resource, node, source);

@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Applies user policy constraints that depend on where other resources run, such as "at most two in
+ * Applies custom policy constraints that depend on where other resources run, such as "at most two in
  * a rack". These policies see assigned resources on their planned nodes and unassigned resources on
  * their current nodes. Each constraint is applied just before its resource is assigned. If all
  * constraints were applied up front, they would describe an outdated placement, and resources would
@@ -40,7 +40,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
   /** The {@code Running} facts in the session, by top-level resource. */
   private final Map<Resource, List<Object>> running = new HashMap<>();
 
-  /** The free capacity of the nodes; null if no user rule uses it. */
+  /** The free capacity of the nodes; null if no custom rule uses it. */
   private final CapacityFacts capacity;
 
   private PlacementDependentConstraints(AssignmentRun run) {
@@ -66,7 +66,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     return target == null ? null : target.rootIncludingBundle();
   }
 
-  /** Returns whether a user conclusion is applied during assignment rather than before it. */
+  /** Returns whether a conclusion of a custom rule is applied during assignment rather than before it. */
   public static boolean appliesDuringAssignment(
       Cluster cluster, Object conclusion, Derivation rule) {
     return PLACEMENT_CONCLUSIONS.contains(conclusion.getClass())
@@ -162,7 +162,10 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     charge(resource, true);
   }
 
-  /** Charges a resource's utilization to its nodes if {@code assigned}; otherwise releases it. */
+  /**
+   * Updates the capacity that a resource's primitives use. If {@code assigned} is true, charges
+   * each primitive's utilization to its assigned node; otherwise releases it.
+   */
   private void charge(Resource resource, boolean assigned) {
     if (capacity == null) {
       return;

@@ -227,8 +227,8 @@ final class PreferenceMerge {
 
   /**
    * Returns whether an anti-colocated dependent's negative score on a node may attract the primary
-   * to that node. The score must outweigh the primary's stickiness, and the dependent must have
-   * exactly one usable node (PL-38.1).
+   * to that node. This requires that the score outweighs the primary's stickiness, that the
+   * dependent influences the primary, and that the dependent has exactly one usable node (PL-38.1).
    */
   private static boolean canInvertNegativeScore(Colocation by, int best) {
     NodeTable table = by.dependent().placement.allowed();

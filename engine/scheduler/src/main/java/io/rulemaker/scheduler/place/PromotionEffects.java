@@ -67,8 +67,8 @@ final class PromotionEffects {
   }
 
   /**
-   * Adds a score to the dependent's promotion priority. If the dependent is a group member, it
-   * represents the whole instance, so the group's priority changes too.
+   * Adds a score to the dependent's promotion priority. If the dependent is a group member, the
+   * score is also added to the group, because the group is the instance that gets promoted.
    */
   private void change(Primitive dependent, Colocation by, int score) {
     dependent.placement.setPriority(Score.add(dependent.placement.priority(), score));

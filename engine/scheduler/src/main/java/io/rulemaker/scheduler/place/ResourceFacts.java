@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Builds the facts about a resource. Built-in rules and user policies see the same facts. */
+/** Builds the facts about a resource. Built-in rules and custom policies see the same facts. */
 final class ResourceFacts {
   private final Cluster cluster;
   private final List<Node> failedOn;
@@ -136,7 +136,8 @@ final class ResourceFacts {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;
       case UNPROMOTED -> ResourceRole.UNPROMOTED;
-      // A start is recorded as Started until a monitor reports the role.
+      // A promotable instance is recorded as Started until a monitor reports its role, so treat it
+      // as Unpromoted.
       default -> primitive.config.promotable() ? ResourceRole.UNPROMOTED : ResourceRole.STARTED;
     };
   }

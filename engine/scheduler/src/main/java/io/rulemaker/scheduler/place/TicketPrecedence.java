@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Drops the user conclusions that would keep a resource active after its ticket is lost. Another
+ * Drops the conclusions of custom rules that would keep a resource active after its ticket is lost. Another
  * site may start the resource as soon as it gets the ticket, so the ticket's {@code loss-policy}
  * must take precedence.
  */

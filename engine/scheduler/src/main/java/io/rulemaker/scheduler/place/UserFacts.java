@@ -31,9 +31,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Converts the state of a cluster to the facts that user policies match. */
+/** Converts the state of a cluster to the facts that custom policies match. */
 public final class UserFacts {
-  /** The fact types from {@link PlaceFacts#constraints}, collected only if a user rule uses one. */
+  /** The fact types from {@link PlaceFacts#constraints}, collected only if a custom rule uses one. */
   private static final List<Class<? extends Record>> CONSTRAINTS =
       List.of(
           LocationConstraint.class,
@@ -46,7 +46,7 @@ public final class UserFacts {
 
   private final UserPolicies policies;
 
-  /** Whether to collect all facts rather than only the types that user policies match. */
+  /** Whether to collect all facts rather than only the types that custom policies match. */
   private final boolean all;
 
   private final boolean observed;
@@ -70,8 +70,8 @@ public final class UserFacts {
   }
 
   /**
-   * Returns the configuration and status facts before the cluster's own status phase has run. To
-   * get them, reads the status into a temporary working set with user policies disabled.
+   * Returns the configuration and status facts of a cluster whose status has not been read yet. The
+   * status is read into a temporary working set, with custom policies disabled.
    */
   public static List<Object> withPredictedStatus(Cluster cluster) {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
@@ -81,8 +81,9 @@ public final class UserFacts {
   }
 
   /**
-   * Returns the facts for overrides of built-in rules. Overrides take part in reading the
-   * configuration and status, so their facts are read beforehand with the unmodified rules.
+   * Returns the facts for rules that override built-in rules. Overrides affect how the
+   * configuration and status are read, so their facts come from a separate pass that uses only the
+   * built-in rules.
    */
   public static List<Object> forOverrides(Element cib, long now, PolicySet policies) {
     Cluster seen = new Cluster(cib, now, PolicySet.builtIn());
@@ -194,7 +195,10 @@ public final class UserFacts {
     }
   }
 
-  /** Returns whether a primitive counts as active only because its lost nodes are not fenced. */
+  /**
+   * Returns whether a primitive is recorded as active, but only on nodes that are offline and not
+   * yet fenced.
+   */
   private static boolean isLost(Primitive primitive) {
     return primitive.seen.active() && primitive.seen.activeOn.stream().noneMatch(Node::online);
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * User policies stored in the replicated configuration, so that every member schedules with the
+ * Custom policies stored in the replicated configuration, so that every member schedules with the
  * same policies: {@code <policies><policy id="NAME.drl" text="…"/></policies>}. Policies in shadow
  * mode are stored as {@code <shadow name="NAME.drl" text="…"/>}; they are evaluated alongside the
  * active ones but have no effect.
@@ -99,12 +99,12 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Returns the policies to validate for a configuration change. Disabled and restored policies are
-   * omitted, and removals need no validation, so that an invalid policy cannot block its own fix or
-   * an unrelated change.
+   * Returns the policies to validate for a configuration change. Policies that are disabled or were
+   * restored by a rollback are omitted, and removing a policy needs no validation. An invalid
+   * policy therefore cannot block its own fix or an unrelated change.
    *
    * @param former the CIB being replaced
-   * @return a policies section, or null if the change adds no policy
+   * @return a policies section, or null if the change adds or modifies no policy
    */
   public static Element toValidate(Element former, Element configuration) {
     Element section = configuration.child(SECTION);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The state of the user policies. It is stored as attributes of the CIB root, so that it is
+ * The state of the custom policies. It is stored as attributes of the CIB root, so that it is
  * replicated and survives leader changes and restarts.
  *
  * @param disabled the files that failed, oldest first
@@ -151,7 +151,12 @@ public record PolicyRecord(
     return new PolicyRecord(disabled, PolicyReport.NONE.withBans(bans), null, new TreeMap<>());
   }
 
-  /** Returns a copy that records a successful decision, and re-enables the files that it used. */
+  /**
+   * Returns a copy that records a successful decision.
+   *
+   * @param files the policy files that the decision used; they are no longer marked as disabled
+   * @param latest the report of the decision
+   */
   public PolicyRecord decided(Collection<String> files, PolicyReport latest) {
     PolicyRecord others = retain(file -> !files.contains(file));
     Map<String, String> bans = new HashMap<>(others.report.bans());

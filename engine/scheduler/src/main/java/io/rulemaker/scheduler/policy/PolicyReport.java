@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The effects of the user policies on one decision, which the leader stores in the CIB.
+ * The effects of the custom policies on one decision, which the leader stores in the CIB.
  *
  * @param bans the bans by policy file, in the format of {@link RetainedBans}
  * @param conflicts the conflicting conclusions, one line each

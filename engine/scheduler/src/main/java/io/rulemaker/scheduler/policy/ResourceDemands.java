@@ -50,7 +50,8 @@ final class ResourceDemands {
       if (prevails(new Setting(primitive, OnFailDemand.class, operation), demand.resource())) {
         cluster.policyOnFail.put(primitive.id + "/" + operation, demand.onFail());
         if (InstanceIds.stripInstanceNumber(demand.resource()).equals(demand.resource())) {
-          // Also store it under the cloned id, for instances created later from the status.
+          // Also store the value under the id without the instance number, for instances that are
+          // created later, while the status is read.
           String cloned = InstanceIds.stripInstanceNumber(primitive.id);
           cluster.policyOnFail.put(cloned + "/" + operation, demand.onFail());
         }

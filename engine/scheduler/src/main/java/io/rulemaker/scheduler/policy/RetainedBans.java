@@ -95,9 +95,9 @@ public final class RetainedBans {
   }
 
   /**
-   * Returns the disabled files whose last bans apply to a scheduler run. Omits a file that the run
-   * evaluates or that has been removed from the configuration, so that the preview of a fix is
-   * accurate.
+   * Returns the disabled files whose retained bans apply to a scheduler run. A file is omitted if
+   * this run evaluates it, or if it has been removed from the configuration. A preview of a change
+   * that fixes or removes the file then does not show its old bans.
    */
   public static List<DisabledPolicy> inEffect(Cluster cluster) {
     return PolicyRecord.of(cluster.cib).disabled().stream()
@@ -106,7 +106,7 @@ public final class RetainedBans {
         .toList();
   }
 
-  /** Adds the last bans of the disabled files to the user conclusions. */
+  /** Adds the last bans of the disabled files to the conclusions of the custom policies. */
   static void apply(Cluster cluster) {
     for (DisabledPolicy policy : inEffect(cluster)) {
       Derivation rule = new Derivation(policy.file(), "last bans of a disabled policy");

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Runs user policies at two points in a scheduler run: after reading the configuration and after
+ * Runs custom policies at two points in a scheduler run: after reading the configuration and after
  * reading the status. Conclusions are sorted by content before they are applied, so the order of
  * rules and facts does not matter.
  */
@@ -41,7 +41,7 @@ public final class UserPolicyRun {
     this.conclusions = rules.derive(facts);
   }
 
-  /** Applies the user policies' quorum, failure and capacity settings before the status is read. */
+  /** Applies the custom policies' quorum, failure and capacity settings before the status is read. */
   public static void afterConfiguration(Cluster cluster) {
     if (cluster.policies.user().isEmpty()) {
       return;
@@ -60,7 +60,7 @@ public final class UserPolicyRun {
   }
 
   /**
-   * Runs the user policies after the status is read. Applies their fencing conclusions and stores
+   * Runs the custom policies after the status is read. Applies their fencing conclusions and stores
    * the other conclusions for later phases.
    */
   public static void afterStatus(Cluster cluster) {
@@ -69,7 +69,8 @@ public final class UserPolicyRun {
       return;
     }
     List<Object> facts = new ArrayList<>(UserFacts.of(cluster));
-    // Rules that derive bans from other bans must also see those of disabled files.
+    // Add the retained bans of disabled files as facts, because some rules derive bans from other
+    // bans.
     cluster.userConclusions.each((ban, rule) -> facts.add(ban));
     UserPolicyRun run = new UserPolicyRun(cluster, UserRules.of(cluster).afterStatus(), facts);
     cluster.userConclusions.addIf(
@@ -103,7 +104,8 @@ public final class UserPolicyRun {
   private void applyQuorum() {
     List<Conflict> conflicts = new ArrayList<>();
     for (QuorumDemand demand : safest(QuorumDemand.class, conflicts::add)) {
-      // Without fencing, only "stop" keeps the minority from running the majority's resources.
+      // If policies conflict and fencing is disabled, use "stop". No other value prevents both
+      // partitions from running the same resources.
       boolean onlyStopIsSafe = !conflicts.isEmpty() && !cluster.options().fencingEnabled;
       String policy = onlyStopIsSafe ? "stop" : demand.policy().toLowerCase(Locale.ROOT);
       OptionsReader.applyQuorumPolicy(cluster, policy);
@@ -173,8 +175,8 @@ public final class UserPolicyRun {
   }
 
   /**
-   * Reports a conflict for each policy that holds the fencing of this node. The hold takes
-   * precedence, because fencing cannot be undone.
+   * Reports a conflict for each {@link FencingHold} on a node that another rule wants fenced. The
+   * hold takes precedence, because fencing cannot be undone.
    */
   private void reportHolds(FencingDemand demand, Node node) {
     for (FencingHold hold : conclusions.of(FencingHold.class)) {

@@ -1,2 +1,2 @@
-/** Stores and runs user policies, and applies their conclusions. */
+/** Stores and runs custom policies, and applies their conclusions. */
 package io.rulemaker.scheduler.policy;

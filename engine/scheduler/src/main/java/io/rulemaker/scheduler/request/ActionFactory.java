@@ -161,7 +161,8 @@ public final class ActionFactory {
     if (keyed.intervalMs > 0
         && primitive != null
         && OperationSettings.policyOnFail(cluster, primitive, name).isPresent()) {
-      // A user policy may count failures, even ignored ones, so all failures must be reported.
+      // A custom policy may count failures, including ignored ones, so the operation must report
+      // every failure.
       meta.put(GraphAction.REPORT_ALL_FAILURES, "true");
     }
     return new Settings(definition, meta);

@@ -90,9 +90,10 @@ public final class Digests {
 
   /**
    * Returns the restart digest of an entry, or null if it has none. For an expired failure, returns
-   * a digest that never matches, so that the operation is reissued (ST-47). This takes effect only
-   * if the cached digests for the operation include a restart digest, which depends on the first
-   * entry compared.
+   * a digest that never matches, so that the operation is reissued (ST-47).
+   *
+   * <p>The result is compared only if a current restart digest was computed. That depends on the
+   * first entry compared for the same node and operation, because current digests are cached.
    */
   private static String recordedRestartDigest(Primitive resource, OperationEntry entry) {
     if (entry.xml().has("op-digest") && resource.seen.expiredResults.contains(entry.xml())) {

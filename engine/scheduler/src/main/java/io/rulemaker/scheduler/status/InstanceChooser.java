@@ -69,7 +69,8 @@ final class InstanceChooser {
   /**
    * Returns whether a node's history may be mapped to the chosen instance. An instance that does
    * not require fencing is not mapped to an offline or unclean node, so that it stays free to start
-   * elsewhere. Guest nodes are exempt, as are clones with one instance per node.
+   * elsewhere. This restriction does not apply to guest nodes, or if {@code clone-max} equals the
+   * number of nodes.
    */
   private boolean mayUse(Primitive chosen, Clone clone, Node node) {
     return chosen.config.needsFencing()

@@ -12,9 +12,11 @@ import java.util.Map;
 
 /**
  * Maps a history entry to the resources that it may belong to, by id or history name, in reverse
- * configuration order (AC-24). All instances of an anonymous clone share one name. To save time,
- * only the instances active on the node are returned, unless the agent changed or an instance was
- * removed.
+ * configuration order (AC-24).
+ *
+ * <p>All instances of an anonymous clone share one name. To save time, only the instances that are
+ * active on the node are returned. All instances are returned if the agent has changed or an
+ * instance was removed.
  */
 final class RecordedNames {
   private static final int UNKNOWN = -1;
@@ -26,9 +28,9 @@ final class RecordedNames {
   private final Map<String, List<Primitive>> activeByName = new HashMap<>();
 
   /**
-   * Maps each interned name to the interned agent of the only resource with that name. Holds
-   * UNKNOWN until the name is looked up, and AMBIGUOUS unless exactly one configured resource
-   * matches.
+   * Indexed by interned name: the interned agent of the resource with that name. The value is
+   * UNKNOWN until the name is looked up, and AMBIGUOUS if the name does not match exactly one
+   * configured resource.
    */
   private int[] agentOfOnlyMatch = {};
 

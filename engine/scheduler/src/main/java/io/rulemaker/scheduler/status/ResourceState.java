@@ -35,7 +35,7 @@ final class ResourceState {
     if (active && !node.online() && !node.maintenance() && resource.isManaged()) {
       handleLostNode(resource, node);
     }
-    // Resources on an unclean node are stopped by fencing the node, not by their own recovery.
+    // Skip the failure reaction on an unclean node, because fencing the node stops the resource.
     reactions.apply(history, node.unclean() ? OnFail.IGNORE : history.reaction);
     if (active) {
       Activation.activate(cluster, resource, node, history.reaction != OnFail.IGNORE);
@@ -95,8 +95,8 @@ final class ResourceState {
 
   private static void markInactive(Primitive resource, Node node) {
     if (resource.seen.historyName() != null && resource.seen.historyName().indexOf(':') >= 0) {
-      // Only old clusters recorded instance numbers. Clear the history name so that the instance
-      // can still be matched on other nodes.
+      // The history name includes an instance number, which only old clusters recorded. Clear the
+      // name so that this instance can still be matched to histories on other nodes.
       resource.seen.setHistoryName(null);
     } else if (!resource.plan.actions.isEmpty()) {
       for (Action stop : Actions.withTask(resource, Task.STOP, node)) {

@@ -112,7 +112,11 @@ final class SummaryRows {
     return current != null && assigned != null && current != assigned;
   }
 
-  /** Emits a Stop row with the stop's reason, or with the start's reason if the stop has none. */
+  /**
+   * Emits a Stop row with the stop's reason, or with the start's reason if the stop has none.
+   *
+   * @param there the stop action on {@code node}; null if there is none
+   */
   private void showStop(Node node, Action there) {
     show("Stop", node, null, there, there != null && there.reason() != null ? there : start);
   }

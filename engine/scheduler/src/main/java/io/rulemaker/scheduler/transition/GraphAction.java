@@ -38,7 +38,8 @@ public record GraphAction(
    * the status.
    *
    * @param id the resource id, without the instance number for anonymous instances
-   * @param longId an alternative id; null if there is none
+   * @param longId the id including the instance number, for an anonymous or removed instance;
+   *     otherwise null
    * @param agentClass the agent class, such as {@code ocf}
    * @param provider the provider; null if the class has none
    * @param type the agent name

@@ -212,8 +212,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Aborts all actions that have not started and whose priority is below {@code priority}. The
-   * abort priority never decreases.
+   * Aborts the transition, so that no further action with a priority below {@code priority} starts.
+   * A later call can raise this threshold but not lower it.
    */
   public void abort(int priority) {
     aborted = true;

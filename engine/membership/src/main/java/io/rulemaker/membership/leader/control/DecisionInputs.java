@@ -44,9 +44,10 @@ public final class DecisionInputs {
   }
 
   /**
-   * Queues the input of a completed decision. One step may contain several decisions.
+   * Queues the input of a completed decision until {@link #save} is called. A queue is needed
+   * because one controller step may make several decisions.
    *
-   * @return the configuration problems and hints that the previous decision did not have
+   * @return the configuration problems and hints that are new since the previous decision
    */
   List<String> decided(TransitionPlan decision) {
     List<Problem> problems = decision.problems();

@@ -174,8 +174,9 @@ public final class LeaderController {
   }
 
   /**
-   * Returns whether a decision may be executed. A decision that omitted policy files in order to
-   * find a failing file may not; in that case, this method requests the next attempt.
+   * Returns whether a decision may be executed. While {@link PolicySelector} searches for a failing
+   * policy file, decisions omit some files and must not be executed. In that case, this method
+   * requests the next attempt and returns false.
    */
   public boolean acceptDecision(TransitionPlan decision) {
     boolean complete = policies.succeeded(decision.policies());

@@ -47,7 +47,9 @@ public final class PolicySelector {
 
   private boolean searching;
 
-  /** Whether an attempt without files has been repeated for the current decision. */
+  /**
+   * Whether the current decision has already been retried after failing without any custom policy.
+   */
   private boolean repeated;
 
   /** The local files of the current decision; null before the first decision. */
@@ -70,7 +72,10 @@ public final class PolicySelector {
     return known;
   }
 
-  /** Selects the files for a new decision on a CIB, and forgets the files that were removed. */
+  /**
+   * Selects the policy files for a new decision, and drops the records of files that no longer
+   * exist.
+   */
   void begin(Element cib) {
     List<PolicySource> all = new ArrayList<>(ConfiguredPolicies.of(cib));
     MemberInput.PoliciesLoaded loaded = localPolicies.loaded();
@@ -171,8 +176,8 @@ public final class PolicySelector {
   }
 
   /**
-   * Lets the next decision use a disabled file again. If the file fails again, the location bans
-   * that it last produced stay in effect. Returns false if the file is not disabled.
+   * Re-enables a disabled file for the next decision. The file's retained bans are kept, in case it
+   * fails again. Returns false if the file is not disabled.
    */
   public boolean enable(String file) {
     uncompiled.removeIf(source -> source.file().equals(file));

@@ -46,7 +46,12 @@ public final class StartBarrier {
     this.untilMs = self.nowMs() + REGISTRATION_TIMEOUT_LEASES * self.leaseMs();
   }
 
-  /** Records that an executor has registered and has reports up to the given number. */
+  /**
+   * Records that an executor has registered. Starts then wait until its reports have been
+   * processed.
+   *
+   * @param reported the number of the executor's last report at registration
+   */
   public void recordRegistration(String executor, long reported) {
     toReport.put(executor, reported);
   }

@@ -80,7 +80,8 @@ public final class WatchdogPromises {
   }
 
   public Optional<Event> recordResponse(String node, HeartbeatResponse response) {
-    // A response to an older heartbeat does not prove that the follower uses the current timeout.
+    // Accept a promise only if the heartbeat was sent after the last change of the failure timeout.
+    // An earlier promise may be based on the previous timeout.
     boolean current = response.sentMs() > self.lease().changedMs() || response.watchdogMs() == 0;
     return current ? recordPromise(node, response.watchdogMs()) : Optional.empty();
   }
@@ -108,8 +109,8 @@ public final class WatchdogPromises {
   }
 
   /**
-   * Releases the members from their promises once this leader has committed a CIB and watchdog
-   * fencing is disabled.
+   * Releases the members from their promises if watchdog fencing is disabled and this leader has
+   * committed a CIB in its term.
    */
   public void releaseIfUnused() {
     boolean released =

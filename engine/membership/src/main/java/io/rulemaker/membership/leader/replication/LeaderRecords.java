@@ -46,7 +46,11 @@ final class LeaderRecords {
     policies.known().writeTo(cib);
   }
 
-  /** Returns the tickets and their current holders after a change, which may be null. */
+  /**
+   * Returns the tickets and their current holders after applying a change.
+   *
+   * @param change the ticket change; null for none
+   */
   TicketRecord ticketsAfter(Event.TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
     return after.withHolders(term.followers().instances(), registry.nodesToRegister());
@@ -64,7 +68,10 @@ final class LeaderRecords {
         && policies.known().equals(PolicyRecord.of(committed.cib()));
   }
 
-  /** Returns whether an instance holds ticket grants that this leader has treated as expired. */
+  /**
+   * Returns whether the committed CIB lists a service instance as a holder of ticket grants that
+   * this leader has revoked as expired.
+   */
   boolean holdsExpiredGrants(String instance) {
     return tickets.holders().isEmpty()
         && TicketRecord.of(committed.cib()).holders().containsValue(instance);

@@ -68,9 +68,9 @@ public final class MemberChanges {
   }
 
   /**
-   * Returns whether a name belongs to an executor that may be running resources. An entry in the
-   * node list is not sufficient: it may be left over from an attempt to add the host as a member
-   * that was never committed. Such a host can be added again.
+   * Returns whether a name belongs to an executor that may be running resources. A remote entry in
+   * the node list is not sufficient, because a failed attempt to add the host as a member can leave
+   * one behind. Such an entry must not block another attempt.
    */
   private boolean isExecutor(String name) {
     Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
@@ -148,9 +148,10 @@ public final class MemberChanges {
   }
 
   /**
-   * Advances the removal of a member; call only when no voter change is in progress.
+   * Advances the removal of a member. Call only when no voter change is in progress.
    *
-   * @return the shutdown request for the controller, which is repeated if the member restarts
+   * @return an event that asks the controller to shut the member down, if it is a follower and is
+   *     not already shutting down; otherwise empty
    */
   public Optional<Event> advanceRemoval(String name) {
     if (quorum.voters().memberNames().contains(name)) {

@@ -123,7 +123,10 @@ public final class Replication {
     request(change);
   }
 
-  /** Returns whether an instance holds ticket grants that this leader has treated as expired. */
+  /**
+   * Returns whether the committed CIB lists a service instance as a holder of ticket grants that
+   * this leader has revoked as expired.
+   */
   public boolean holdsExpiredGrants(String instance) {
     return records.holdsExpiredGrants(instance);
   }
@@ -144,9 +147,9 @@ public final class Replication {
   }
 
   /**
-   * Adds the leader's own entries to the configuration and rewrites the CIB in this term. This
-   * resolves changes that an earlier leader may have replicated only partially. The write is
-   * deferred if it is not possible now.
+   * Schedules a change that adds the {@link Housekeeping} entries and rewrites the CIB in this
+   * term. The rewrite supersedes any change that an earlier leader replicated only partially. The
+   * change is deferred until the leader can write.
    */
   public void requestHousekeeping() {
     housekeepingPending = true;
@@ -222,7 +225,8 @@ public final class Replication {
       if (!writeQuorum.mayWrite() && change.client != null && change.configuration != null) {
         Element requested = change.configuration;
         Optional<Reply> refusal = builder.build(change, committed.cib());
-        // Restore the requested configuration, because the change is rebuilt when it is dequeued.
+        // Building modifies the change. Restore the requested configuration, because the change is
+        // built again when it is dequeued.
         change.configuration = requested;
         if (refusal.isEmpty()) {
           Consumer<String> reject =
@@ -249,10 +253,10 @@ public final class Replication {
   }
 
   /**
-   * Reverts a voter change that the current followers cannot commit, since it would block all other
-   * changes and any actions for new followers. The previous voters are written again. This is safe
-   * because any leader that has seen the reverted change still needs a quorum of the previous
-   * voters.
+   * Reverts a voter change that the current followers cannot commit, by writing the previous voters
+   * again. Such a change would block all other changes, and all actions for new followers.
+   * Reverting is safe because any leader that has seen the change still needs a quorum of the
+   * previous voters.
    */
   private void revertBlockedVoterChange() {
     if (inProgress != null

@@ -31,7 +31,10 @@ public final class ReplicationProgress {
   /** Whether the newest document is committed, so that no response is awaited. */
   private boolean committed;
 
-  /** Whether the local disk has stored the uncommitted CIB since the last poll. */
+  /**
+   * Whether the local disk has stored the uncommitted CIB since the last call to {@link
+   * #pollLocalAcknowledgement}.
+   */
   private boolean localAcknowledgement;
 
   private long lastNumber;
@@ -129,7 +132,12 @@ public final class ReplicationProgress {
     }
   }
 
-  /** Sends the newest CIB to a new follower, unless it is committed and the follower has it. */
+  /**
+   * Sends the newest CIB to a new follower, unless that CIB is committed and the follower already
+   * has it.
+   *
+   * @param stored the configuration version on the follower's disk
+   */
   public void sendCibIfStale(String node, ConfigurationVersion stored) {
     MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.cib());
     if (!committed || stored.compareTo(ConfigurationVersion.of(document)) != 0) {

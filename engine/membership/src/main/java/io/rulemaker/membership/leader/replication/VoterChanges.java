@@ -111,7 +111,7 @@ public final class VoterChanges {
     Set<String> before = new TreeSet<>(voters.members());
     before.removeIf(name -> !Voters.isWitness(name));
     Set<String> members = quorum.counter().established();
-    // If there is no witness yet, members that are being removed need not be present.
+    // When adding the first witness, do not wait for members that are being removed.
     if (before.isEmpty()) {
       members.removeAll(quorum.members().names(Members.State.REMOVED));
     }
