@@ -75,7 +75,10 @@ public record AgentSettings(
     return Files.isExecutable(file) && !Files.isDirectory(file);
   }
 
-  /** Returns whether a name is unsafe as a path component because it could escape its directory. */
+  /**
+   * Returns whether a name is unsafe as a path component: it is empty, starts with a dot or
+   * contains a slash.
+   */
   static boolean unsafe(String name) {
     return name.isEmpty() || name.contains("/") || name.startsWith(".");
   }

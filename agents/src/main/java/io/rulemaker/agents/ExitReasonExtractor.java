@@ -17,8 +17,9 @@ final class ExitReasonExtractor {
   private ExitReasonExtractor() {}
 
   /**
-   * Returns the agent's exit reasons, or its last error message if it printed no exit reason. If a
-   * failed operation printed both, they are combined.
+   * Returns the agent's exit reasons. For a failed operation, adds the last error that the agent
+   * logged. If a failed operation printed neither, returns its last non-empty line before any usage
+   * text.
    *
    * @param failed whether the operation failed; if not, only exit reasons are considered
    * @return a single line; empty if the agent printed no explanation

@@ -52,7 +52,8 @@ public final class ProcessRunner implements AutoCloseable {
   }
 
   /**
-   * Creates a runner that also waits for orphaned agents: an agent does not start while one that a previous run of the service started for the same resource is still running.
+   * Creates a runner that also waits for orphans: agent processes left by a previous run of the
+   * node service. A new agent process does not start until the orphans of its resource have exited.
    */
   public ProcessRunner(long killGraceMs, int threads, RunningAgents agents) {
     this.agents = Optional.ofNullable(agents);

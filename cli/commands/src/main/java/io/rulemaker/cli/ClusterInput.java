@@ -132,7 +132,7 @@ final class ClusterInput {
     return state.cib();
   }
 
-  /** Returns the command that error messages suggest for listing the cluster's resources. */
+  /** Returns the subcommand that lists the cluster's resources, for use in error messages. */
   String listing() {
     return live ? "status" : "simulate -x " + (file == null ? "FILE" : file);
   }

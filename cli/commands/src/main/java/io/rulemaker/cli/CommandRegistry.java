@@ -127,9 +127,9 @@ final class CommandRegistry {
   }
 
   /**
-   * Returns the class of a command, followed by the classes that add subcommands to it. Those
-   * subcommand methods must be static, because picocli would otherwise invoke them on an instance
-   * of the command class. Commands in pcs syntax have no class.
+   * Returns the class of a command, followed by the classes that add subcommands to it. The
+   * subcommand methods of the additional classes must be static, because picocli would otherwise
+   * invoke them on an instance of the first class. Commands in pcs syntax have no class.
    */
   private static List<Class<?>> classes(String name) {
     return switch (name) {

@@ -28,7 +28,7 @@ final class ExploreProgress implements Explorer.Progress {
   @Override
   public boolean continues(int completedRuns, int findings) {
     long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-    // Always allow one run, so that a short time limit cannot pass without testing anything.
+    // Always allow one run, so that the search tests something even with a very short time limit.
     if (completedRuns >= maxRuns || (completedRuns > 0 && elapsedMs >= maxMs)) {
       return false;
     }

@@ -66,7 +66,10 @@ record ExploreReport(
         result.neverRan());
   }
 
-  /** Saves a scenario under the name of its invariant, without overwriting a different file. */
+  /**
+   * Saves a finding's scenario in a file named after the violated invariant. Adds a number to the
+   * name if a file with different content already exists.
+   */
   static Path save(Finding finding, Path directory) {
     String words = finding.expected().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
     String name = "explore-" + words.substring(0, Math.min(words.length(), MAX_NAME_LENGTH));

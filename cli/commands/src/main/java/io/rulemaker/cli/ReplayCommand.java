@@ -124,7 +124,7 @@ final class ReplayCommand implements Callable<Integer> {
       report.addRecording(file, passed);
       return passed;
     } catch (ScenarioException | AdminException e) {
-      // Write the JUnit report even on error, or a CI server would show that of an earlier run.
+      // Write the JUnit report even on error. Otherwise a CI server would show a stale report.
       report.addError(file, e.getMessage());
       writeReport();
       throw e;

@@ -42,8 +42,8 @@ final class RuleTrace {
 
   /**
    * Runs the scheduler on a CIB and lists the conclusions that contain {@code word}, or all
-   * conclusions if {@code word} is null. For each custom rule without such a conclusion, adds the
-   * reason.
+   * conclusions if {@code word} is null. If a custom rule has no conclusion in the list, explains
+   * why.
    */
   static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();

@@ -61,8 +61,8 @@ final class UnmetConditions {
   /**
    * Describes why a rule has no conclusion.
    *
-   * @param word restricts the analysis to matches that bind a variable to this word, if there are
-   *     any; may be null
+   * @param word a value to focus on, or null; once a condition binds a variable to it, all other
+   *     matches are ignored
    */
   List<String> describe(String file, String rule, String word) {
     List<String> reached = List.of();

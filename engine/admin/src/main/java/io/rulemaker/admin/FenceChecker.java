@@ -107,7 +107,7 @@ final class FenceChecker {
     if (coverage.isUnfenceable(node)) {
       findings.add("NO DEVICE can fence it: " + coverage.remedy(node));
     } else if (answers.isEmpty() && node.name.equals(localNode)) {
-      // A node is usually banned from running the device that fences it.
+      // This is not a failure: a node is usually banned from running the device that fences it.
       findings.add("only other hosts can use its device; run the check there too");
       passed = true;
     } else if (answers.isEmpty()) {

@@ -20,7 +20,10 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Queries for the history that the contacted member stores. Viewers may only read incidents. */
+/**
+ * Queries for the history that the contacted member stores. Of these, only the incident queries are
+ * available to viewers.
+ */
 public final class HistoryQueries {
   private final LiveConnection connection;
   private final Caller caller;

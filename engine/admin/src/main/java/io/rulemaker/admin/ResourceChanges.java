@@ -75,8 +75,8 @@ public final class ResourceChanges {
    * Sets a meta attribute of each resource.
    *
    * @param value the value; null to remove the attribute and restore the default
-   * @param explicit the value to set instead of removing the attribute, if {@code rsc_defaults}
-   *     also sets it
+   * @param explicit replaces a null {@code value} if {@code rsc_defaults} sets the attribute,
+   *     because removing the attribute would then expose that default
    */
   private static Change request(
       List<String> ids, String name, String value, String explicit, String verb) {
@@ -184,7 +184,8 @@ public final class ResourceChanges {
   private static Change clearHistory(String id, String node, boolean failuresOnly) {
     return context -> {
       Element cib = context.state().cib();
-      // Reject an unknown ID. A deleted resource that still has history counts as known.
+      // Reject an unknown ID: resource() throws. A deleted resource that still has history is
+      // accepted.
       if (id != null && ActiveNodes.find(Cibs.observe(cib), id) == null) {
         new ConfigurationEdit(cib).tree().resource(id);
       }

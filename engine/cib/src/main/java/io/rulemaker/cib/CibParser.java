@@ -45,7 +45,7 @@ final class CibParser {
     } catch (XMLStreamException e) {
       throw malformed(e, reader);
     } catch (OutOfMemoryError e) {
-      // The partial document is now garbage, so there is enough memory to report the error.
+      // The partial document can now be garbage collected, which leaves room to report the error.
       long heapMb = Runtime.getRuntime().maxMemory() >> 20;
       String problem = "the document does not fit in the Java heap of " + heapMb + " MB";
       throw new CibException(name + ": " + problem + "; check that it is a CIB, or raise -Xmx", e);

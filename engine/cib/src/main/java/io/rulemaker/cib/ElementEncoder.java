@@ -106,8 +106,8 @@ public final class ElementEncoder {
     }
 
     /**
-     * Counts how many leading children are unchanged, comparing them with {@code previous} starting
-     * at index {@code from}.
+     * Returns the length of the common prefix of {@code children} and {@code previous[from..]}. A
+     * modified child ends the prefix.
      */
     private static int unchanged(List<Element> children, Sent[] previous, int from) {
       int count = 0;

@@ -24,8 +24,8 @@ final class ActionRequestFactory {
   }
 
   /**
-   * Returns the request for a fencing action, whose timeout is the {@code fencing-timeout} option
-   * plus the priority delay and the watchdog wait (L-18).
+   * Returns the request for a fencing action. Its timeout is the sum of the {@code fencing-timeout}
+   * option, the priority delay and the watchdog wait (L-18).
    */
   static FencingRequest fencing(GraphAction action, long fencingTimeoutMs, long watchdogMs) {
     long delayMs = 1000 * action.metaNumber("priority_fencing_delay", 0);

@@ -58,10 +58,9 @@ final class ActionStarter {
   }
 
   /**
-   * Returns whether an action that deletes a resource's history is obsolete, because the resource
-   * has since run with its current agent. This happens because clone instances share a history ID:
-   * after an agent change, each instance deletes that history on all nodes, even where another
-   * instance has since started.
+   * Returns whether an action would delete a history that already belongs to the resource's current
+   * agent. This can happen because clone instances share a history ID. After an agent change, each
+   * instance deletes that history on all nodes, even where another instance has already restarted.
    */
   private boolean isObsolete(GraphAction action) {
     GraphAction.Instance primitive = action.primitive();

@@ -11,9 +11,9 @@ import java.util.Map;
 
 /**
  * Breaks the cycle that arises when a connection to a remote node migrates while resources move. A
- * resource's stop waits for the connection to the destination node to start, while the connection's
- * migration waits for the resources on the remote node to stop. The first dependency only shortens
- * the downtime, so it can be dropped.
+ * moving resource does not stop until the connection to its destination has started. The
+ * connection, in turn, does not migrate until the resources on the remote node have stopped. The
+ * first dependency only shortens the downtime, so it can be dropped.
  */
 final class ConnectionCycles {
   private ConnectionCycles() {}

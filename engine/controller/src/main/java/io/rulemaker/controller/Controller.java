@@ -166,7 +166,10 @@ public final class Controller {
     return settings.fencingTimeoutMs();
   }
 
-  /** Returns whether a decision has been made and watchdog fencing was inactive in it. */
+  /**
+   * Returns whether watchdog fencing was inactive in the latest decision; false before the first
+   * decision.
+   */
   public boolean ignoresWatchdogs() {
     return decision != null && !settings.watchdog().isActive();
   }
@@ -413,10 +416,10 @@ public final class Controller {
   }
 
   /**
-   * Releases the leaving nodes whose actions are complete. A node is held back while a probe is in
-   * flight on it, or if a probe has found an active resource there; otherwise its resources could
-   * be started elsewhere while still running there. The leader's own node leaves last, because it
-   * must execute the rest of the transition.
+   * Releases the leaving nodes whose actions are complete. A node must stay while it is being
+   * probed, or if a probe has found an active resource on it. Otherwise that resource could become
+   * active on two nodes. The leader's own node leaves last, because it must execute the rest of the
+   * transition.
    */
   private void releaseLeavingNodes(boolean atEnd, Step step) {
     for (String node : List.copyOf(leaving)) {

@@ -179,8 +179,8 @@ public sealed interface Event extends Message {
 
   /**
    * An executor is unreachable: its connection resource cannot be started anywhere, and its actions
-   * get no response. This event triggers no decision; the monitor of the connection resource soon
-   * fails and triggers one.
+   * get no response. The event itself triggers no decision. A decision follows when the monitor of
+   * the connection resource fails.
    *
    * @param unknown true if the executor has not been probed since it joined, and so may be running
    *     unknown resources

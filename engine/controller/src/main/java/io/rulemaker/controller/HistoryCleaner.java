@@ -33,9 +33,9 @@ final class HistoryCleaner {
   }
 
   /**
-   * Clears history (L-39). The history of a resource that is no longer configured is kept unless
-   * the resource is named explicitly, because such a resource is never probed and would otherwise
-   * run forever. A failed stop of such a resource is retried.
+   * Clears history (L-39). A resource that is no longer configured is never probed, so without its
+   * history it would never be stopped. Unless such a resource is named explicitly, only its
+   * failures are cleared, which retries a failed stop.
    *
    * @param resource a primitive or collective resource; null for all
    * @param node null for all nodes
@@ -88,8 +88,8 @@ final class HistoryCleaner {
   }
 
   /**
-   * Records unconfigured resources whose state is unknown as running, so that they are stopped.
-   * They would otherwise be missed, since they are no longer probed.
+   * Marks a resource as running if it is no longer configured and its history is empty, so that the
+   * scheduler stops it. No probe would ever find such a resource.
    *
    * @param nowSeconds the time, in epoch seconds
    */

@@ -27,9 +27,9 @@ final class OperationHistoryWriter {
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
 
   /**
-   * The tasks that run with the parameters with which the resource was started, even if the
-   * configuration has since changed. The history must keep the old parameters, so that the
-   * scheduler still restarts the resource.
+   * The tasks that use the resource's start parameters, even if the configuration has since
+   * changed. The history must keep the old parameters, so that the scheduler still restarts the
+   * resource.
    */
   private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
 
@@ -182,8 +182,8 @@ final class OperationHistoryWriter {
     if (stop == null) {
       recordForeign(cib, event, expected, nowSeconds);
     } else {
-      // Discard the history that was saved for the stop, because it lacks this result. If the stop
-      // is never delivered, the resource is probed instead.
+      // Discard the history that was saved to roll back the stop, because it does not include this
+      // result. If the stop is never delivered, the resource is probed instead.
       cib.takeSavedHistory(stop);
     }
   }

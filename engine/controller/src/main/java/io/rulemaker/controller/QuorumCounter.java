@@ -94,7 +94,10 @@ public final class QuorumCounter {
     return members;
   }
 
-  /** Returns the members that are in state {@code MEMBER} or are current or previous voters. */
+  /**
+   * Returns the established members: those in state {@code MEMBER}, and those that have a vote or
+   * had one before the voter change in progress.
+   */
   public Set<String> established() {
     Set<String> names = new TreeSet<>(members.names(Members.State.MEMBER));
     names.addAll(voters.memberNames());

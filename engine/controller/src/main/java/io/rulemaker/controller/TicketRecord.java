@@ -78,7 +78,10 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     return new TicketRecord(tickets, all);
   }
 
-  /** Returns this record if any given instance is a holder, or a copy with all grants revoked. */
+  /**
+   * Returns this record if at least one of the instances holds the grants. Otherwise returns a copy
+   * with all grants revoked.
+   */
   public TicketRecord expiredUnlessHeldBy(Collection<String> instances) {
     if (!Collections.disjoint(holders.values(), instances)) {
       return this;

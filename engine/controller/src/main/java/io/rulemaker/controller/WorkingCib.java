@@ -201,8 +201,8 @@ final class WorkingCib {
   }
 
   /**
-   * Records that an executor is unreachable, as if every member had failed to connect to it, so
-   * that recovery of its resources need not wait for those attempts.
+   * Records that an executor is unreachable by marking its connection as failed on every member.
+   * Its resources can then be recovered without waiting for each member to try to connect.
    *
    * @param unknown whether the executor's resources are unknown; if so, the node counts as never
    *     seen and is fenced

@@ -21,8 +21,8 @@ public sealed interface MemberInput {
   record Outranked(String reason) implements MemberInput {}
 
   /**
-   * This node cannot start the process that computes decisions. The input is repeated for as long
-   * as the problem persists.
+   * This node cannot start the process that computes decisions. The member receives this input
+   * repeatedly for as long as the problem persists.
    */
   record DeciderUnavailable(String reason) implements MemberInput {}
 

@@ -396,9 +396,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Notifies an executor that its current instance has been probed for every resource that may run
-   * on it. From then on, the executor can determine what is running from the actions that it has
-   * executed.
+   * Notifies an executor that it has been probed for every resource that may run on it. From then
+   * on, the executor knows which resources are active from the results of its own actions.
    */
   record ExecutorProbed(long term, String instance) implements MemberMessage {
     public ExecutorProbed {

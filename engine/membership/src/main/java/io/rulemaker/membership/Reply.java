@@ -239,7 +239,7 @@ public sealed interface Reply extends Message {
    * @param written when it was written, as recorded in the CIB
    * @param origin the program and the user that made it
    * @param what a human-readable description of the change
-   * @param policies the operator's policies in this version
+   * @param policies the custom policies in this version
    * @param configuration the {@code configuration} element; null in a list of versions
    */
   record StoredVersion(

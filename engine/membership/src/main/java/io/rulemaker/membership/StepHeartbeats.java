@@ -32,7 +32,8 @@ public final class StepHeartbeats {
       last = heartbeat;
     } else if (output instanceof MemberOutput.Send send
         && send.message() instanceof MemberMessage.Heartbeat heartbeat) {
-      // The first heartbeat to a new follower is sent directly and already lists that follower.
+      // A new follower's first heartbeat is not broadcast. Keep it too, because it has the latest
+      // list of followers.
       last = heartbeat;
     } else if (output instanceof MemberOutput.CancelTimer timer
         && timer.timer().equals(Timers.HEARTBEAT)) {

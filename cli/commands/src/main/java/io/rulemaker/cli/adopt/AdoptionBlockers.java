@@ -64,8 +64,8 @@ final class AdoptionBlockers {
   }
 
   /**
-   * Reports a blocker for each node with a fencing level whose devices run on different members.
-   * Pacemaker supports such levels, but Rulemaker does not.
+   * Reports a blocker for each node that no single member can fence, because the devices of its
+   * fencing level run on different members. Pacemaker supports such levels, but Rulemaker does not.
    */
   static void findSplitLevels(Element cib, Findings findings) {
     Element upgraded = cib.copy();

@@ -40,7 +40,7 @@ final class HeartbeatReader {
     if (!unused.isEmpty()) {
       findings.note("these options only apply to Heartbeat: " + String.join(", ", unused));
     }
-    // In a two-node cluster, Heartbeat gives quorum to either node.
+    // With two nodes, Heartbeat lets either node keep running alone, which corresponds to two_node.
     Map<String, String> quorum = members.size() == 2 ? Map.of("two_node", "true") : Map.of();
     return new PreviousClusterSettings("cluster", members, deadtimeMs, quorum, watchdog);
   }

@@ -15,8 +15,8 @@ public final class Arguments {
   private Arguments() {}
 
   /**
-   * Returns the values of a variadic parameter, or an empty list in place of the null that picocli
-   * passes when there are none.
+   * Returns the arguments, or an empty list if they are null. Picocli passes null for a variadic
+   * parameter that has no values.
    */
   static List<String> orEmpty(List<String> arguments) {
     return arguments == null ? List.of() : arguments;

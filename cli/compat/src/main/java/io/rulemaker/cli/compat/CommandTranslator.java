@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 public final class CommandTranslator {
   private static final String TABLE = "known-words.txt";
 
-  /** Matches the options of all mutating commands. Group 1 is set if the option takes a value. */
+  /**
+   * Matches the options shared by commands that change the cluster. Group 1 is set if the option
+   * takes a value.
+   */
   private static final Pattern COMMON =
       Pattern.compile("--(?:dry-run|wait|force|(undo-after|timeout)(?:=.*)?)");
 
@@ -92,10 +95,9 @@ public final class CommandTranslator {
     }
 
     /**
-     * Removes the options that must never be dropped, such as {@code --dry-run}, from the arguments
-     * and returns them. Options that this entry's pattern matches are left in place. The caller
-     * passes the removed options to the translated command, which rejects any that it does not
-     * support.
+     * Extracts common options, such as {@code --dry-run}, so that they are not lost in translation.
+     * The caller appends them to the translated command, which rejects any that it does not
+     * support. Options that this entry's pattern matches stay in {@code left}.
      */
     private List<String> extractCommonOptions(List<String> left) {
       boolean program = left.get(0).matches(".*[_-].*");

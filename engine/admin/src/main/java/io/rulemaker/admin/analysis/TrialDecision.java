@@ -24,8 +24,8 @@ public record TrialDecision(Element cib, Element configuration, Command.OnBehalf
     implements Analysis<Reply> {
 
   /**
-   * Returns whether anything other than the policies changes. Policy changes skip the trial, so
-   * that a failing policy can always be removed.
+   * Returns whether the change affects anything besides the policies. A change to the policies
+   * alone skips the trial, so that a failing policy can always be removed.
    */
   public boolean isNeeded() {
     Element current = cib.child("configuration");

@@ -16,9 +16,9 @@ import java.util.Optional;
 
 /**
  * Predicts whether a configuration change would make the leader disable a policy file. The result
- * is the failure that the change would cause, or null. If the policies are unchanged, a failure
- * that already occurs before the change is ignored. A new policy that does not compile causes an
- * {@link AdminException}.
+ * is an error message, or null if no file would be disabled. If the change does not edit the
+ * policies and they already fail without it, the result is also null. A new policy that does not
+ * compile causes an {@link AdminException}.
  *
  * @param changed the CIB after the change, upgraded to the newest schema
  */

@@ -32,8 +32,8 @@ final class Preview implements LiveConnection {
   }
 
   /**
-   * Returns the predicted effects of all commands, and passes on a warning if they would reduce the
-   * cluster's fault tolerance.
+   * Returns the predicted effects of all commands, and reports the failures that the cluster would
+   * no longer survive to {@code warnings}.
    */
   ChangeResult.Prediction predict(Consumer<String> warnings) {
     if (events.isEmpty()) {

@@ -34,10 +34,10 @@ public final class FenceVerificationHistory {
   }
 
   /**
-   * Returns the time of the last verification, in seconds since the Unix epoch, for each node that
-   * is fenced by devices; 0 if the node is unverified. A change to the devices, a failed check or a
-   * failed fencing operation invalidates earlier verifications. The map is empty if fencing is
-   * disabled or unavailable.
+   * Returns when the fencing of each node was last verified, in epoch seconds; 0 if it is
+   * unverified. A verification becomes invalid if the devices change, or if a later check or
+   * fencing operation fails. Guest nodes are omitted. The map is empty if fencing is disabled or
+   * unavailable.
    */
   public static Map<String, Long> of(Reply.State state, Cluster cluster) {
     Map<String, Long> verifiedAt = new TreeMap<>();

@@ -113,8 +113,8 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
   }
 
   /**
-   * Returns ": " and the reason for the start that follows a stop, or an empty string if the reason
-   * is unknown.
+   * Returns why a stopped resource is started again, prefixed with ": ". Returns an empty string if
+   * the reason is unknown.
    */
   private static String cause(Action stop) {
     for (Link output : stop.outputs) {

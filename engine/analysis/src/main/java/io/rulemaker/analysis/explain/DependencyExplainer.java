@@ -64,8 +64,8 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   }
 
   /**
-   * Returns why {@code other}, an action that the resource {@code waiting} waits for, does not run.
-   * Returns null if the cause must be sought among the predecessors of {@code other}.
+   * Explains why {@code other} does not run, as a sentence about the resource that is waiting for
+   * it. Returns null if the caller must look for the cause among the predecessors of {@code other}.
    */
   private String cause(Resource waiting, Action other) {
     if (outcome.isUnreachableFencing(other)) {

@@ -136,7 +136,7 @@ public final class Explainer {
   }
 
   /**
-   * Describes the score contribution that did most to put the chosen node ahead of the runner-up.
+   * Describes the largest score contribution in favor of the chosen node or against the runner-up.
    * Returns an empty string if scores did not decide the choice.
    */
   private String describeMainContribution(Resource resource, Reason.Choice choice) {

@@ -82,9 +82,9 @@ record FiredRules(Cluster cluster) {
   }
 
   /**
-   * Returns whether the score source recorded during placement matches {@code given}, the source
-   * named in a conclusion. For a custom policy, the recorded source is {@code given} prefixed with
-   * the rule name.
+   * Returns whether two names denote the same score source. {@code source} was recorded during
+   * placement, and {@code given} comes from a conclusion. For a custom rule, {@code source} also
+   * has the rule name as a prefix.
    */
   private static boolean matchesSource(String source, String given) {
     return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);

@@ -83,9 +83,9 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
   }
 
   /**
-   * Returns the primitive that explains why a resource does not run on a node: the first group
-   * member that does not run there, or a clone instance that runs nowhere. Returns null if all
-   * instances run on other nodes.
+   * Returns the primitive to examine when a resource does not run on a node. For a group, this is
+   * the first member that does not run there. For a clone or bundle, it is an instance that runs
+   * nowhere, or null if every instance runs somewhere.
    */
   private Resource part(Resource resource, Node node) {
     if (resource instanceof Primitive) {

@@ -65,7 +65,8 @@ final class PlacementOutcomes {
 
   /**
    * Explains why a resource runs nowhere or, for a promotable clone, is promoted nowhere. Returns
-   * the reasons that apply to all candidate nodes or, if there are none, the reasons for each node.
+   * the reasons that all candidate nodes have in common. If they have none in common, returns the
+   * reasons of every node.
    */
   List<String> everywhere(Resource resource, Iterable<Node> nodes) {
     Map<Node, Role> then = outcome.of(resource);

@@ -47,7 +47,7 @@ final class PlacementText {
           .forEach((node, role) -> all.merge(node, role, (a, b) -> a.above(b) ? a : b));
     }
     if (resource instanceof Bundle bundle) {
-      // Show each container's host with the role of the resource inside the container.
+      // Report each host with the role of the resource that runs in its container.
       for (Bundle.Replica replica : bundle.replicas) {
         Role inside = all.get(replica.node());
         for (Node host : places.apply(replica.container()).keySet()) {

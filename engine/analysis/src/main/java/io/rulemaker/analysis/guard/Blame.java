@@ -46,8 +46,9 @@ final class Blame {
   }
 
   /**
-   * Returns the last file whose removal prevents the harm. If there is none, returns a file that
-   * causes the harm on its own or, failing that, the last file.
+   * Returns the file to blame. Prefers a file whose removal prevents the harm, and then a file that
+   * causes the harm on its own. Searches {@code sources} from the end, and falls back to its last
+   * entry.
    */
   private static String file(List<PolicySource> sources, Predicate<PolicySet> harmful) {
     List<PolicySource> lastFirst = new ArrayList<>(sources);

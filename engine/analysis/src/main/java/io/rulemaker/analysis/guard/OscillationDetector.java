@@ -135,10 +135,10 @@ public final class OscillationDetector {
   }
 
   /**
-   * Returns the oscillating services. A service oscillates if the last decision moved it and
-   * thereby restored an earlier placement, or if it moved in at least half of {@link
-   * #MAX_SCHEDULER_RUNS} runs. The first test is skipped for policies that match past events,
-   * because they may decide differently when a placement recurs.
+   * Returns the oscillating services. A service oscillates if its move in the final simulated run
+   * restored an earlier placement. This test is skipped if policies match past events, because such
+   * policies may decide differently the second time. A service also oscillates if it moved in at
+   * least half of {@link #MAX_SCHEDULER_RUNS} runs.
    */
   private static Set<String> findOscillating(
       List<Map<String, Set<String>>> placements, PolicySet policies) {

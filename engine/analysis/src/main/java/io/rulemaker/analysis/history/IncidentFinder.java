@@ -123,7 +123,8 @@ public final class IncidentFinder {
     if (!failures.isEmpty()) {
       return new Draft(failures.get(0), outagesSince(failures.get(0).atMs(), busy.toMs()), busy);
     }
-    // Nothing failed, so count only outages that outlast the busy period. Shorter ones are moves.
+    // Nothing failed, so a brief outage is just a move. Keep only long outages that continue after
+    // the busy period.
     List<OutagePeriod> lost =
         outagesSince(busy.fromMs(), busy.toMs()).stream()
             .filter(

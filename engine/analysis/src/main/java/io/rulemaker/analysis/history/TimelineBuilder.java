@@ -145,8 +145,8 @@ public final class TimelineBuilder {
   }
 
   /**
-   * Records which services are running at the given time. {@code places} maps each service to its
-   * nodes.
+   * Records that exactly the given services are running at {@code atMs}. {@code places} maps each
+   * service to its nodes.
    */
   public void runs(long atMs, Map<String, Set<String>> places) {
     Map<String, RunPeriod> before = new LinkedHashMap<>(running);

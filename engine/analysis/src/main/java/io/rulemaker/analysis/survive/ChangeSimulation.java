@@ -116,7 +116,9 @@ public final class ChangeSimulation {
     return decision;
   }
 
-  /** Returns one sentence per change that an event directly causes, with the reason and rules. */
+  /**
+   * Returns the reasons for the changes that the events cause directly, one sentence per change.
+   */
   public List<String> reasons() {
     return List.copyOf(reasons);
   }

@@ -246,8 +246,9 @@ public final class FailureReport {
   }
 
   /**
-   * Simulates a failure on a CIB reduced to the affected {@link IndependentParts}. If the
-   * simulation fences a node that runs other parts, repeats it with those parts included.
+   * Simulates a failure on a CIB that contains only the affected {@link IndependentParts}. If a
+   * node is fenced, the other parts on that node are affected too, so the simulation is repeated
+   * with them.
    */
   private SimulatedFailure simulateAffectedParts(FailureCase failure) {
     if (failure.nodes().isEmpty()

@@ -19,8 +19,8 @@ record SimulatedFailure(
     Set<String> needed) {
 
   /**
-   * Combines this result with the result for the other side of a network partition, where the lost
-   * nodes are still running.
+   * Combines this result with the result for the other side of a network partition. On that side,
+   * the nodes that appear lost from here are still running.
    */
   SimulatedFailure mergePartition(SimulatedFailure other) {
     return new SimulatedFailure(

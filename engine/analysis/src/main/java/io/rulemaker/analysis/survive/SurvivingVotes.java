@@ -84,9 +84,9 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns the same failure as seen by the lost nodes if they are only disconnected: to them, all
-   * other nodes appear lost. Returns empty if fencing is enabled or the lost nodes cannot continue
-   * alone.
+   * Returns the failure as seen from the other side of a network partition. If the lost nodes are
+   * only disconnected, they consider all other nodes lost. Returns empty if fencing is enabled or
+   * the disconnected nodes cannot continue alone.
    */
   Optional<FailureCase> fromOtherPartition(FailureCase failure) {
     Set<String> others = allExcept(failure.nodes());

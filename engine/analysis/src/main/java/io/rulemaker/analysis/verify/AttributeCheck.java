@@ -10,9 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks the node attributes used in location rules. Warns about misspelled built-in attributes,
- * and about ping attributes that are not set on every node because the ping resource is missing or
- * not cloned.
+ * Checks the node attributes used in location rules. Warns if a built-in attribute is misspelled,
+ * or if the ping resource that should set an attribute is missing or not cloned.
  */
 final class AttributeCheck {
   private static final String DEFAULT_PING_ATTRIBUTE = "pingd";

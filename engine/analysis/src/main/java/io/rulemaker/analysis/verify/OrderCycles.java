@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds cycles of mandatory ordering constraints, in which no resource could ever start. Only start
- * and promote orderings are considered; a symmetrical stop or demote ordering counts as the start
- * or promote ordering that it implies.
+ * Finds cycles of mandatory ordering constraints, in which no resource could ever start. Only
+ * orderings of starts and promotions are considered. These include the reverse orderings implied by
+ * symmetrical orderings of stops and demotions.
  */
 final class OrderCycles {
   /** The beginning or end of a resource's start or promotion. */
@@ -127,8 +127,8 @@ final class OrderCycles {
   }
 
   /**
-   * Creates the event that begins or ends an action, and adds the edges implied by the resource's
-   * structure. Returns null for a stop or demote.
+   * Creates the graph vertex for the beginning or end of an action, and adds the edges implied by
+   * the resource's structure. Returns null for a stop or demote.
    */
   private Event event(Resource resource, String action, boolean end) {
     if (isDown(action)) {

@@ -36,7 +36,8 @@ record UtilizationCheck(Cluster cluster) {
         }
       }
     }
-    // Some agents set utilization automatically, so warn only if nodes have capacities too.
+    // Warn only if nodes have capacities too, because some agents set resource utilization on their
+    // own.
     boolean offered = cluster.nodes.stream().anyMatch(node -> !node.utilization.isEmpty());
     if (consumed && offered && !used) {
       cluster.warn(

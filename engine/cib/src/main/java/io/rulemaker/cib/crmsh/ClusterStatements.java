@@ -62,8 +62,8 @@ record ClusterStatements(Sections sections, StatementCursor words) {
     if (id != null || named != null && !hasRule && named.child("rule") == null) {
       return named;
     }
-    // Reuse any unconditional defaults set, but not another cluster property set, which may belong
-    // to an agent.
+    // For defaults, any set without a rule can be reused. Other cluster property sets cannot,
+    // because they may belong to an agent.
     return hasRule || tag.equals("cluster_property_set")
         ? null
         : NameValueBlocks.firstUnconditionalBlock(owner, tag);

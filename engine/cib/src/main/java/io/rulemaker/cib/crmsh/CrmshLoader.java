@@ -85,8 +85,9 @@ public final class CrmshLoader {
   }
 
   /**
-   * Applies the statements, with constraints last. Defining a clone redirects its child's existing
-   * constraints to the clone, which must not happen to constraints defined in the same text.
+   * Applies the statements, with constraints last. When a clone is defined, the existing
+   * constraints on its child are redirected to the clone. Constraints from the same text must not
+   * be redirected.
    */
   private void applyStatements(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);

@@ -31,8 +31,8 @@ record XmlStatement(Sections sections, StatementCursor words) {
     }
     Element replaced =
         element.id() == null ? null : sections.replaced(words, element.id(), element.name());
-    // The tag of an option set does not identify its section, so a set can be replaced but not
-    // created.
+    // An option set can be replaced but not created, because its tag does not show which section it
+    // belongs in.
     boolean part = replaced != null && REPLACEABLE_SECTIONS.contains(replaced.parent().name());
     if (element.id() == null || Sections.of(element.name()) == null && !part) {
       throw words.error("<" + element.name() + "> cannot be configured on its own");

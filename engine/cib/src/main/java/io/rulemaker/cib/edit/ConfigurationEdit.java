@@ -44,8 +44,8 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Makes a resource prefer a node with infinite score. Removes any earlier move and any ban from
-   * that node. Bans from other nodes are kept.
+   * Makes a resource prefer a node with infinite score. Replaces any earlier move, and lifts the
+   * resource's ban from that node. Its bans from other nodes are kept.
    */
   public ConfigurationEdit move(String resource, MoveTarget target) throws EditException {
     require(resource, target.node());
@@ -146,9 +146,9 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the options that were shown to the user for editing ({@code printed}) from their option
-   * set. Call this before merging the edited copy, because a merge keeps options that the user
-   * deleted.
+   * Removes each option listed in {@code printed} from the option set with the same ID. {@code
+   * printed} is the set as it was shown to the user for editing. Call this before merging the
+   * edited copy; otherwise the merge would keep options that the user deleted.
    */
   public void removePrintedOptions(Element printed) {
     Element set = tree.find(printed.id());

@@ -36,7 +36,10 @@ public final class ConfigurationTree {
     return collective.children().stream().filter(ConfigurationTree::isResource).toList();
   }
 
-  /** Returns the attributes with which a constraint, or a part of one, refers to a resource. */
+  /**
+   * Returns the names of an element's attributes that refer to the given resource. The element is a
+   * constraint or a part of one.
+   */
   public static List<String> referencesTo(String resource, Element element) {
     List<String> candidates = element.is("resource_ref") ? List.of("id") : RESOURCE_ATTRIBUTES;
     return candidates.stream().filter(name -> resource.equals(element.get(name))).toList();

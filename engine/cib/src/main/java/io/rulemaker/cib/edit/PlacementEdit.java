@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  */
 record PlacementEdit(Element configuration) {
 
-  /** Moves a resource to a node, and removes any earlier move and any ban from that node. */
+  /** Moves a resource to a node. Replaces any earlier move, and lifts a ban from that node. */
   void move(String resource, MoveTarget target) {
     String prefer = "cli-prefer-" + resource;
     String ban = banId(resource, target.node());

@@ -53,8 +53,8 @@ public final class XmlDiff {
       return;
     }
     compareAttributes(source, target, path);
-    // Each position in a patch refers to the children after all earlier changes, so track that
-    // list.
+    // A position in a patch is relative to the result of all earlier changes. Track the children as
+    // they would be at that point.
     List<Element> current = new ArrayList<>();
     for (Element child : source.children()) {
       Element counterpart = counterpart(child, target.children());

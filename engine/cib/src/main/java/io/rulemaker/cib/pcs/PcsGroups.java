@@ -80,8 +80,8 @@ final class PcsGroups {
   }
 
   /**
-   * Moves members out of a group and places them after it as standalone resources. The group is
-   * deleted if the list is empty or names all members.
+   * Moves members out of a group and places them after it as standalone resources. If {@code
+   * members} is empty or names all members, dissolves the group.
    */
   String removeFromGroup(String id, List<String> members) throws EditException {
     Element group = requireGroup(id);

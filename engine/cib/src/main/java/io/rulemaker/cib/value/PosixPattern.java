@@ -21,9 +21,9 @@ public final class PosixPattern {
   private static final int MAX_LENGTH = 4_000;
 
   /**
-   * Matches constructs for which {@link #length} cannot tell what a repetition applies to: quoted
-   * text, repeated inline flags, and a range that ends where a character class begins. None of them
-   * is valid in POSIX.
+   * Matches constructs whose expanded size {@link #length} cannot compute: quoted text, inline
+   * flags followed by a repetition operator, and a range that ends where a character class begins.
+   * None of them is valid in POSIX.
    */
   private static final Pattern AMBIGUOUS = Pattern.compile("\\\\Q|\\(\\?[a-zA-Z-]*\\)[*+?{]|-\\[:");
 

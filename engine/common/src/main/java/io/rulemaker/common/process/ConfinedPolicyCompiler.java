@@ -114,8 +114,8 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
     try {
       exchange(process, texts, artifacts);
     } catch (IOException e) {
-      // Blame only the first text: a later one shared the CPU and memory limits with earlier texts,
-      // so it is retried in a new process.
+      // Reject a text only if it was the first in this process. Otherwise earlier texts may have
+      // used up the CPU or memory limit, so the caller retries it in a new process.
       if (artifacts.isEmpty()) {
         artifacts.add(explainFailure(process, e));
       }

@@ -46,8 +46,9 @@ final class Privileges {
   }
 
   /**
-   * Drops the privileges. A program in a private directory, such as a checkout in {@code /root},
-   * keeps the capability to read files, which {@link Landlock} limits to the program itself.
+   * Drops the privileges. If the program is installed in a private directory such as {@code /root},
+   * the thread keeps the capability to bypass file permissions. {@link Landlock} still limits which
+   * files it can read.
    *
    * @throws LastErrorException if the thread still runs as root, though without capabilities
    */
@@ -72,8 +73,8 @@ final class Privileges {
     // Container engines usually grant only CAP_DAC_OVERRIDE, so fall back to it.
     int capability =
         (permitted & (1 << CAP_DAC_READ_SEARCH)) != 0 ? CAP_DAC_READ_SEARCH : CAP_DAC_OVERRIDE;
-    // Changing the user clears the ambient capabilities, so they are raised again afterwards. The
-    // first call only checks that raising them works before the user is changed.
+    // Changing the user clears the ambient capabilities, so the second keepAcrossExec call raises
+    // them again. The first call verifies that this works while the user is still unchanged.
     keepAcrossExec(permitted, capability);
     libc.prctl(PR_SET_KEEPCAPS, 1L, 0L, 0L, 0L);
     changeUser();

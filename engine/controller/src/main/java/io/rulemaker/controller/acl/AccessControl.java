@@ -81,8 +81,8 @@ public final class AccessControl {
   /**
    * Returns the permission of each element that an ACL selects.
    *
-   * @param before the CIB before a change; needed so that a user with write access to an ID cannot
-   *     create an element with that ID elsewhere
+   * @param before the CIB before a change. A write permission by ID covers only elements that
+   *     existed in it, so that a user cannot gain access by reusing the ID elsewhere.
    */
   private Map<Element, Kind> granted(Element cib, Element before) {
     AclDocument searched = new AclDocument(cib);
@@ -130,7 +130,7 @@ public final class AccessControl {
   }
 
   /**
-   * Restores the hidden parts of a CIB that was edited by a user who could see only some of it.
+   * Adds the parts that are hidden from the user back to a CIB that the user has edited.
    *
    * @param before the complete CIB
    * @param after the changed CIB, to which the hidden parts are added

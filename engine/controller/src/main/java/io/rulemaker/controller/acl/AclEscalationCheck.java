@@ -22,7 +22,10 @@ final class AclEscalationCheck {
   private final Map<Element, Kind> granted;
   private final ElementMatcher siblings = new ElementMatcher();
 
-  /** For each reference target or setting name, whether the user can read all matching elements. */
+  /**
+   * Whether the user can read all elements that a key denotes. A key identifies either the target
+   * of an {@code id-ref} or the nvpairs with a given name.
+   */
   private Map<String, Boolean> visibility;
 
   /** Creates a check; {@code granted} holds the permissions in the changed CIB. */
@@ -103,8 +106,9 @@ final class AclEscalationCheck {
   }
 
   /**
-   * Returns whether the element was already present and identical before the change. If the element
-   * compares against a setting, its ancestors must be unchanged too.
+   * Returns whether the element was already present and identical before the change. If it is a
+   * rule expression that reads a parameter or meta-attribute ({@code value-source}), its ancestors
+   * must be unchanged too.
    */
   private boolean existedUnchanged(Element element) {
     Element is = element;

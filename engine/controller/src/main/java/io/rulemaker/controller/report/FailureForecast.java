@@ -83,8 +83,8 @@ public record FailureForecast(
   }
 
   /**
-   * Returns the additional impact of this forecast compared with {@code other}. A service that
-   * stops in the other forecast is not reported as multiple active.
+   * Returns the stopped and multiple-active services that {@code other} does not already predict. A
+   * service that stops in {@code other} is omitted from both lists.
    */
   public FailureForecast beyond(FailureForecast other) {
     return withImpact(

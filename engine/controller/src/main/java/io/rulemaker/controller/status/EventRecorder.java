@@ -177,8 +177,8 @@ public final class EventRecorder {
     if (migratedFrom != null) {
       add(Type.MOVE, node, resource, migratedFrom, recovering.contains(migratedFrom));
     } else if (!anonymous && before != null && !before.node().equals(node)) {
-      // If the last event is a start, the resource was never stopped on its previous node, so the
-      // move counts as a failover.
+      // If the previous event is a start, no stop was recorded on the old node. Treat the move as a
+      // failover.
       boolean failover = before.failover() || before.type() == Type.START;
       add(Type.MOVE, node, resource, before.node(), failover);
     }
@@ -213,8 +213,8 @@ public final class EventRecorder {
   }
 
   /**
-   * Returns whether a stop or demotion only cleans up after a failed start or promotion, in which
-   * case the resource never held the role that it is leaving.
+   * Returns whether a stop or demotion only cleans up after a failed start or promotion. In that
+   * case the resource never reached the started or promoted role.
    */
   private boolean isCleanup(String resource, String node, Task attempt, Type success) {
     RecordedEvent last = history.latest(resource, Type.FAILURE, success);

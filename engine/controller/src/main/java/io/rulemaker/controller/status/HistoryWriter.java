@@ -20,7 +20,8 @@ public final class HistoryWriter {
    * Records an operation.
    *
    * @param nodeState the {@code node_state} element of the node where it ran
-   * @param shownName an alternative to the resource id under which the history may be stored
+   * @param shownName the resource's display name; the history is looked up by this name before the
+   *     resource id
    * @return whether it could be recorded; false for an agent of an unknown class
    */
   public boolean record(Element nodeState, String shownName, OperationRecord operation) {

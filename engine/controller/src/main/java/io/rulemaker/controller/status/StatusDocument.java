@@ -101,7 +101,7 @@ public final class StatusDocument {
     return state;
   }
 
-  /** Returns whether a node state has the name of a configured node, so it cannot be reused. */
+  /** Returns whether a node state belongs to a configured node and therefore cannot be renamed. */
   private boolean belongsToOtherNode(Element state) {
     return state.has("uname") && nodeIdByName.containsKey(state.get("uname"));
   }

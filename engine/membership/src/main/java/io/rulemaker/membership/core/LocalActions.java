@@ -77,8 +77,8 @@ public final class LocalActions {
   }
 
   /**
-   * Returns whether this node has received no status and has no pending actions, so that no leader
-   * can have started a resource on it.
+   * Returns whether no leader can have started a resource on this node: the node has never received
+   * the cluster status and has no pending actions.
    */
   public boolean runsNothing() {
     return replica.term() == 0 && pendingKeys.isEmpty();

@@ -77,7 +77,10 @@ public final class Quorum {
     return !view.isIsolated() && counter.enough(present);
   }
 
-  /** Like {@link #isQuorum}, but also records whether all members are present. */
+  /**
+   * Like {@link #isQuorum}, but also remembers if all members are present, for {@code wait_for_all}
+   * and {@code two_node}.
+   */
   public boolean count(Collection<String> present) {
     return !view.isIsolated() && counter.quorate(present);
   }

@@ -7,10 +7,10 @@ import io.rulemaker.scheduler.config.WatchdogOptions;
 
 /**
  * Watchdog-based self-fencing (L-32). A member feeds its watchdog only while a leader with quorum
- * considers it active; otherwise the watchdog resets the machine. Each member promises a maximum
- * time until reset in its heartbeat responses. Other members treat it as fenced after that time
- * only if it has made this promise. With {@code two_node} and no witness, no promises are made,
- * because both members would have quorum in a partition.
+ * considers it active; otherwise the watchdog resets the machine. In its heartbeat responses, each
+ * member promises to reset within a given time. Other members rely on its watchdog only if it has
+ * made this promise. With {@code two_node} and no witness, no promises are made, because both
+ * members would have quorum in a partition.
  */
 public final class Watchdogs {
   private final LocalNode self;
@@ -45,8 +45,8 @@ public final class Watchdogs {
    * committed.
    */
   public void released(boolean byLeader) {
-    // A release by an earlier leader stays valid while watchdog fencing is disabled, because a new
-    // leader cannot release this node until it has committed a CIB.
+    // While watchdog fencing stays disabled, keep the release from an earlier leader. A new leader
+    // cannot release this node until it has committed a CIB.
     released = byLeader || (released && !isReliedUpon());
   }
 
