@@ -63,8 +63,8 @@ public final class DeviceCheck {
   }
 
   /**
-   * Returns whether the answers confirm that the node can be fenced: by all devices of one fencing
-   * level or, if it has no levels, by any device.
+   * Returns whether the answers confirm that the node can be fenced. This requires all devices of
+   * one fencing level or, if the node has no levels, any one device.
    */
   public static boolean proves(FencingConfiguration configured, String node, List<Answer> answers) {
     List<String> proven = answers.stream().filter(Answer::proves).map(Answer::device).toList();

@@ -94,8 +94,8 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
   }
 
   /**
-   * Waits for the device's configured delay. The first device also waits for the delay of the
-   * request.
+   * Waits for the device's configured delay. For the first device of a sequence, adds the delay of
+   * the request.
    */
   private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request, boolean first) {
     long requestedMs = first ? request.delayMs() : Math.min(0, request.delayMs());

@@ -36,8 +36,8 @@ record Unfencer(DeviceActions actions, DeviceTargets targets) {
   }
 
   /**
-   * Returns whether a device may be able to fence the target. A device that cannot be queried
-   * counts as required, because skipping it would leave the node locked out.
+   * Returns whether a device may be able to fence the target. Returns true if the device cannot be
+   * queried, because skipping a required device would leave the node locked out.
    */
   private CompletableFuture<Boolean> mayReach(
       FencingConfiguration configured, FenceDevice device, String target) {

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A change that a user policy file makes to the built-in rules: it replaces, disables or adds one
+ * A change that a custom policy file makes to the built-in rules: it replaces, disables or adds one
  * rule. Such a file declares the same package as the built-in policy.
  *
- * @param file the user policy file
+ * @param file the custom policy file
  * @param change the affected rule and the kind of change
  */
 public record BuiltInChange(String file, Change change) {
@@ -58,8 +58,8 @@ public record BuiltInChange(String file, Change change) {
 
   /**
    * Validates a file's changes to the built-in rules and returns the errors as {@code file:line:
-   * problem; remedy}. Rules that count votes or failures cannot be changed, a rule must exist to be
-   * disabled, and a change that affects data protection must be annotated with {@code
+   * problem; remedy}. Rules that count votes or failures cannot be changed. Only an existing rule
+   * can be disabled. A change that affects data protection must be annotated with {@code
    * EndangersData}.
    */
   static List<String> problems(LoadedPolicy loaded) {

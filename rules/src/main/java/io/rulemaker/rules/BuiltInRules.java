@@ -105,7 +105,10 @@ final class BuiltInRules {
     return overrides != null && !overrides.changes(phase).isEmpty();
   }
 
-  /** Returns the conclusions of one type that follow from a single fact, and caches them. */
+  /**
+   * Returns the conclusions of type {@code answer} that follow from the query fact {@code shape}.
+   * The result is cached unless the phase's overrides match facts about the cluster.
+   */
   Answers ask(Phase phase, Record shape, Class<?> answer, BooleanSupplier cancelled) {
     if (informed != null && informed.covers(phase)) {
       return informed.ask(phase, shape, subjects, answer, () -> open(phase, cancelled, false));

@@ -25,7 +25,7 @@ public final class BuiltInTexts {
     return all().entrySet().stream().map(file -> new PolicySource(file.getKey(), file.getValue()));
   }
 
-  /** Returns whether a built-in or user policy file contains the given rule. */
+  /** Returns whether a built-in or custom policy file contains the given rule. */
   static boolean has(PolicySource source, Derivation rule) {
     return source.file().equals(rule.policy())
         || source.text().startsWith("package " + rule.policy() + ";")

@@ -57,7 +57,7 @@ public final class Conclusions {
     }
   }
 
-  /** Adds all conclusions of another run, for example a run of the user policies. */
+  /** Adds all conclusions of another run, for example a run of the custom policies. */
   public void addAll(Conclusions other) {
     addIf(other, (fact, rule) -> true);
   }

@@ -5,7 +5,7 @@ import org.kie.api.definition.rule.Rule;
 /**
  * Identifies the rule that drew a conclusion.
  *
- * @param policy the package of a built-in policy, or the file of a user policy
+ * @param policy the package of a built-in policy, or the file of a custom policy
  * @param rule the rule name, which is phrased as a sentence for operators
  */
 public record Derivation(String policy, String rule) {

@@ -11,9 +11,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Reuses the rule engine session of the user policies across decisions, so that only added, removed
- * or changed facts are matched again. The conclusions are the same as for a full evaluation: if a
- * change cannot be applied incrementally, the session is replaced. Not thread-safe.
+ * Reuses the rule engine session of the custom policies across decisions, so that only added,
+ * removed or changed facts are matched again. The conclusions are the same as for a full
+ * evaluation: if a change cannot be applied incrementally, the session is replaced. Not
+ * thread-safe.
  */
 public final class IncrementalEvaluator {
   private final UserPolicies policies;
@@ -56,7 +57,7 @@ public final class IncrementalEvaluator {
   }
 
   /**
-   * Returns the conclusions of the user rules that supplement the built-in ones.
+   * Returns the conclusions of the custom rules that supplement the built-in ones.
    *
    * @param facts all current facts, in any order; duplicates are ignored
    * @throws PolicyFailure if a rule fails or the rules together exceed their limits
@@ -150,7 +151,7 @@ public final class IncrementalEvaluator {
     return records;
   }
 
-  /** Runs a change. A session in which a rule has failed is discarded. */
+  /** Applies a change to the session, and discards the session if the change fails. */
   private void run(Runnable change) {
     boolean succeeded = false;
     try {

@@ -78,7 +78,7 @@ final class InformedRules {
     if (facts == null) {
       facts = source.get();
     }
-    // The time of the decision sets the clock of the session, whether or not a rule matches it.
+    // Always include DecisionTime, even if no rule matches it, because it sets the session's clock.
     List<Class<? extends Record>> matched =
         Vocabulary.FACTS.stream()
             .filter(type -> type == DecisionTime.class || overrides.match(phase, type))

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Thrown when a user policy is invalid. Each problem is reported on one line, in the format {@code
- * file:line: problem; remedy}.
+ * Thrown when a custom policy is invalid. Each problem is reported on one line, in the format
+ * {@code file:line: problem; remedy}.
  */
 public final class PolicyException extends Exception {
   private static final long serialVersionUID = 1L;

@@ -1,7 +1,7 @@
 package io.rulemaker.rules;
 
 /**
- * Thrown when a user rule fails during a decision because it cannot handle a value, draws an
+ * Thrown when a custom rule fails during a decision because it cannot handle a value, draws an
  * invalid conclusion, or exceeds its evaluation budget. The decision has no result, and the leader
  * retries without the file. The message is a single line for the operator: {@code file:line: rule
  * 'name', fact '...': problem; remedy}.

@@ -107,13 +107,13 @@ public final class PolicySession implements AutoCloseable {
    *
    * @param removed previously inserted facts to remove, compared by identity
    * @param added the facts to insert, in any order
-   * @throws PolicyFailure if a user rule fails or exceeds its limits
+   * @throws PolicyFailure if a custom rule fails or exceeds its limits
    */
   public void change(Collection<?> removed, Collection<?> added) {
     change(Math.max(timeMs(), SessionTime.of(added)), removed, added);
   }
 
-  /** Like {@link #change(Collection, Collection)}, but advances the clock to a time in ms. */
+  /** Like {@link #change(Collection, Collection)}, but first advances the clock to {@code toMs}. */
   void change(long toMs, Collection<?> removed, Collection<?> added) {
     limits.accept(
         () -> {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.kie.api.definition.rule.Rule;
 
 /**
- * The active policies. Built-in policies are compiled at build time. User policies are compiled
+ * The active policies. Built-in policies are compiled at build time. Custom policies are compiled
  * when loaded and run in separate sessions on the same facts. Immutable and thread-safe; knowledge
  * bases are built on first use.
  */
@@ -59,18 +59,20 @@ public final class PolicySet {
     return sources.isEmpty() ? BUILT_IN : BUILT_IN.with(UserPolicies.compile(sources));
   }
 
-  /** Returns the files of the user policies, possibly none. */
+  /** Returns the files of the custom policies, possibly none. */
   public List<PolicySource> sources() {
     return user == null ? List.of() : user.sources();
   }
 
-  /** Returns a copy with user policies, which supplement or override the built-in ones. */
+  /** Returns a copy with custom policies, which supplement or override the built-in ones. */
   public PolicySet with(UserPolicies policies) {
     BuiltInRules changed = policies.hasOverrides() ? builtIn.withOverrides(policies) : builtIn;
     return new PolicySet(changed, policies, factOrder, cancelled, listener);
   }
 
-  /** Returns a copy without the supplementary user rules. Overrides of built-in rules are kept. */
+  /**
+   * Returns a copy without the supplementary custom rules. Overrides of built-in rules are kept.
+   */
   public PolicySet withoutUser() {
     return new PolicySet(builtIn, null, factOrder, cancelled, listener);
   }
@@ -153,7 +155,7 @@ public final class PolicySet {
   }
 
   /**
-   * Returns a copy whose user rules abort with a {@link PolicyFailure} once their result is no
+   * Returns a copy whose custom rules abort with a {@link PolicyFailure} once their result is no
    * longer needed.
    *
    * @param cancelled the cancellation check, polled periodically by the thread that computes the
@@ -164,8 +166,8 @@ public final class PolicySet {
   }
 
   /**
-   * Returns a copy for one decision, in which {@link #ask} gives overrides of built-in rules the
-   * facts about the cluster. The copy is not thread-safe.
+   * Returns a copy for one decision. In its {@link #ask} queries, overrides of built-in rules can
+   * also match facts about the cluster. The copy is not thread-safe.
    *
    * @param facts called at most once, and only if an override matches such facts
    */
@@ -174,8 +176,8 @@ public final class PolicySet {
   }
 
   /**
-   * Returns a copy in which {@link #ask} gives overrides the resource or node that a query
-   * concerns.
+   * Returns a copy whose {@link #ask} queries are about specific resources or nodes. Overrides of
+   * built-in rules can match them as {@link Subject} facts.
    *
    * @param subjects called only if an override matches {@link Subject}
    */
@@ -196,20 +198,20 @@ public final class PolicySet {
         .toList();
   }
 
-  /** Returns the user's overrides of built-in rules, sorted by phase and name. */
+  /** Returns the custom overrides of built-in rules, sorted by phase and name. */
   public List<BuiltInChange> changes() {
     return builtIn.overrides() == null ? List.of() : builtIn.overrides().changes();
   }
 
   /**
-   * Returns whether a user policy overrides any built-in rule of a phase. If so, the phase's rules
-   * may match any fact.
+   * Returns whether a custom policy overrides any built-in rule of a phase. If so, the phase's
+   * rules may match any fact.
    */
   public boolean changes(Phase phase) {
     return builtIn.isOverridden(phase);
   }
 
-  /** Returns the user policies, if any are loaded. */
+  /** Returns the custom policies, if any are loaded. */
   public Optional<UserPolicies> user() {
     return Optional.ofNullable(user);
   }
@@ -252,9 +254,9 @@ public final class PolicySet {
   }
 
   /**
-   * Runs the user policies on the given facts.
+   * Runs the custom policies on the given facts.
    *
-   * @return the conclusions; empty if there are no user policies
+   * @return the conclusions; empty if there are no custom policies
    * @throws PolicyFailure if a rule fails
    */
   public Conclusions deriveUser(Collection<?> facts) {
@@ -262,20 +264,20 @@ public final class PolicySet {
   }
 
   /**
-   * Opens an empty session of the user policies that is reused across decisions.
+   * Opens an empty session of the custom policies that is reused across decisions.
    *
-   * @throws IllegalStateException if there are no user policies
+   * @throws IllegalStateException if there are no custom policies
    */
   public IncrementalEvaluator newUserEvaluator() {
     return new IncrementalEvaluator(requireUser(), this::openUser, factOrder);
   }
 
   /**
-   * Opens a session of the user policies whose facts can be updated during a decision, unlike
-   * {@link #deriveUser}. If user rules match on conclusions, the session also holds the conclusions
-   * of the built-in rules.
+   * Opens a session of the custom policies whose facts can be updated during a decision, unlike
+   * {@link #deriveUser}. If custom rules match on conclusions, the session also holds the
+   * conclusions of the built-in rules.
    *
-   * @throws IllegalStateException if there are no user policies
+   * @throws IllegalStateException if there are no custom policies
    */
   public PolicySession openUser(Collection<?> facts) {
     PolicySession session = openUser();
@@ -298,7 +300,7 @@ public final class PolicySet {
    * Returns the conclusions that the rules of a phase draw from a single fact. Answers are cached,
    * so a fact that describes a generic situation (such as "a recurring monitor without on-fail on a
    * fence device") is evaluated once, however many resources it applies to. Such facts therefore
-   * contain no resource or node names. Supplementary user rules are not evaluated here, because
+   * contain no resource or node names. Supplementary custom rules are not evaluated here, because
    * they match named objects; see {@link #deriveUser}.
    *
    * <p>If overrides lead to conflicting answers, only the safest is returned, and listeners receive
@@ -314,7 +316,10 @@ public final class PolicySet {
     return (List<T>) facts;
   }
 
-  /** Resolves the conflicts among answers, and rejects an unannotated split-brain risk. */
+  /**
+   * Keeps the safest of conflicting answers. Throws if an answer risks split brain and its rule is
+   * not annotated with {@code EndangersData}.
+   */
   private List<?> safest(Record shape, BuiltInRules.Answers answers) {
     UserPolicies overrides = builtIn.overrides();
     List<?> facts = Conflict.resolve(answers.facts(), answers::ruleOf, this::report);
@@ -355,8 +360,8 @@ public final class PolicySet {
   }
 
   /**
-   * Creates the exception for a missing or contradictory conclusion. The failure is attributed to a
-   * user override if one is involved; otherwise it is an internal error.
+   * Creates the exception for a missing or contradictory conclusion. The failure is attributed to
+   * an override if one is involved; otherwise it is an internal error.
    *
    * @param suspects the rules to rerun to identify the rule responsible
    */

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * How the conclusions of user policies can change while nothing happens in the cluster. The
+ * Describes how the passage of time alone can change the conclusions of custom policies. The
  * analysis searches the source text and is conservative: a word in a comment can cause unnecessary
  * checks, but never hides a dependence.
  *
  * @param eventTypes the event types that the policies match
- * @param resolutionSeconds conditions on the time can change only at multiples of this many
- *     seconds; 0 if there are no such conditions
+ * @param resolutionSeconds the granularity of the conditions on the time, in seconds; 0 if there
+ *     are no such conditions
  * @param inOverrides whether a rule in a built-in package may depend on time or events
  */
 public record TimeDependence(
@@ -37,7 +37,7 @@ public record TimeDependence(
   private static final Pattern SECONDS = Pattern.compile("(?i)seconds|" + DATES);
   private static final Pattern MINUTE = Pattern.compile("(?i)minute\\b");
 
-  /** Analyzes the user policies of a policy set. */
+  /** Analyzes the custom policies of a policy set. */
   public static TimeDependence of(PolicySet policies) {
     return policies.user().map(TimeDependence::of).orElse(NONE);
   }

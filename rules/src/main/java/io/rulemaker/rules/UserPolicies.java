@@ -163,7 +163,7 @@ public final class UserPolicies {
     return base;
   }
 
-  /** Returns the built-in rules of a phase, with user rules replacing those of the same name. */
+  /** Returns the built-in rules of a phase, with custom rules replacing those of the same name. */
   KnowledgeBaseBuilder withOverrides(Phase phase) {
     Set<String> changed = changes(phase).keySet();
     KnowledgeBaseBuilder builder = new KnowledgeBaseBuilder();
@@ -217,7 +217,7 @@ public final class UserPolicies {
     return rules.containsKey(rule) && rules.get(rule).enabled();
   }
 
-  /** Returns whether a rule is an enabled user rule that does not override a built-in rule. */
+  /** Returns whether a rule is an enabled custom rule that does not override a built-in rule. */
   public boolean isSupplementary(Derivation rule) {
     return supplementary.contains(rule);
   }
@@ -243,10 +243,10 @@ public final class UserPolicies {
   }
 
   /**
-   * Reports the rules whose constant conclusions risk split brain but that lack {@code
-   * EndangersData}, as {@code file:line: problem; remedy}. Such a file must not be loaded into a
-   * cluster. The file still compiles, so that it can be simulated, but the rule fails if its
-   * conclusion would take effect.
+   * Reports each rule that lacks {@code EndangersData} although a constant in its conclusion risks
+   * split brain. The format is {@code file:line: problem; remedy}. A file with such a rule must not
+   * be loaded into a cluster. The file still compiles, so that it can be simulated, but the rule
+   * fails if its conclusion would take effect.
    */
   public List<String> missingAnnotations() {
     return messages(policy -> SplitBrainCheck.problems(policy.summary()));
@@ -284,8 +284,8 @@ public final class UserPolicies {
   }
 
   /**
-   * Returns whether any supplementary rule matches on placement conclusions. If so, the user rules
-   * run together with the built-in placement rules.
+   * Returns whether any supplementary rule matches on placement conclusions. If so, the custom
+   * rules run together with the built-in placement rules.
    */
   public boolean matchConclusions() {
     return policies.stream().anyMatch(policy -> policy.summary().matchesOnPlacement());

@@ -43,7 +43,10 @@ public sealed interface Expectation {
   /** Expects actions matching these patterns to have run in this step, in this order. */
   record Order(int line, List<ActionPattern> patterns) implements Expectation {}
 
-  /** Expects no resource to change in this step, or some to change if {@code expected} is false. */
+  /**
+   * Expects that no resource changes in this step. If {@code expected} is false, expects at least
+   * one change instead.
+   */
   record NothingMoved(int line, boolean expected) implements Expectation {}
 
   /** Expects that all actions, other than probes and monitors, end in the first {@code ms} milliseconds of the step. */

@@ -11,8 +11,8 @@ import java.util.List;
  * @param file the scenario's path, used in messages
  * @param cluster the inline CIB text, or null if the CIB is in a separate file
  * @param clusterName the path of the CIB file, or the location of the inline CIB
- * @param policies files or directories containing user policies
- * @param inlinePolicies the user policies that the scenario itself contains
+ * @param policies files or directories containing custom policies
+ * @param inlinePolicies the custom policies that the scenario itself contains
  * @param nodes the nodes that are up at the start; empty for all configured nodes
  * @param quorum the quorum settings; null for the defaults of {@code cluster init}
  * @param start the time at which the replay begins; null for the default

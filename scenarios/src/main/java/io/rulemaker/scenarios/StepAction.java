@@ -35,7 +35,9 @@ public sealed interface StepAction {
   /** Adds latency, in ms, to each disk write on the given nodes. */
   record SlowDisks(List<String> nodes, long byMs) implements StepAction {}
 
-  /** Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, and isolates again. */
+  /**
+   * Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, then leaves them isolated.
+   */
   record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
 
   /** Takes a backup on a node, replacing the previous backup. */

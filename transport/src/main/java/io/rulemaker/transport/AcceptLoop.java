@@ -30,7 +30,9 @@ public final class AcceptLoop {
     run(server, server::accept, handler);
   }
 
-  /** Like {@link #run(ServerSocket, Consumer)}, for a server that overrides {@code accept}. */
+  /**
+   * Like {@link #run(ServerSocket, Consumer)}, but accepts connections through {@code acceptor}.
+   */
   public static void run(ServerSocket server, Acceptor acceptor, Consumer<Socket> handler) {
     while (!server.isClosed()) {
       try {

@@ -60,9 +60,9 @@ public final class SbdPrecondition implements FencingPrecondition {
       }
       return rejected("device '" + id + "' is not configured for it");
     }
-    // A node that has not been seen since the cluster started has no report. Allow fencing it: no
-    // resource can start until the node is fenced, and the node cannot have started resources
-    // without a running sbd daemon.
+    // A node that has not been seen since the cluster started has no report. Allow fencing it,
+    // because otherwise no resource could start. This is safe: the node cannot have started
+    // resources without a running sbd daemon.
     Node node = now.cluster().nodes.named(target);
     return node != null && (node.online() || !node.active.isEmpty())
         ? rejected("it has not reported a running sbd daemon")

@@ -159,8 +159,8 @@ public final class WatchdogFeeder {
 
   /**
    * Records that the cluster considers this node fenced. If self-fencing is required, the watchdog
-   * stays armed on exit even if no resources are running, because a fenced service is not restarted
-   * automatically and the reset lets the node rejoin.
+   * then stays armed on exit, even if no resources are running. The node needs the reset in order
+   * to rejoin, because its cluster service is not restarted automatically after fencing.
    */
   public synchronized void fenced() {
     fenced = required;

@@ -13,7 +13,10 @@ public record QuorumVerdict(Permission permission, String reason, boolean atMost
     RUN,
     /** The action is blocked. */
     BLOCK,
-    /** The policy neither allows nor blocks the action, which keeps its current state. */
+    /**
+     * The policy neither allows nor blocks the action. Whether the action can run is left
+     * unchanged.
+     */
     UNDECIDED
   }
 

@@ -41,7 +41,7 @@ public final class AllowedValues {
           "reload",
           "reload-agent");
 
-  /** The allowed values in conclusions of user rules, matched case-insensitively. */
+  /** The allowed values in conclusions of custom rules, matched case-insensitively. */
   public static final Map<String, List<String>> USER_RULE_VALUES =
       Map.of(
           key(OnFailDemand.class, "onFail"), ON_FAIL,

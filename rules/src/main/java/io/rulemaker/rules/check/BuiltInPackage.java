@@ -24,7 +24,9 @@ final class BuiltInPackage {
   private final Set<String> matched = new HashSet<>();
   private final Set<String> concluded = new HashSet<>();
 
-  /** Parses the concatenated files of a built-in package. For a user package, the text is empty. */
+  /**
+   * Parses the concatenated files of a built-in package. The text is empty for any other package.
+   */
   BuiltInPackage(String text) {
     SourceText source = new SourceText(asOneFile(text));
     ParsedPolicy parsed = PolicyParser.parse(source);
@@ -51,7 +53,7 @@ final class BuiltInPackage {
     }
   }
 
-  /** Returns the current name of a built-in rule, and any other name unchanged. */
+  /** Returns the current name of a renamed built-in rule. Any other name is returned unchanged. */
   static String currentName(String rule) {
     return CURRENT_NAMES.getOrDefault(rule, rule);
   }
@@ -64,7 +66,7 @@ final class BuiltInPackage {
     return bodies.containsKey(rule);
   }
 
-  /** Returns whether the package has a rule with this name and these tokens. */
+  /** Returns whether the package has a rule with this name whose body consists of these tokens. */
   boolean has(String rule, List<String> body) {
     return body.equals(bodies.get(rule));
   }

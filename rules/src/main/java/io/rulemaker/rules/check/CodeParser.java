@@ -121,7 +121,7 @@ final class CodeParser {
     return Math.max(0, Math.min(text.length(), lineStarts.get(Math.max(0, line - 1)) + column - 1));
   }
 
-  /** Returns an entry point that calls {@link #labelTokens} before it parses. */
+  /** Wraps a parser entry point so that it calls {@link #labelTokens} before parsing. */
   @SuppressWarnings("unchecked")
   private ParseStart<Node> withPositions(ParseStart<?> start) {
     // A lambda cannot implement the interface, because its parameter type is not public.
@@ -140,8 +140,8 @@ final class CodeParser {
   }
 
   /**
-   * Records the position of each token, keyed by a new instance of the token's text. The text is
-   * the only part of a token that the parser stores in the nodes.
+   * Records the position of each token. Syntax nodes keep only a token's text, so each token gets
+   * its own {@code String} instance, whose identity is the key for the position.
    */
   private void labelTokens(Object parser) throws ReflectiveOperationException {
     Method read = parser.getClass().getMethod("getToken", int.class);

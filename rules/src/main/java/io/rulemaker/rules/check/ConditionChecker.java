@@ -42,8 +42,8 @@ import org.drools.mvel.parser.ast.expr.OOPathChunk;
  *
  * @param required whether the rule can fire only if facts match these conditions
  * @param negated whether a new fact that satisfies the conditions can deactivate the rule
- * @param queries the query calls that are already recorded, each as its name and {@code negated}
- *     value
+ * @param queries the query calls recorded so far, each as the query name followed by the value of
+ *     {@code negated}
  */
 record ConditionChecker(
     RuleAnalysis rule, Scope scope, boolean required, boolean negated, Set<String> queries) {
@@ -114,7 +114,7 @@ record ConditionChecker(
     } else if (condition instanceof ConditionalElementDescr group) {
       nested(group.getDescrs(), !(group instanceof ExistsDescr));
     } else if (condition instanceof ConditionalBranchDescr branch) {
-      // The test of a branch sees the fields of the preceding pattern.
+      // The condition of an 'if' branch can use the fields of the preceding pattern.
       if (branch.getCondition() != null) {
         new ConditionChecker(rule, scope.within(Type.UNKNOWN), required, negated, queries)
             .check(branch.getCondition());
@@ -246,7 +246,7 @@ record ConditionChecker(
       }
       Type argument =
           call.getParams().length == 0 ? Type.UNKNOWN : arguments.get(call.getParams()[0]);
-      // Node and resource names are not numbers, so their alphabetical order is intended.
+      // Allow min and max of node and resource names, for which alphabetical order is intended.
       if (function.matches("min|max") && argument.is(Kind.TEXT) && argument.meaning() == null) {
         throw new Mistake(
             accumulate.getLine(),
@@ -356,7 +356,10 @@ record ConditionChecker(
     match.bindings().put(name, source(bound));
   }
 
-  /** Returns the value that a binding holds: {@code name} in {@code $n : name != "a"}. */
+  /**
+   * Returns the part of a constraint that is bound to its variable. For {@code $n : name != "a"},
+   * that is {@code name}.
+   */
   private static Expression boundPart(Expression expression) {
     if (Expressions.isLogical(expression)) {
       return boundPart(expression.asBinaryExpr().getLeft());

@@ -100,7 +100,8 @@ public final class ConditionProbes {
         end = endOfContinuation(end);
       }
       boolean plain = open > start && IntStream.range(start, open).noneMatch(this::isQuantifier);
-      // With 'from' or 'or', probe only the whole condition: a part would match other facts.
+      // With 'from' or 'or', probe only the whole condition. A probe with only some of the
+      // constraints would match different facts.
       if (plain
           && IntStream.range(close + 1, end)
               .noneMatch(at -> is(at, "from") || is(at, "or") || is(at, "||"))) {

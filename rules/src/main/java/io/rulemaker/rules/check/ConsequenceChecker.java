@@ -193,7 +193,10 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
     }
   }
 
-  /** Returns whether the rule limits a recursion over declared facts, as with {@code depth < 5}. */
+  /**
+   * Returns whether the rule appears to limit its recursion over declared types with a comparison
+   * such as {@code depth < 5}.
+   */
   private boolean isBounded(Type inserted) {
     return inserted.declared() != null
         && rule.matches.stream()

@@ -13,7 +13,7 @@ import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.drl.ast.descr.TypeFieldDescr;
 
-/** Checks declarations and rule headers, and rejects the unsupported ones with an alternative. */
+/** Checks declarations and rule headers. Rejects unsupported ones and suggests an alternative. */
 record Declarations(PackageDescr file, Names names, Collection<Diagnostic> problems) {
   private static final String TIME_CONDITION =
       "express the time as a condition, such as DecisionTime( hour >= 22 ) or NodeLost() over"

@@ -241,7 +241,10 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
         : "available fields: " + String.join(", ", type.fields());
   }
 
-  /** Returns the text of a dotted name that does not start with a variable or field, or null. */
+  /**
+   * Returns the expression as a simple or qualified type name, or null if it cannot be one, for
+   * example because it starts with a variable or field.
+   */
   String typeName(Expression expression) {
     if (expression instanceof FieldAccessExpr access) {
       String prefix = typeName(access.getScope());

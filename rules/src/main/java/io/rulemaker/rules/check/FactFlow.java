@@ -51,7 +51,8 @@ final class FactFlow {
                   .computeIfAbsent(type, key -> new HashSet<>())
                   .addAll(types(rule.allMatches())));
     }
-    // A rule that needs a declared fact inserts nothing until another rule has inserted that fact.
+    // Repeat until no type is added: a rule that requires a declared type can fire only after
+    // another rule has inserted that type.
     for (int known = -1; known < inserted.size(); ) {
       known = inserted.size();
       enabledRules.stream()

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * <p>A pattern that selects a resource by name must find it under any name. Every other pattern
  * must skip the implied facts, or counts would be too high and scores would be applied repeatedly.
- * The compiler therefore adds constraints to the patterns of user policies.
+ * The compiler therefore adds constraints to the patterns of custom policies.
  */
 public final class ImpliedFacts {
   private static final String STRING = "\"(?:[^\"\\\\]|\\\\.)*+\"";

@@ -72,7 +72,7 @@ final class PatternLint {
         other);
   }
 
-  /** Returns whether every value that one comparison selects fails the other comparison. */
+  /** Returns whether {@code selection} allows only values for which {@code other} is false. */
   private static boolean rulesOut(Comparison selection, Comparison other) {
     if (!selection.selects()) {
       return false;

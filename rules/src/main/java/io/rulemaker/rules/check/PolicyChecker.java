@@ -20,7 +20,7 @@ import org.drools.drl.ast.descr.FunctionDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 
-/** Finds the mistakes in one user policy, without compiling or running it. */
+/** Finds the mistakes in one custom policy, without compiling or running it. */
 public final class PolicyChecker {
   /** The package of a file that declares none. */
   private static final String DEFAULT_PACKAGE = "policies";
@@ -105,7 +105,7 @@ public final class PolicyChecker {
     return summary(flow);
   }
 
-  /** Runs a check and records its error. Returns whether there was none. */
+  /** Runs a check and records its error, if any. Returns true if the check passed. */
   private boolean attempt(Runnable check) {
     try {
       check.run();

@@ -26,7 +26,8 @@ public final class PolicySetChecker {
   /**
    * A fact type, qualified by the scope in which its facts are visible.
    *
-   * @param scope the file for a declared type, the package for a type in an override, or empty
+   * @param scope the file, if the policy declares the type; otherwise the package, if the policy
+   *     overrides built-in rules; otherwise empty
    */
   private record Fact(String scope, String type) {
     static Fact of(String file, PolicySummary policy, String type) {

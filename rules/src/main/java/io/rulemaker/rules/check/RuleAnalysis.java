@@ -120,7 +120,10 @@ final class RuleAnalysis {
     return new Mistake(line, subject.replace("%", "%%") + " " + format, arguments);
   }
 
-  /** Records a literal that is used as the name of a node or resource. */
+  /**
+   * Records a reference to a node or resource if {@code value} is a string literal. {@code meaning}
+   * is "node", "resource", or null if the value names neither.
+   */
   void refer(String meaning, Expression value) {
     if (meaning != null && Expressions.literal(value) instanceof String name && !name.isEmpty()) {
       references.add(new Reference(meaning, name, ParsedPolicy.line(value)));

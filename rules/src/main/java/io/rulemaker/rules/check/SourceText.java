@@ -174,7 +174,10 @@ final class SourceText {
     return (line == 1 ? 0 : lineBreaks[line - 2] + 1) + column;
   }
 
-  /** Returns where a fragment from a descriptor next occurs, or {@code from} if it does not. */
+  /**
+   * Returns the offset of a code fragment, searching from {@code from}. Returns {@code from} if the
+   * fragment is not found.
+   */
   int find(String fragment, int from) {
     return Math.max(from, normalized.indexOf(fragment.replace('\'', '"'), from));
   }

@@ -53,7 +53,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The record types that user policies can match and conclude. */
+/** The record types that custom policies can match and conclude. */
 public final class Vocabulary {
   /** The facts that policies match. */
   public static final List<Class<? extends Record>> FACTS =
@@ -90,7 +90,7 @@ public final class Vocabulary {
   /** The facts that only overrides of built-in rules receive, in addition to {@link #FACTS}. */
   public static final List<Class<? extends Record>> OVERRIDE_FACTS = List.of(Subject.class);
 
-  /** The placement conclusions, drawn by both built-in and user policies. */
+  /** The placement conclusions, drawn by both built-in and custom policies. */
   public static final List<Class<? extends Record>> PLACING =
       List.of(
           LocationScore.class,
@@ -102,7 +102,7 @@ public final class Vocabulary {
           PromotionVeto.class,
           LeaveAlone.class);
 
-  /** The conclusion types available to user policies. */
+  /** The conclusion types available to custom policies. */
   public static final List<Class<? extends Record>> CONCLUSION_TYPES =
       Stream.concat(
               PLACING.stream(),
@@ -180,7 +180,7 @@ public final class Vocabulary {
         .orElse(null);
   }
 
-  /** Returns the facts and conclusions of user rules. */
+  /** Returns the facts and conclusions of custom rules. */
   static Stream<Class<? extends Record>> types() {
     return Stream.concat(FACTS.stream(), CONCLUSION_TYPES.stream());
   }

@@ -29,7 +29,7 @@ final class AccumulateArguments {
 
   private AccumulateArguments() {}
 
-  /** Replaces an argument with the given text, or with an equivalent one. */
+  /** Replaces an argument with {@code text}, adapted where necessary so that Drools accepts it. */
   static void adapt(AccumulateDescr accumulate, Code argument, String text) throws Rejection {
     Expression value = ((DrlxExpression) argument.tree()).getExpr();
     boolean parses =
@@ -50,7 +50,10 @@ final class AccumulateArguments {
     }
   }
 
-  /** Binds an expression in the last pattern that it depends on, and returns the new variable. */
+  /**
+   * Binds an expression to a new variable in the last pattern whose variables it uses. Returns the
+   * name of the new variable.
+   */
   private static String bind(AccumulateDescr accumulate, String expression, int line)
       throws Rejection {
     List<PatternDescr> patterns = new ArrayList<>(Conditions.find(accumulate, PatternDescr.class));

@@ -37,7 +37,9 @@ final class ComparisonRewriter extends ConstraintPrintVisitor {
 
   private final Set<String> parsedVariables;
 
-  /** The latest left operand, which an abbreviation such as {@code > 1 && < 5} omits. */
+  /**
+   * The most recent left operand. Abbreviated comparisons, as in {@code x > 1 && < 5}, reuse it.
+   */
   private Expression subject;
 
   private boolean changed;
@@ -113,7 +115,10 @@ final class ComparisonRewriter extends ConstraintPrintVisitor {
     }
   }
 
-  /** Prints the replacement for a named operator, and returns false if it needs none. */
+  /**
+   * Prints the replacement for a {@code matches} or {@code in} comparison. Returns false if the
+   * comparison needs no replacement.
+   */
   private boolean replace(
       Expression left, String operator, boolean negated, List<Expression> values, Node origin) {
     if (operator.equals("matches")) {

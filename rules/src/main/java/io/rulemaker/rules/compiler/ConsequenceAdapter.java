@@ -111,7 +111,9 @@ final class ConsequenceAdapter {
     }
   }
 
-  /** Multiplies with 64 bits, so that a multiple of an infinite score does not change its sign. */
+  /**
+   * Makes a multiplication use {@code long}, so that multiplying an infinite score cannot overflow.
+   */
   private static void widen(BinaryExpr product) {
     boolean isArgument =
         product.getParentNode().orElseThrow() instanceof MethodCallExpr call

@@ -99,7 +99,7 @@ public final class DroolsCompiler implements PolicyCompiler {
     return new Program(packageName, hasDates, incremental, classes);
   }
 
-  /** Returns the types that the {@code ProtectsData} rules of the overridden package conclude. */
+  /** Returns the types concluded by the {@code ProtectsData} rules in the overridden package. */
   private static Set<String> protectedTypes(PolicySummary policy) {
     String builtIn =
         policy.overridesBuiltIn() ? BuiltInSources.ofPackage(policy.packageName()) : "";

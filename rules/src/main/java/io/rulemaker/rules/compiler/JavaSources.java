@@ -32,7 +32,7 @@ record JavaSources(Map<String, String> files) {
     return node;
   }
 
-  /** Returns the policy line for a line in the source of a class, which is given by binary name. */
+  /** Maps a line of a generated class to its line in the policy. Takes the class's binary name. */
   int policyLine(String className, int javaLine) {
     String path = className.replace('.', '/');
     while (!files.containsKey(path + ".java") && path.contains("$")) {

@@ -44,7 +44,7 @@ public final class KnowledgeBaseBuilder {
     return add(model, name -> policy.rule(packageName, name).filter(rules).isPresent());
   }
 
-  /** Builds the knowledge base, in which the joins of custom rules count against their budget. */
+  /** Builds the knowledge base. Joins in custom rules are charged to the evaluation budget. */
   public KieBase build() {
     KieBase base = KieBaseBuilder.createKieBaseFromModel(combined, EventProcessingOption.STREAM);
     JoinMeter.install(base, rule -> sites.get(rule.getPackageName() + "/" + rule.getName()));

@@ -75,7 +75,7 @@ final class ModelAdapter {
   /**
    * Creates an adapter for the output of one policy.
    *
-   * @param ruleNames the name of each rule in messages, by its name in the policy
+   * @param ruleNames maps the name of each rule in the policy to the name shown in messages
    */
   ModelAdapter(ParsedPolicy parsed, Generated generated, Map<String, String> ruleNames) {
     this.parsed = parsed;

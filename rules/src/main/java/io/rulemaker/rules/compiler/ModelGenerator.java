@@ -156,7 +156,10 @@ final class ModelGenerator {
       this.line = line;
     }
 
-    /** Returns the error at the constraint that it quotes, or else at the start of its scope. */
+    /**
+     * Converts this failure to a diagnostic. Its line is that of the constraint quoted in the
+     * message, if there is one, and otherwise a line within {@code scope}.
+     */
     Diagnostic in(BaseDescr scope) {
       int fallback = line > scope.getLine() && line <= scope.getEndLine() ? line : scope.getLine();
       return Rejection.quoting(

@@ -2,8 +2,8 @@ package io.rulemaker.rules.fact;
 
 /**
  * The resource or node that the built-in rules are deciding about. Only rules that override
- * built-in rules can match it. It accompanies facts that have no names, such as {@code
- * FailedOperation}. An ordering constraint has one subject for each of its resources.
+ * built-in rules can match it. Facts such as {@code FailedOperation} name no resource or node; this
+ * fact supplies the names. An ordering constraint has one subject for each of its resources.
  *
  * @param resource the resource; empty if the decision is about a node
  * @param node the node; empty if the decision does not depend on a node

@@ -1,5 +1,5 @@
 /**
- * The facts available to user policies: the configuration, the observed state, and the time.
+ * The facts available to custom policies: the configuration, the observed state, and the time.
  * Policies match these facts and conclude records from the {@code place} and {@code demand}
  * packages. The reference in {@code docs/} is generated from these sources.
  */

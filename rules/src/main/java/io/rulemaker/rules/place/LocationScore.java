@@ -12,7 +12,7 @@ import java.util.Map;
  * @param probes the requested probe mode
  * @param source the originating constraint or policy, shown in explanations
  * @param position the index in configuration order; higher positions are applied first, and
- *     conclusions of user policies have the highest
+ *     conclusions of custom policies have the highest
  */
 public record LocationScore(
     String resource,

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the time spent in each user rule. The time between two evaluations is charged to the
+ * Measures the time spent in each custom rule. The time between two evaluations is charged to the
  * rule evaluated first, because the engine spends most of it finding that rule's next facts.
  */
 public final class RuleProfiler {

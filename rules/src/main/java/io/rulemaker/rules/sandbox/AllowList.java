@@ -54,7 +54,7 @@ final class AllowList {
           .filter(method -> method.isAnnotationPresent(Replaces.class))
           .toList();
 
-  /** Caches permits but not refusals, with which a policy could grow the map without limit. */
+  /** Caches permits. Denials are not cached, because a policy could cause any number of them. */
   private static final Map<String, Permit> PERMITS = new ConcurrentHashMap<>();
 
   static {

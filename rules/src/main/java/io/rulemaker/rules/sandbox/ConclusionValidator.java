@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Validates a conclusion whose values are known only at run time, and normalizes them. */
+/** Validates and normalizes the values of a conclusion that are known only at run time. */
 final class ConclusionValidator {
   private static final int INFINITY = 1_000_000;
 
-  // A large conclusion counts as several, because it stays in memory.
+  // A large conclusion is charged to the budget as several, because it uses more memory.
   private static final int CHARACTERS_PER_CONCLUSION = 500;
   private static final int SCORES_PER_CONCLUSION = 20;
 

@@ -16,7 +16,7 @@ import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 
-/** Rejects the conditions that the engine would expand without limit and without being metered. */
+/** Rejects conditions that the engine would expand without limit, outside the evaluation budget. */
 final class ExpansionGuard {
   /** The maximum number of rules into which the engine expands one rule with {@code or}. */
   private static final int MAX_BRANCHES = 64;
@@ -80,9 +80,9 @@ final class ExpansionGuard {
   }
 
   /**
-   * Collects the queries that a condition can call before it has joined a fact.
+   * Adds to {@code called} the queries that a condition can call before it has matched a fact.
    *
-   * @return whether the condition itself always joins a fact
+   * @return whether the condition itself always matches a fact
    */
   private boolean joinsFirst(BaseDescr condition, Set<String> called) {
     if (condition instanceof PatternDescr pattern) {

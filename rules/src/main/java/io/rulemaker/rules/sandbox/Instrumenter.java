@@ -66,7 +66,10 @@ final class Instrumenter implements Opcodes {
     return writer.toByteArray();
   }
 
-  /** Returns whether calls to a method need instrumentation, which a method reference evades. */
+  /**
+   * Returns whether calls to a method must be instrumented. A method reference would bypass that
+   * instrumentation.
+   */
   static boolean needsCheck(Handle target) {
     return ORDERED_TYPES.containsKey(target.getOwner())
         || creates(target.getOwner(), target.getName(), target.getDesc());
@@ -92,7 +95,8 @@ final class Instrumenter implements Opcodes {
       }
     }
     method.tryCatchBlocks.stream().map(block -> block.handler).distinct().forEach(this::countCatch);
-    // No handler can cover the start of a constructor, so constructors do not count as nesting.
+    // Constructors do not count toward the call depth: that needs a finally block, which cannot
+    // cover the start of a constructor.
     if (method.name.equals("<init>")) {
       code.insert(meter("step", "()V"));
     } else {
@@ -184,7 +188,8 @@ final class Instrumenter implements Opcodes {
   }
 
   /**
-   * Passes the objects among the arguments of a call to a method of {@link ValueLimits}.
+   * Inserts code before a call that checks its object arguments, using the {@link ValueLimits}
+   * method named by {@code check}.
    *
    * @param only the index of the argument to check, or -1 for all
    */

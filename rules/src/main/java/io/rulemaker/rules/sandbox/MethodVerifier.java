@@ -46,7 +46,8 @@ final class MethodVerifier implements Opcodes {
     }
     method.instructions.forEach(this::verify);
     for (TryCatchBlockNode block : method.tryCatchBlocks) {
-      // A handler that precedes the end of its range could catch a budget failure and loop forever.
+      // A handler located before the end of its try block could catch a budget failure and loop
+      // forever.
       if (method.instructions.indexOf(block.handler) < method.instructions.indexOf(block.end)) {
         reject("'synchronized' or this form of 'try' is not allowed; remove it");
       }
@@ -102,7 +103,7 @@ final class MethodVerifier implements Opcodes {
   private boolean isWritable(FieldInsnNode field) {
     boolean own = field.owner.equals(type.name);
     if (field.getOpcode() == PUTSTATIC) {
-      // The Java compiler caches the tables of switch statements in such fields.
+      // The Java compiler caches the lookup tables of enum switches in $SWITCH_TABLE$ fields.
       return own && (method.name.equals("<clinit>") || field.name.startsWith("$SWITCH_TABLE$"));
     }
     return classes.isEnum(field.owner)

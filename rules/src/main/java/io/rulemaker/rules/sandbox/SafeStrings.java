@@ -55,7 +55,7 @@ public final class SafeStrings {
     return text.lastIndexOf(part);
   }
 
-  /** Charges for the worst case, in which the part almost matches at each position. */
+  /** Charges for the worst case of a substring search: a near match at every position. */
   private static void chargeSearch(String text, CharSequence part) {
     Meter.steps((long) text.length() * part.length() / COMPARISONS_PER_STEP);
   }

@@ -78,7 +78,7 @@ public final class SandboxClassLoader extends ClassLoader {
     return defineClass(name, bytes, 0, bytes.length);
   }
 
-  /** Also returns the class files of the policy, which Drools reads to find identical lambdas. */
+  /** Serves the policy's class files as resources. Drools reads them to find identical lambdas. */
   @Override
   public InputStream getResourceAsStream(String name) {
     byte[] bytes = original.get(PolicyClasses.binaryName(name.replaceFirst("\\.class$", "")));

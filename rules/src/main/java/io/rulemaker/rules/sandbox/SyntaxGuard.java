@@ -74,7 +74,7 @@ public final class SyntaxGuard {
     for (AnnotationDescr annotation : type.getAnnotations()) {
       String name = annotation.getName();
       String value = String.valueOf(annotation.getSingleValueAsString()).strip();
-      // Drools evaluates anything but the name of a field as an MVEL expression.
+      // Allow only a field name, because Drools evaluates any other value as an MVEL expression.
       if (SafeEngine.hasExpression(name) && !fields(type).contains(value)) {
         reject(
             type,

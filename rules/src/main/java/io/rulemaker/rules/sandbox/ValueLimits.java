@@ -60,7 +60,10 @@ public final class ValueLimits {
     return new EvaluationException("string exceeds " + MAX_LENGTH + " characters; shorten it");
   }
 
-  /** Returns the number of elements in a value. Stops counting once it is too large. */
+  /**
+   * Returns the number of elements in a value, and stops counting at the size limit. If {@code
+   * printed} is true, also rejects values whose string form differs between runs.
+   */
   private static long size(Object value, int nesting, boolean printed) {
     if (value instanceof CharSequence text) {
       return 1 + text.length() / CHARACTERS_PER_ELEMENT;

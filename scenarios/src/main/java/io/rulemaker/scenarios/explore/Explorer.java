@@ -166,8 +166,9 @@ public final class Explorer {
   }
 
   /**
-   * Returns a run that ends before a step that would impair too many nodes. Otherwise, shrinking
-   * could remove a repair and turn a subtle outage into a trivial one. The user's steps are exempt.
+   * Returns a run that ends as soon as its next step would impair too many nodes. Without this
+   * limit, shrinking could remove a repair and turn a subtle outage into a trivial one. The steps
+   * of the starting point are exempt.
    */
   private Run limited(
       Impairments impairments, Function<ConvergedState, Optional<ObjectNode>> source) {

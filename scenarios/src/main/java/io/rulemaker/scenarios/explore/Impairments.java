@@ -58,7 +58,10 @@ final class Impairments {
     faulty.addAll(madeFaultyBy(step));
   }
 
-  /** Returns whether a failure may keep a resource off a node until it is cleaned up. */
+  /**
+   * Returns whether a node has an injected agent fault or an infinite fail count. Either can keep a
+   * resource off the node.
+   */
   boolean isFaulty(String name, ConvergedState state) {
     Node node = state.observed().nodes.named(name);
     return faulty.contains(name)

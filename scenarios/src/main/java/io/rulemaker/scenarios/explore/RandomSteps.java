@@ -69,8 +69,9 @@ final class RandomSteps {
   }
 
   /**
-   * Returns a step that sets all clocks forward, or null if time is irrelevant or a node is down.
-   * This can reach any time of the week, at far less cost than simulating the heartbeats of a wait.
+   * Returns a step that sets all clocks forward, or null if time is irrelevant or a node is down. A
+   * clock step can reach any time of the week, and is far cheaper than a wait, which simulates
+   * heartbeats.
    */
   private ObjectNode skipTime() {
     if (!space.readsTime() || !up().equals(state.members())) {

@@ -60,7 +60,7 @@ final class Run implements ReplayListener {
       return Optional.empty();
     }
     Optional<ObjectNode> next = source.apply(state);
-    // An impossible step of the starting point must be reported with its line.
+    // Keep the line numbers of the starting point's steps, so that errors can cite them.
     int line =
         steps.size() < scenario.steps().size() ? scenario.steps().get(steps.size()).line() : 1;
     next.ifPresent(steps::add);

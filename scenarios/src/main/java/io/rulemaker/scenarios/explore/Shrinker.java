@@ -82,7 +82,10 @@ final class Shrinker {
     return all;
   }
 
-  /** Returns a rolling reboot that may have the effect of two steps, or null if there is none. */
+  /**
+   * Returns a rolling reboot that the shrinker can try in place of two steps, or null if there is
+   * none.
+   */
   private ObjectNode asReboot(ObjectNode first, ObjectNode second) {
     List<String> nodes = new ArrayList<>(Impairments.names(second.path("node-joined")));
     if (first.has(REBOOTS) && second.has(REBOOTS)) {

@@ -49,7 +49,7 @@ public final class InvariantMonitor {
     meters.forEach(DowntimeMeter::sample);
   }
 
-  /** Returns and clears the oscillations, which may be why the cluster did not converge. */
+  /** Returns and clears the detected oscillations. They can explain a failure to converge. */
   public List<Violation> drainOscillations() {
     return oscillations.stream().flatMap(check -> check.drain().stream()).toList();
   }

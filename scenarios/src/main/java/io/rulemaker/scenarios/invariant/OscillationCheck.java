@@ -32,7 +32,10 @@ final class OscillationCheck implements Watcher {
     this.time = time;
   }
 
-  /** Begins a step. Repeated starts count only in a step that does nothing but wait. */
+  /**
+   * Begins a step. {@code waits} is true if the step only waits; repeated starts are reported as
+   * oscillation only in such steps.
+   */
   void begin(boolean waits) {
     onlyWaiting = waits;
     lastStartMs.clear();

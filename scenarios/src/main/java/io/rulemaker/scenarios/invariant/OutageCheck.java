@@ -170,7 +170,8 @@ final class OutageCheck implements Watcher {
       Set<String> gained = new TreeSet<>(down);
       gained.retainAll(fresh);
       // A policy can make one service depend on another. The outage is therefore needless only if
-      // the fresh cluster stops no running service and starts none that is legitimately down.
+      // the fresh cluster would keep all running services, and would not start any service that is
+      // down for a valid reason.
       if (fresh.containsAll(running)
           && suspects.containsAll(gained)
           && Collections.disjoint(gained, awaitingFailover)) {
@@ -199,7 +200,7 @@ final class OutageCheck implements Watcher {
     return reportable;
   }
 
-  /** Returns those of the services that belong to one of the resources. */
+  /** Returns the subset of {@code services} that belongs to the given resources. */
   private static Set<String> named(Cluster observed, List<String> resources, Set<String> services) {
     Set<String> primitives = new HashSet<>();
     resources.forEach(id -> primitives.addAll(CibQueries.primitives(observed.cib, id)));

@@ -71,7 +71,7 @@ public final class PolicyTestFile {
     return new PolicyTestFile(YamlFile.read(file));
   }
 
-  /** Runs all cases against the user policies of a policy set. */
+  /** Runs all cases against the custom policies of a policy set. */
   public List<Outcome> run(PolicySet policies) throws YamlException {
     List<Outcome> outcomes = new ArrayList<>();
     for (int i = 0; i < cases.length; i++) {
@@ -147,7 +147,10 @@ public final class PolicyTestFile {
     }
   }
 
-  /** Converts the {@code ago} key of an event to its timestamp. Without either, it happens now. */
+  /**
+   * Converts an event's {@code ago} key to a timestamp. An event with neither {@code ago} nor a
+   * timestamp happens at {@code nowMs}.
+   */
   private void setTimestamp(String at, ObjectNode event, long nowMs) throws YamlException {
     JsonNode ago = event.remove(AGO);
     if (ago != null && event.has(TIMESTAMP)) {
@@ -168,7 +171,7 @@ public final class PolicyTestFile {
   }
 
   /**
-   * Evaluates the user rules. Also evaluates the built-in rules of every phase in which a user
+   * Evaluates the custom rules. Also evaluates the built-in rules of every phase in which a custom
    * policy overrides them.
    */
   private static Conclusions conclusions(PolicySet policies, List<Object> facts) {

@@ -1,2 +1,2 @@
-/** Runs tests of user policies, which are written in YAML next to the policies. */
+/** Runs tests of custom policies, which are written in YAML next to the policies. */
 package io.rulemaker.scenarios.policy;

@@ -23,8 +23,8 @@ final class Interruptions {
   Interruptions(ReplayedCluster cluster, StepRunner runner) {
     this.cluster = cluster;
     this.runner = runner;
-    // Apply the due events between simulation events, because they may send a command and run the
-    // simulation until it is answered.
+    // Apply the 'during' events only between two events of the simulation. Applying one may send a
+    // command and run the simulation until the reply arrives.
     cluster.afterEachEvent(this::applyDue);
   }
 

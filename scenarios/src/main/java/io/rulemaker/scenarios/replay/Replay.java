@@ -164,8 +164,8 @@ public final class Replay implements Watcher {
   }
 
   /**
-   * Reports to the listener the members that have joined or been lost, according to a new view. An
-   * isolated member that is still running is not reported as lost.
+   * Handles a new membership view by reporting joined and lost members to the listener. An isolated
+   * member that is still running is not reported as lost.
    */
   private void viewed(String node, List<String> members) {
     List<String> lost =
@@ -391,7 +391,7 @@ public final class Replay implements Watcher {
   private View view() {
     Element current = cluster.cib();
     Reply.State leader = cluster.state();
-    // Time conditions follow the leader's wall clock, which a scenario can step.
+    // Evaluate time conditions on the leader's wall clock, which a scenario can shift.
     long nowSeconds =
         leader == null
             ? cluster.virtual().time().nowSeconds()

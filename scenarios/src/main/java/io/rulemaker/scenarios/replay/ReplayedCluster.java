@@ -37,7 +37,7 @@ import java.util.function.Consumer;
  * each step and runs the cluster until it converges.
  */
 final class ReplayedCluster {
-  /** The number of decisions without a pause after which a cluster counts as not converging. */
+  /** The cluster fails to converge if it makes more decisions than this without a pause. */
   private static final int MAX_DECISIONS = 200;
 
   private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
@@ -49,10 +49,10 @@ final class ReplayedCluster {
    */
   private static final long IDLE_PERIOD_MS = 100;
 
-  /** How long the cluster must make no decision to count as having paused. */
+  /** The minimum time without decisions that is considered a pause; see {@link #MAX_DECISIONS}. */
   private static final long PAUSE_MS = 60_000;
 
-  /** How much of a wait is simulated in full, before idle periods are skipped. */
+  /** The initial part of a wait that is simulated in full. After it, idle periods are skipped. */
   private static final long UNSKIPPED_WAIT_MS = 3_600_000;
 
   private static final long COMMAND_TIMEOUT_MS = 60_000;

@@ -55,7 +55,7 @@ public final class ScenarioInput {
     }
   }
 
-  /** Reads the user policies of a scenario without compiling them. */
+  /** Reads the custom policies of a scenario without compiling them. */
   public static List<PolicySource> sources(Scenario scenario) throws ScenarioException {
     try {
       List<Path> paths = scenario.policies().stream().map(Path::of).toList();

@@ -27,8 +27,8 @@ public final class SimulatedAgents implements Executor {
   private int operationsInProgress;
 
   /**
-   * Maps each resource whose agent is running to the calls that wait for that agent to exit. Calls
-   * can overlap after a service restart.
+   * For each resource whose agent is running, the calls that are waiting for the agent to exit.
+   * Calls can overlap after the cluster service restarts.
    */
   private final Map<String, List<Runnable>> waiting = new HashMap<>();
 

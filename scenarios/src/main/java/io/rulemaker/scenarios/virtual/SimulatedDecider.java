@@ -11,7 +11,7 @@ import io.rulemaker.scheduler.Decision;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Simulates the process in which a service computes decisions while its member keeps running. */
+/** Simulates the worker process that computes decisions while the member keeps running. */
 final class SimulatedDecider {
   private static final long TIMEOUT_MS = 10_000;
 

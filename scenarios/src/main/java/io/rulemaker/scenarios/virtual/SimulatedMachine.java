@@ -111,7 +111,7 @@ public final class SimulatedMachine {
             quorum.allowDownscale());
   }
 
-  /** Rewrites this executor's node file and restarts it if the file lists no current member. */
+  /** If this executor's node file lists no current member, rewrites it and restarts the service. */
   void reconfigureIfStranded(Set<String> members) {
     if (Collections.disjoint(quorum.members(), members)) {
       quorum = new QuorumCounter.Settings(members, false, false, false, null);

@@ -40,7 +40,10 @@ public final class SimulatedPolicies {
     FAILS,
     /** The decision times out. */
     HANGS,
-    /** A policy crashes the decision process. Without a failing policy, the service crashes. */
+    /**
+     * The decision process crashes. If no policy file is at fault, the cluster service crashes
+     * instead.
+     */
     KILLS
   }
 

@@ -43,7 +43,9 @@ import java.util.function.Consumer;
  * resumes with the state that it had before the pause.
  */
 public final class SimulatedService implements SimulatedNetwork.Receiver {
-  /** The controller ID in the transition keys of monitors that resume from a recorded status. */
+  /**
+   * The controller ID in the transition keys of monitors that were restored from a recorded status.
+   */
   public static final String RECORDED = "recorded";
 
   private final SimulatedMachine machine;
@@ -101,8 +103,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   /**
-   * Passes an operation result to the member. Skips expected results of resumed monitors, which the
-   * recorded status already contains.
+   * Passes an operation result to the member. Skips the expected results of monitors restored from
+   * a recorded status, because that status already contains them.
    */
   private void report(Event.OperationFinished report) {
     if (!report.key().controller().equals(RECORDED)

@@ -316,8 +316,8 @@ public final class VirtualCluster {
   }
 
   /**
-   * Records the start of a decision and returns its duration, in ms. A cluster that is partitioned
-   * at the start counts as partitioned until the decision completes.
+   * Records the start of a decision and returns its duration, in ms. If the cluster is partitioned
+   * now, the checks treat it as partitioned until the decision completes.
    */
   long beginDecision() {
     if (isPartitioned()) {

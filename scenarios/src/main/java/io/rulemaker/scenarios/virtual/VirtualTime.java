@@ -64,9 +64,9 @@ public final class VirtualTime implements Clock, TaskTimer {
   }
 
   /**
-   * Skips a period in which only recurring events, such as heartbeats, would occur. The events that
-   * were scheduled recently count as recurring and are postponed by the skipped time. The period
-   * ends before any other event is due.
+   * Skips a period in which only recurring events, such as heartbeats, would occur. Events
+   * scheduled since {@code recentSinceMs} are treated as recurring and are postponed by the skipped
+   * time. The period ends when the first other event is due.
    *
    * @param recentSinceMs the time since which only recurring events were scheduled
    * @param untilMs the latest end of the period

@@ -99,8 +99,8 @@ final class BenchNetwork implements AutoCloseable {
   }
 
   /**
-   * Sends the current membership view to all participants. The view is sorted by name, so voting
-   * members, whose names sort before the executors' names, rank as most senior.
+   * Sends the current membership view to all participants. The view is sorted by name. The names of
+   * voting members sort first, which makes them the most senior.
    */
   void publishView() {
     ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(benchNodes.keySet()));

@@ -33,7 +33,7 @@ interface ExecutorFleet extends AutoCloseable {
     return IntStream.range(from, to).mapToObj(ExecutorCluster::name).toList();
   }
 
-  /** Creates an executor that tolerates the loss of its leader for longer than the benchmark. */
+  /** Creates an executor whose timeout for a lost leader is longer than the benchmark. */
   static ExecutorNode executor(String name, long leaseMs) {
     return new ExecutorNode(ExecutorBench.settings(name, leaseMs), 600_000, null);
   }

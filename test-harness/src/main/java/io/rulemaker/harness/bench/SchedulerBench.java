@@ -87,7 +87,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
     }
   }
 
-  /** Returns a policy file with ten typical user rules for the generated clusters. */
+  /** Returns a policy file with ten typical custom rules for the generated clusters. */
   public static PolicySource sampleUserRules() {
     String name = "ten-rules.drl";
     try (InputStream in = SchedulerBench.class.getResourceAsStream(name)) {
@@ -165,7 +165,8 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
         printWarmRow(
             size, "from scratch", THREAD_CPU, run -> {}, () -> scheduler.schedule(snapshot));
       } else {
-        // Discard the graph as it is built: a probe per resource and node does not fit in memory.
+        // Discard the graph as it is built: with one probe for each resource on each node, it would
+        // not fit in memory.
         printWarmRow(
             size,
             "graph not kept",

@@ -76,8 +76,8 @@ public record LabFaults(Lab lab) {
   }
 
   /**
-   * Returns the recorded calls of watched agents on a host, one per line. The fields are:
-   * microseconds since the Unix epoch, a number that changes at each boot, resource, action,
+   * Returns the calls recorded by {@link #recordAgentCalls} on a host, one per line. The fields
+   * are: microseconds since the Unix epoch, a number that changes at each boot, resource, action,
    * interval in ms, the leader's term, and the action's transition key.
    */
   public List<String> agentCalls(String host) throws LabException {

@@ -141,7 +141,10 @@ public final class LabNetwork {
     return LocalCommandRunner.attempt(command.toArray(String[]::new));
   }
 
-  /** Starts ({@code replace}) or stops ({@code delete}) dropping the packets to a host. */
+  /**
+   * Starts or stops dropping the packets from one host to another on a link. {@code change} is
+   * "replace" to start and "delete" to stop.
+   */
   private void blackhole(String from, String to, int link, String change) throws LabException {
     LabHost target = plan.host(to);
     String namespace = plan.namespace(plan.host(from).name());

@@ -54,8 +54,8 @@ final class DiskLossFaults {
   }
 
   /**
-   * Commits a change while one member is off, then wipes the disk of another member (the victim).
-   * These two members, which both lack the change, restart before all others.
+   * Powers off one member, submits a change, and then wipes the disk of another member (the
+   * victim). Both members now lack the change, and they restart before all others.
    */
   private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();

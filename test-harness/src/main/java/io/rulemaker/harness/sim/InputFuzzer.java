@@ -130,7 +130,9 @@ public final class InputFuzzer {
     }
   }
 
-  /** Installs a random user policy, or checks that each of its compile errors is a single line. */
+  /**
+   * Installs a random custom policy, or checks that each of its compile errors is a single line.
+   */
   private void installPolicy() {
     String text = policies.text();
     try {
@@ -283,7 +285,7 @@ public final class InputFuzzer {
 
   /**
    * Returns whether fuzzing changed the leader, term or operation of an action. The fuzzer drops
-   * those actions, because members would execute it and the safety checker would report two
+   * such an action, because members would execute it and the safety checker would report two
    * leaders.
    */
   private static boolean isForged(Message action, Message corrupted) {

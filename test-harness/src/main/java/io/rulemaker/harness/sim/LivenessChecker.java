@@ -121,7 +121,8 @@ final class LivenessChecker implements Watcher {
         && request.task().equals("start")
         && cluster.actualState().nodesOf(request.resource()).stream()
             .anyMatch(other -> !other.equals(node))) {
-      // This start creates a second active instance, and recovering from that stops both.
+      // This start creates a second active instance. Recovery stops both instances, so a stop on a
+      // healthy member is no longer a violation.
       forbidsDisruption = false;
     }
     if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {

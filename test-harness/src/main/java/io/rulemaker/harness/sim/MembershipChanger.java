@@ -146,8 +146,8 @@ final class MembershipChanger {
   }
 
   /**
-   * Returns whether some other member knows the address of no remaining peer except this machine.
-   * That member could not find the cluster if the machine were removed.
+   * Returns whether this machine is the only peer whose address some other member knows. That
+   * member could not find the cluster if this machine were removed.
    */
   private boolean isOnlyContact(SimulatedMachine machine) {
     for (SimulatedMachine member : cluster.machines()) {

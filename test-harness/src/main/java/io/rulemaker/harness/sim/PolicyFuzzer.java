@@ -3,7 +3,7 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import java.util.List;
 
-/** Generates random user policies. Most policies compile, but some of them fail at run time. */
+/** Generates random custom policies. Most policies compile, but some of them fail at run time. */
 record PolicyFuzzer(RandomChoices random) {
   private static final List<String> CONDITIONS =
       List.of(

@@ -17,9 +17,9 @@ record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
   private static final String WITNESS = "witness:";
 
   /**
-   * Returns whether the members that a leader sees form a quorum under any of their stored
-   * configurations. The check is lenient because the oracle cannot tell which configuration is
-   * committed or whether {@code wait_for_all} applies.
+   * Returns whether the members in a leader's view form a quorum under the configuration stored by
+   * at least one of them. The check is lenient because the oracle cannot tell which configuration
+   * is committed or whether {@code wait_for_all} applies.
    */
   static boolean hasQuorum(SimulatedService leader) {
     VirtualCluster cluster = leader.machine().cluster();

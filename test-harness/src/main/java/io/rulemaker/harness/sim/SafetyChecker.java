@@ -182,7 +182,8 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
-      // Keep the old nodes of connections and fence devices, which may still be active there.
+      // Do not forget the earlier nodes of connections and fence devices, which may still be active
+      // on those nodes.
       boolean connection = request.agent().toString().equals("ocf:pacemaker:remote");
       if (isSingleton(request) && !connection) {
         nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));

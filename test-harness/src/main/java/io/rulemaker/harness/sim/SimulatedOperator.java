@@ -124,7 +124,7 @@ final class SimulatedOperator {
         });
   }
 
-  /** Makes a configuration change that only adds a marker and does not affect resources. */
+  /** Submits a configuration change that only adds a marker, then runs {@code whenAsked}. */
   void submitMarkerChange(Runnable whenAsked) {
     queryState(
         state -> {

@@ -43,7 +43,7 @@ final class LinkFailureDetector {
     }
   }
 
-  /** Replaces the watched members, given the number of links to each. */
+  /** Sets the members to watch. {@code counts} maps each member to its number of links. */
   void watch(Map<Address, Integer> counts, long nowMs) {
     members.keySet().retainAll(counts.keySet());
     counts.forEach((member, count) -> members.computeIfAbsent(member, m -> fresh(count, nowMs)));

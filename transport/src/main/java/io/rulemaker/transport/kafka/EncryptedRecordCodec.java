@@ -68,8 +68,9 @@ final class EncryptedRecordCodec {
   }
 
   /**
-   * Sets the offset at which this node starts reading a topic. Replays of records from before this
-   * offset are rejected; replays of later records are detected by sequence number. If called again, keeps the lower offset, because the offsets of a recreated topic restart at 0.
+   * Sets the offset at which this node starts reading a topic. A replayed copy of an older record
+   * is rejected based on this offset, and a copy of a newer record based on its sequence number. If
+   * called again, keeps the lower offset, because the offsets of a recreated topic restart at 0.
    */
   void setStartOffset(String topic, long offset) {
     startOffsets.merge(topic, offset, Math::min);

@@ -35,7 +35,7 @@ record KafkaAclChecker(KafkaSettings settings) {
     for (TopicDescription topic : topics) {
       Set<AclOperation> allowed = topic.authorizedOperations();
       if (allowed == null) {
-        // The brokers do not report permissions, so a missing ACL shows up only when an operation
+        // These brokers do not report permissions, so a missing ACL shows up only when an operation
         // fails.
         continue;
       }

@@ -61,7 +61,8 @@ public final class KafkaChannel implements MemberChannel {
   private long backoffMs;
 
   /**
-   * Whether the brokers have rejected this node after it was connected. In that case the other nodes may be reconnecting too.
+   * Whether the brokers have denied access to this node after it had connected. The other nodes may
+   * then be reconnecting too.
    */
   private boolean previouslyConnected;
 
@@ -224,9 +225,9 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Handles a rejection by the brokers: if this node is isolated, disconnects and returns true.
-   * Reconnecting replaces the Kafka clients, which may never recover from a rejection, and reports
-   * any missing permissions.
+   * Handles a denial of access by the brokers. If this node is isolated, disconnects and returns
+   * true. The Kafka clients may never recover from a denial, so reconnecting replaces them. It also
+   * reports any missing permissions.
    */
   private boolean disconnectIfRejected() {
     if (view.cutOff()) {

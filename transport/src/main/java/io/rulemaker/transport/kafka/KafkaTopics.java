@@ -96,8 +96,8 @@ final class KafkaTopics {
 
   /**
    * Checks that this node could use transactions as leader, and makes the brokers create their
-   * transaction state before a failover needs it. The check uses this node's own transactional ID,
-   * which the same ACL covers, because taking the leader's ID would depose the leader.
+   * transaction state before a failover needs it. Taking the leader's transactional ID would depose
+   * the leader, so the check uses this node's own ID. The same ACL covers both IDs.
    */
   private void checkTransactions(Admin admin)
       throws RetriableBrokerException, ExecutionException, InterruptedException {

@@ -175,7 +175,10 @@ final class PresencePublisher implements AutoCloseable {
     }
   }
 
-  /** Returns whether the brokers rejected a heartbeat, so that a new producer may be needed. */
+  /**
+   * Returns whether the brokers denied access for a heartbeat. The producer may then need
+   * replacing.
+   */
   boolean isRejected() {
     return rejected;
   }

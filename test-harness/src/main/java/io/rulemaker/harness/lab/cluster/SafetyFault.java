@@ -35,7 +35,7 @@ public enum SafetyFault {
     return switch (this) {
       case KILL_BROKER -> stack.brokerCount() > 0;
       case KILL_ONE_OF_THREE_BROKERS, KILL_TWO_OF_THREE_BROKERS -> stack.brokerCount() == 3;
-      // With a witness, the isolated host may win the witness's vote and keep the service.
+      // With a witness, the isolated host may win the witness's vote and keep the web server.
       case HANGING_STOP, PARTITION_OF_ACTIVE -> !stack.hasWitness();
       case UNPLUG_ACTIVE, LOSE_WITNESS, SLOW_WITNESS_AND_POWER_LOSS -> stack.hasWitness();
       default -> !needsExecutors() || stack.hasExecutors();
@@ -57,7 +57,7 @@ public enum SafetyFault {
 
   /**
    * Returns whether this fault forces the virtual IP off the active host. That host may keep
-   * serving for a while, so recovery counts only after a host has newly acquired the address.
+   * serving for a while, so recovery is complete only once a host has newly acquired the address.
    */
   boolean takesHostDown() {
     return Set.of(FREEZE_ACTIVE_SERVICE, HANGING_STOP, PARTITION_OF_ACTIVE, UNPLUG_ACTIVE)
