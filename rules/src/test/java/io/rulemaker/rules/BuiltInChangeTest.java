@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests user policies that replace, disable or add built-in rules. */
+/** Tests custom policies that replace, disable or add built-in rules. */
 class BuiltInChangeTest {
   private static final QuorumSetting WITHOUT_QUORUM = new QuorumSetting("stop", false, true, true);
 
@@ -275,7 +275,7 @@ class BuiltInChangeTest {
   }
 
   /**
-   * A user rule can match conclusions of built-in rules, but those conclusions are not part of the
+   * A custom rule can match conclusions of built-in rules, but those conclusions are not part of the
    * user result.
    */
   @Test
@@ -291,7 +291,7 @@ class BuiltInChangeTest {
     assertEquals(
         List.of(new NodeBan("helper", "n2", "as web")), policies.deriveUser(WEB).of(NodeBan.class));
     assertEquals(List.of(), policies.deriveUser(WEB).of(Stickiness.class));
-    // The user rule also sees conclusions drawn by an override of a built-in rule.
+    // The custom rule also sees conclusions drawn by an override of a built-in rule.
     UserPolicies both =
         UserPolicies.compile(
             List.of(

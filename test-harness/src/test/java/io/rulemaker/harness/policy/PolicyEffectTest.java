@@ -125,7 +125,7 @@ class PolicyEffectTest {
     }
   }
 
-  /** User rules often score every node, including the nodes that bundles create. */
+  /** Custom rules often score every node, including the nodes that bundles create. */
   @Test
   void ruleThatScoresAllNodesDoesNotPlaceUnrelatedResourcesOnBundleNodes()
       throws CibException, PolicyException {

@@ -36,7 +36,7 @@ class SchedulerSessionTest {
   private static final long NOW = 1_700_000_000L;
 
   /**
-   * User rules that match on the cluster status, so that status changes affect the rule session.
+   * Custom rules that match on the cluster status, so that status changes affect the rule session.
    */
   private static final String RULES =
       """

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests failing user policies in a running service with real resource agents. */
+/** Tests failing custom policies in a running service with real resource agents. */
 @Timeout(400)
 class FailingPolicyTest {
   private static final String BAN =

@@ -34,7 +34,7 @@ final class TestNode {
   /**
    * Makes this node the only member of a new cluster.
    *
-   * @return the user policy directory, which is empty
+   * @return the custom policy directory, which is empty
    */
   Path initAlone() throws IOException {
     run(

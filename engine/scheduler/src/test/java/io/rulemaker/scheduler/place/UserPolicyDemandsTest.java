@@ -12,7 +12,7 @@ import io.rulemaker.rules.fact.Quorum;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that conclusions of user policies are applied like those of built-in rules. */
+/** Tests that conclusions of custom policies are applied like those of built-in rules. */
 class UserPolicyDemandsTest {
   private static final String HEAD =
       "package site;\n"
