@@ -157,7 +157,8 @@ final class LabCommand extends LabFaultCommands {
   @Command(
       name = "exec",
       description = {
-        "Run a command on a host or on the client, for example:",
+        "Run a command on a host or on the client.",
+"Examples:",
         "  rulemaker lab exec node1 -- ip address",
         "  rulemaker lab exec client -- curl http://10.77.0.100/"
       })

@@ -183,7 +183,8 @@ abstract class LabFaultCommands extends HarnessCommand {
   @Command(
       name = "agent",
       description = {
-        "Make an agent action on a host fail, hang, or work again, for example:",
+        "Make an agent action fail or hang on a host, or restore its normal behavior.",
+"Example:",
         "  rulemaker lab agent node1 ocf:heartbeat:apache stop fail"
       })
   public void agent(

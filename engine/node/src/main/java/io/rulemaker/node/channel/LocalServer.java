@@ -125,11 +125,11 @@ public final class LocalServer implements AutoCloseable {
         clients().forEach(client -> client.closeIfStalled(System.nanoTime()));
       } catch (IOException e) {
         LOG.error(
-            "I/O error on local socket '{}'; still serving the other clients: {}",
+            "I/O error on local socket '{}': {}; continuing to serve clients",
             path,
             e.getMessage());
       } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
-        LOG.error("Internal error on local socket '{}'; still serving the other clients", path, e);
+        LOG.error("Internal error on local socket '{}'; continuing to serve clients", path, e);
       }
     }
   }

@@ -88,7 +88,7 @@ public final class HttpsService implements AutoCloseable {
       LifeCycle.stop(server);
       String failure = e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause() + ")");
       if (!failure.equals(lastFailure)) {
-        LOG.error("Cannot start the HTTPS server; retrying: {}", failure);
+        LOG.error("Cannot start the HTTPS server: {}; retrying", failure);
         lastFailure = failure;
       }
       next = timers.after(RETRY_INTERVAL_MS, () -> start(timeouts));

@@ -46,8 +46,8 @@ public final class Housekeeping {
   void complete(Element configuration) {
     List<String> members = term.followers().names();
     ClusterProperties options = self.options(control.cib());
-    // Keep the current have-watchdog value before the status exists and during maintenance, because
-    // no watchdog promises are available then.
+    // Watchdog promises are unavailable until the leader has populated the status section, and
+    // during maintenance. In both cases, leave have-watchdog unchanged.
     boolean armed =
         control.hasStarted() && !new WatchdogOptions(options::value).inMaintenance()
             ? members.stream()
