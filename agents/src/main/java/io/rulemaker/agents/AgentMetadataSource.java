@@ -21,7 +21,8 @@ public record AgentMetadataSource(Executor agents, long timeoutMs) {
   }
 
   /**
-   * Creates a source that obtains OCF metadata by running the agent. LSB and systemd agents get generic metadata.
+   * Creates a source that obtains OCF metadata by running the agent. LSB and systemd agents get
+   * generic metadata.
    */
   public static AgentMetadataSource forOcfAgents(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {

@@ -181,7 +181,9 @@ public final class LocalExecutor {
   }
 
   /**
-   * Calls an agent after the lock is released. The resource may still be running with its previous agent or parameters. In that case a probe first checks the old instance, and a start first stops it. If the agent cannot be called, the operation fails.
+   * Calls an agent after the lock is released. The resource may still be running with its previous
+   * agent or parameters. In that case a probe first checks the old instance, and a start first
+   * stops it. If the agent cannot be called, the operation fails.
    *
    * @param whenDone receives the action, with the request as actually executed, and the result
    */

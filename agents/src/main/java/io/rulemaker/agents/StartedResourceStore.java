@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Persists the start requests of this node's resources across service restarts. The store is empty
- * after a reboot, because no resource is running then. Resource operations wait for these methods, so they must not block on disk I/O. An implementation must log its own errors.
+ * after a reboot, because no resource is running then. Resource operations wait for these methods,
+ * so they must not block on disk I/O. An implementation must log its own errors.
  */
 public interface StartedResourceStore {
   /** A store that persists nothing. */

@@ -72,7 +72,8 @@ public final class FenceDevice {
    *
    * @param agent the agent name, such as {@code fence_ipmilan}
    * @param configured all parameters, both the agent's own and those that begin with {@code pcmk_}
-   * @throws IllegalArgumentException with a user-facing message if the host map or the list of delays is malformed
+   * @throws IllegalArgumentException with a user-facing message if the host map or the list of
+   *     delays is malformed
    */
   public static FenceDevice of(String id, String agent, Map<String, String> configured) {
     return new FenceDevice(id, agent, configured);
@@ -192,7 +193,8 @@ public final class FenceDevice {
   /** Parses {@code pcmk_delay_base}: one value ({@code 5s}), or one per node ({@code n1:5s}). */
   private long baseDelayMs(String target) {
     String text = settings.getOrDefault("pcmk_delay_base", "0");
-    if (delays != null) { text = lookUp(delays, target).map(values -> values.get(0)).orElse("0");
+    if (delays != null) {
+      text = lookUp(delays, target).map(values -> values.get(0)).orElse("0");
     }
     return Durations.interval(text).orElse(0);
   }

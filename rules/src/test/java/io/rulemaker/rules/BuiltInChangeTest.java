@@ -275,8 +275,8 @@ class BuiltInChangeTest {
   }
 
   /**
-   * A custom rule can match conclusions of built-in rules, but those conclusions are not part of the
-   * user result.
+   * A custom rule can match conclusions of built-in rules, but those conclusions are not part of
+   * the user result.
    */
   @Test
   void exposesBuiltInConclusionsToUserRules() throws PolicyException {

@@ -49,10 +49,16 @@ public sealed interface Expectation {
    */
   record NothingMoved(int line, boolean expected) implements Expectation {}
 
-  /** Expects that all actions, other than probes and monitors, end in the first {@code ms} milliseconds of the step. */
+  /**
+   * Expects that all actions, other than probes and monitors, end in the first {@code ms}
+   * milliseconds of the step.
+   */
   record Within(int line, long ms) implements Expectation {}
 
-  /** Expects that no action, other than probes and monitors, starts in the first {@code ms} milliseconds of the step. */
+  /**
+   * Expects that no action, other than probes and monitors, starts in the first {@code ms}
+   * milliseconds of the step.
+   */
   record NotBefore(int line, long ms) implements Expectation {}
 
   /** Expects the reasons given for a resource or node in this step to contain this text. */

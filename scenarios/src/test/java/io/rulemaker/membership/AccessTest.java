@@ -1,6 +1,4 @@
 package io.rulemaker.membership;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
-import io.rulemaker.rules.PolicySource;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +9,8 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.acl.AccessControl;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -229,7 +229,11 @@ class AccessTest {
 
   @Test
   void acceptsPolicyFromUserWhoCannotSeeTheWholeConfiguration() {
-    ScriptedCluster cluster = cluster(LISTS.replace("reference='db'", "xpath='/cib'").replace("<role id='see'/><role id='web'/>", "<role id='web'/>"));
+    ScriptedCluster cluster =
+        cluster(
+            LISTS
+                .replace("reference='db'", "xpath='/cib'")
+                .replace("<role id='see'/><role id='web'/>", "<role id='web'/>"));
     Element seen = seen(cluster, "webmaster");
     ConfiguredPolicies.put(seen, new PolicySource("empty.drl", "package site;"));
     Reply reply = cluster.machine("a").answer(by("webmaster", change(seen)));

@@ -69,8 +69,11 @@ final class ConformanceCommand extends HarnessCommand implements Callable<Intege
       description = "Run only the cases listed in this file, one per line.")
   private Path names;
 
-  @Option(names = "--tiers", paramLabel = "1-5", description =
-      "Run only the cases whose tier in the corpus's cases.tsv is this number or in this range.")
+  @Option(
+      names = "--tiers",
+      paramLabel = "1-5",
+      description =
+          "Run only the cases whose tier in the corpus's cases.tsv is this number or in this range.")
   private String tiers;
 
   @Option(

@@ -158,7 +158,7 @@ final class LabCommand extends LabFaultCommands {
       name = "exec",
       description = {
         "Run a command on a host or on the client.",
-"Examples:",
+        "Examples:",
         "  rulemaker lab exec node1 -- ip address",
         "  rulemaker lab exec client -- curl http://10.77.0.100/"
       })

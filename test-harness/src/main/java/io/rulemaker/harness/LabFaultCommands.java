@@ -31,21 +31,24 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "power-off",
       description = "Power off a host: kill all its processes and take its link down.")
   public void powerOff(
-      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host)
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.")
+          String host)
       throws CommandFailure {
     open(host).powerOff(host);
   }
 
   @Command(name = "power-on", description = "Boot a host from its existing disk.")
   public void powerOn(
-      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host)
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.")
+          String host)
       throws CommandFailure {
     open(host).powerOn(host);
   }
 
   @Command(name = "unplug", description = "Disconnect all network links of a host, or one of them.")
   public void unplug(
-      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host,
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.")
+          String host,
       @Option(
               names = "--link",
               paramLabel = "NUMBER",
@@ -69,8 +72,11 @@ abstract class LabFaultCommands extends HarnessCommand {
         "If no other hosts are given, the host is isolated from all hosts."
       })
   public void cut(
-      @Parameters(index = "0", paramLabel = "HOST", description =
-          "Name of the lab host, such as node1.") String host,
+      @Parameters(
+              index = "0",
+              paramLabel = "HOST",
+              description = "Name of the lab host, such as node1.")
+          String host,
       @Parameters(
               index = "1..*",
               arity = "0..*",
@@ -94,10 +100,16 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "slow",
       description = "Delay a host's outgoing traffic (requires netem in the kernel).")
   public void slow(
-      @Parameters(index = "0", paramLabel = "HOST", description =
-          "Name of the lab host, such as node1.") String host,
-      @Parameters(index = "1", paramLabel = "MS", description =
-          "Delay to add to each packet, in milliseconds.") int delay)
+      @Parameters(
+              index = "0",
+              paramLabel = "HOST",
+              description = "Name of the lab host, such as node1.")
+          String host,
+      @Parameters(
+              index = "1",
+              paramLabel = "MS",
+              description = "Delay to add to each packet, in milliseconds.")
+          int delay)
       throws CommandFailure {
     open(host).network().slowDown(host, delay);
   }
@@ -112,8 +124,9 @@ abstract class LabFaultCommands extends HarnessCommand {
   @Command(
       name = "kill",
       description = "Kill a host's cluster service (signal 9); its resources keep running.")
-  public void kill(@Parameters(paramLabel = "HOST", description =
-      "Name of the lab host, such as node1.") String host)
+  public void kill(
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.")
+          String host)
       throws CommandFailure {
     open(host).faults().killService(host);
   }
@@ -122,8 +135,11 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "service",
       description = "Start or gracefully stop the cluster service of a host.")
   public void service(
-      @Parameters(index = "0", paramLabel = "HOST", description =
-          "Name of the lab host, such as node1.") String host,
+      @Parameters(
+              index = "0",
+              paramLabel = "HOST",
+              description = "Name of the lab host, such as node1.")
+          String host,
       @Parameters(
               index = "1",
               paramLabel = "start|stop",
@@ -139,7 +155,8 @@ abstract class LabFaultCommands extends HarnessCommand {
 
   @Command(name = "freeze", description = "Suspend all processes of a host (SIGSTOP).")
   public void freeze(
-      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.") String host,
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.")
+          String host,
       @Option(names = "--service", description = "Suspend only the cluster service.")
           boolean service)
       throws CommandFailure {
@@ -152,16 +169,20 @@ abstract class LabFaultCommands extends HarnessCommand {
   }
 
   @Command(name = "thaw", description = "Resume all processes of a frozen host.")
-  public void thaw(@Parameters(paramLabel = "HOST", description =
-      "Name of the lab host, such as node1.") String host)
+  public void thaw(
+      @Parameters(paramLabel = "HOST", description = "Name of the lab host, such as node1.")
+          String host)
       throws CommandFailure {
     open(host).faults().thaw(host);
   }
 
   @Command(name = "disk", description = "Fill the disk of a host, or free the space again.")
   public void disk(
-      @Parameters(index = "0", paramLabel = "HOST", description =
-          "Name of the lab host, such as node1.") String host,
+      @Parameters(
+              index = "0",
+              paramLabel = "HOST",
+              description = "Name of the lab host, such as node1.")
+          String host,
       @Parameters(
               index = "1",
               paramLabel = "fill|empty",
@@ -184,12 +205,15 @@ abstract class LabFaultCommands extends HarnessCommand {
       name = "agent",
       description = {
         "Make an agent action fail or hang on a host, or restore its normal behavior.",
-"Example:",
+        "Example:",
         "  rulemaker lab agent node1 ocf:heartbeat:apache stop fail"
       })
   public void agent(
-      @Parameters(index = "0", paramLabel = "HOST", description =
-          "Name of the lab host, such as node1.") String host,
+      @Parameters(
+              index = "0",
+              paramLabel = "HOST",
+              description = "Name of the lab host, such as node1.")
+          String host,
       @Parameters(
               index = "1",
               paramLabel = "AGENT",

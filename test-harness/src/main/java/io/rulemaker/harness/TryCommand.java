@@ -57,10 +57,17 @@ final class TryCommand extends HarnessCommand {
         "105:crm_simulate is not installed"
       })
   int peer(
-      @Option(names = "--first", defaultValue = "1", description =
-          "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).") long first,
-      @Option(names = "--count", defaultValue = "100", description =
-          "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
+      @Option(
+              names = "--first",
+              defaultValue = "1",
+              description =
+                  "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).")
+          long first,
+      @Option(
+              names = "--count",
+              defaultValue = "100",
+              description =
+                  "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
           long count,
       @Option(
               names = "--out",
@@ -114,10 +121,17 @@ final class TryCommand extends HarnessCommand {
         "74:a file cannot be written"
       })
   int damage(
-      @Option(names = "--first", defaultValue = "1", description =
-          "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).") long first,
-      @Option(names = "--count", defaultValue = "1000", description =
-          "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
+      @Option(
+              names = "--first",
+              defaultValue = "1",
+              description =
+                  "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).")
+          long first,
+      @Option(
+              names = "--count",
+              defaultValue = "1000",
+              description =
+                  "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
           long count,
       @Option(
               names = "--out",
@@ -249,8 +263,10 @@ final class TryCommand extends HarnessCommand {
         description = "First of the consecutive random seeds to test (default: ${DEFAULT-VALUE}).")
     long first;
 
-    @Option(names = "--count", defaultValue = "1", description =
-        "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
+    @Option(
+        names = "--count",
+        defaultValue = "1",
+        description = "Number of seeds to test, one cluster each (default: ${DEFAULT-VALUE}).")
     long count;
 
     @Option(names = "--trace", description = "Print every event of each simulation run.")

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Carries bytes between members and reports which members are connected. Camel has no component that does both, so {@link MemberEndpoint} wraps it as an endpoint.
+ * Carries bytes between members and reports which members are connected. Camel has no component
+ * that does both, so {@link MemberEndpoint} wraps it as an endpoint.
  */
 public interface MemberChannel extends AutoCloseable {
 

@@ -19,9 +19,7 @@ public final class RunningAgents {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAgents.class);
   private static final String RESOURCE_VARIABLE = "OCF_RESOURCE_INSTANCE";
 
-  /**
-   * The index of the process start time in the result of {@link ProcessGroup#status}.
-   */
+  /** The index of the process start time in the result of {@link ProcessGroup#status}. */
   private static final int START_TIME_FIELD = 19;
 
   private final Path directory;
@@ -49,7 +47,7 @@ public final class RunningAgents {
         if (fields.length == 3 && fields[0].equals(startTime(pid))) {
           LOG.warn(
               "Agent process {} was started before Rulemaker restarted and is still running;"
-+ " operations on resource '{}' wait until it exits",
+                  + " operations on resource '{}' wait until it exits",
               pid,
               fields[2]);
           orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
@@ -92,7 +90,7 @@ public final class RunningAgents {
     } catch (IOException e) {
       LOG.warn(
           "Cannot write the PID file for the agent of resource '{}'; if Rulemaker restarts, it"
-+ " will not wait for the agent to exit: {}",
+              + " will not wait for the agent to exit: {}",
           resource,
           e.toString());
     }
@@ -103,10 +101,7 @@ public final class RunningAgents {
     try {
       Files.deleteIfExists(file(pid));
     } catch (IOException e) {
-      LOG.warn(
-          "Cannot delete the stale agent PID file '{}': {}",
-          file(pid),
-          e.toString());
+      LOG.warn("Cannot delete the stale agent PID file '{}': {}", file(pid), e.toString());
     }
   }
 

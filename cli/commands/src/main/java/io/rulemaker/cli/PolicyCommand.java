@@ -99,8 +99,10 @@ final class PolicyCommand {
       exitCodeList = {"0:success", "105:no file or rule matches the name"})
   void rules(
       @Mixin Output output,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description =
-          "Full or partial name of a built-in rule or of its file.")
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "Full or partial name of a built-in rule or of its file.")
           List<String> names) {
     output.rejectXml();
     SortedMap<String, String> texts = BuiltInTexts.all();
@@ -145,7 +147,11 @@ final class PolicyCommand {
         "Show what each rule concludes about a cluster, such as a score or a ban. For a custom"
             + " rule that does not fire, show the first condition that is not met."
       },
-      exitCodeList = {"0:success", "65:the cluster configuration cannot be read", "78:a policy is invalid"})
+      exitCodeList = {
+        "0:success",
+        "65:the cluster configuration cannot be read",
+        "78:a policy is invalid"
+      })
   void trace(
       @Mixin ClusterInput input,
       @Option(
@@ -190,8 +196,9 @@ final class PolicyCommand {
       })
   int test(
       @Mixin Output output,
-      @Parameters(paramLabel = "DIRECTORY", description =
-          "Directory with the policies (.drl) and their tests (.yaml).")
+      @Parameters(
+              paramLabel = "DIRECTORY",
+              description = "Directory with the policies (.drl) and their tests (.yaml).")
           Path directory)
       throws YamlException {
     output.rejectXml();

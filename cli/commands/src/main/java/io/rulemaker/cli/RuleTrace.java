@@ -53,7 +53,10 @@ final class RuleTrace {
             .schedule(snapshot);
     decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
     List<String> lines = trace.lines();
-    policies.user().ifPresent(user -> lines.addAll(trace.explainRulesWithoutConclusion(snapshot, policies, word)));
+    policies
+        .user()
+        .ifPresent(
+            user -> lines.addAll(trace.explainRulesWithoutConclusion(snapshot, policies, word)));
     return lines;
   }
 
@@ -68,7 +71,8 @@ final class RuleTrace {
   }
 
   /** Explains why custom rules reached no conclusion. Skips overrides of built-in rules. */
-  private List<String> explainRulesWithoutConclusion(ClusterSnapshot snapshot, PolicySet policies, String word) {
+  private List<String> explainRulesWithoutConclusion(
+      ClusterSnapshot snapshot, PolicySet policies, String word) {
     UserPolicies user = policies.user().orElseThrow();
     List<Derivation> silent =
         user.rules().stream()

@@ -117,7 +117,7 @@ final class SimulateOptions {
         paramLabel = "BOOL",
         description =
             "Set whether the simulated cluster has quorum (true or false). As in"
-+ " crm_simulate, this takes effect only if you also inject another change.")
+                + " crm_simulate, this takes effect only if you also inject another change.")
     String quorum;
 
     @Option(

@@ -37,8 +37,9 @@ final class SurviveCommand implements Callable<Integer> {
 
   @Mixin private ClusterInput input;
 
-  @Option(names = "--pairs", description =
-      "Simulate every pair of simultaneous failures instead of single failures.")
+  @Option(
+      names = "--pairs",
+      description = "Simulate every pair of simultaneous failures instead of single failures.")
   private boolean pairs;
 
   @Option(names = "--all", description = "Also show failures that cause no outage.")

@@ -36,8 +36,9 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Mixin private ClusterInput input;
 
-  @Option(names = "--strict", description =
-      "Exit with 1 if there are warnings, even if there are no errors.")
+  @Option(
+      names = "--strict",
+      description = "Exit with 1 if there are warnings, even if there are no errors.")
   private boolean strict;
 
   @Option(

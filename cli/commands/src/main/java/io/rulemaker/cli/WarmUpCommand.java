@@ -24,8 +24,11 @@ import picocli.CommandLine.Command;
  * Runs typical commands so that the launcher can add their classes to a class data archive. This
  * runs once per installation; without the archive, commands work but start more slowly.
  */
-@Command(name = "warm-up", hidden = true, description =
-    "Run sample commands so that the launcher can cache their classes for faster startup.")
+@Command(
+    name = "warm-up",
+    hidden = true,
+    description =
+        "Run sample commands so that the launcher can cache their classes for faster startup.")
 final class WarmUpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, CibException, WireFormat.WireException {

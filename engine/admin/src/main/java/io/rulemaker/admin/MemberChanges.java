@@ -148,8 +148,7 @@ public final class MemberChanges {
             "The witness has no vote yet: %s",
             witness(context.state()).map(PeerLink::obstacle).orElse("no member has contacted it"));
       }
-      context.note(
-          "The witness has a vote: after a network partition, one side keeps quorum.");
+      context.note("The witness has a vote: after a network partition, one side keeps quorum.");
     };
   }
 

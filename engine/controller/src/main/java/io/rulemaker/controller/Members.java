@@ -164,8 +164,8 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    * Returns a copy with members added or their addresses changed.
    *
    * @param addresses the addresses of each new or changed member, by name
-   * @throws Require.InvalidFieldException if there are too many members, a member is being removed, an address is used twice,
-   *     or the members do not all have the same number of addresses
+   * @throws Require.InvalidFieldException if there are too many members, a member is being removed,
+   *     an address is used twice, or the members do not all have the same number of addresses
    */
   public Members with(Map<String, List<String>> addresses) {
     Members changed = this;
@@ -186,7 +186,8 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
       return withEntry(name, new MemberEntry(known.number(), addresses, known.state()), next);
     }
     requireWithinLimit(all.size() + 1);
-int number = next; while (isTaken(number % RANK_LIMIT)) {
+    int number = next;
+    while (isTaken(number % RANK_LIMIT)) {
       number++;
     }
     return withEntry(name, new MemberEntry(number, addresses, State.NEW), number + 1);
@@ -195,7 +196,8 @@ int number = next; while (isTaken(number % RANK_LIMIT)) {
   private static void requireWithinLimit(int members) {
     if (members > RANK_LIMIT) {
       throw new Require.InvalidFieldException(
-          "a cluster can have at most %d members; add further nodes as executors".formatted(RANK_LIMIT));
+          "a cluster can have at most %d members; add further nodes as executors"
+              .formatted(RANK_LIMIT));
     }
   }
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the size limit of the member list, above which two members would share a term. */
 class MembersTest {
   private static Members members(int count) {
-    return Members.first(IntStream.range(0, count).mapToObj(i -> "n" + i).toList(), Map.of(), false);
+    return Members.first(
+        IntStream.range(0, count).mapToObj(i -> "n" + i).toList(), Map.of(), false);
   }
 
   @Test

@@ -65,9 +65,7 @@ final class NodeNetwork implements ClusterLink.Listener {
         new HostReports(config, sender -> members.contains(sender), report, timers, link);
   }
 
-  /**
-   * Sends the message in a member output. Returns false if the output contains no message.
-   */
+  /** Sends the message in a member output. Returns false if the output contains no message. */
   boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Send send) {
       link.send(send.to(), send.message());

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Classifies differences from {@code crm_simulate} 2.1.5. The differences count as known
- * if every line matches a known reason, or if they disappear when the causes of known differences
- * are removed from the CIB.
+ * Classifies differences from {@code crm_simulate} 2.1.5. The differences count as known if every
+ * line matches a known reason, or if they disappear when the causes of known differences are
+ * removed from the CIB.
  */
 record KnownDifferences(Comparison comparison) {
   private static final List<KnownDifference> EXPLANATIONS =

@@ -160,7 +160,8 @@ final class MessageSender implements AutoCloseable {
   }
 
   /**
-   * Returns whether a task expired while the brokers were unavailable. An expired task also makes a leader step down, because it may have been replaced without being notified.
+   * Returns whether a task expired while the brokers were unavailable. An expired task also makes a
+   * leader step down, because it may have been replaced without being notified.
    */
   private boolean isObsolete(long atNs) {
     boolean late = isStale(atNs);

@@ -119,8 +119,10 @@ public final class ClusterCommand {
               + " notified: run 'rulemaker cluster remove' on one of them.")
   void destroy(
       @Mixin Output output,
-      @Option(names = "--yes", description =
-          "Confirm the deletion. Without this option, nothing is deleted.") boolean confirmed)
+      @Option(
+              names = "--yes",
+              description = "Confirm the deletion. Without this option, nothing is deleted.")
+          boolean confirmed)
       throws CommandFailure {
     output.rejectXml();
     NodeConfig config = config();

@@ -50,7 +50,9 @@ abstract class InvitationCommand implements Callable<Integer> {
       names = "--listen",
       paramLabel = "HOST:PORT",
       description =
-          "Address on which to listen for joining hosts (default: this host's first address, port " + PORT + ").")
+          "Address on which to listen for joining hosts (default: this host's first address, port "
+              + PORT
+              + ").")
   private String listen;
 
   @Option(

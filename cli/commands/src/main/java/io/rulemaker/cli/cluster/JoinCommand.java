@@ -104,8 +104,9 @@ public final class JoinCommand implements Callable<Integer> {
               + " Repeat for each network, in the same order as the members' addresses.")
   private List<String> addresses;
 
-  @Option(names = "--now", description =
-      "Enable and start the node service with systemd after joining.")
+  @Option(
+      names = "--now",
+      description = "Enable and start the node service with systemd after joining.")
   private boolean now;
 
   /**

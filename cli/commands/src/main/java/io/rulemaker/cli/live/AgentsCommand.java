@@ -44,8 +44,11 @@ public final class AgentsCommand {
       description = "List all OCF providers, or those that provide a given agent.")
   void providers(
       @Mixin Output output,
-      @Parameters(arity = "0..1", paramLabel = "AGENT", description =
-          "OCF agent whose providers to list, such as IPaddr2.") String type) {
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "AGENT",
+              description = "OCF agent whose providers to list, such as IPaddr2.")
+          String type) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       output.list(
           agents.providers().stream()
@@ -114,8 +117,9 @@ public final class AgentsCommand {
       description = "Show an agent's description, parameters and defaults.")
   void info(
       @Mixin Output output,
-      @Parameters(paramLabel = "AGENT", description =
-          "Agent to describe, such as ocf:heartbeat:IPaddr2.")
+      @Parameters(
+              paramLabel = "AGENT",
+              description = "Agent to describe, such as ocf:heartbeat:IPaddr2.")
           String name) {
     AgentId agent = parse(name);
     try (InstalledAgents agents = InstalledAgents.standard()) {

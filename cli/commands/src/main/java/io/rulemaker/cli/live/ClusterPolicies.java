@@ -37,8 +37,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       })
   static void load(
       @Mixin ChangeSession session,
-      @Option(names = "--shadow", description =
-          "Load in shadow mode: evaluate the policies but do not act on their results.")
+      @Option(
+              names = "--shadow",
+              description =
+                  "Load in shadow mode: evaluate the policies but do not act on their results.")
           boolean shadow,
       @Mixin PolicyFiles files) {
     session.apply(PolicyChanges.load(files.read(), shadow));
@@ -98,8 +100,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(name = "show", description = "Show the source of the named policies (default: all).")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description =
-          "File names of the policies, as shown by 'policy list'.")
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     List<PolicySource> sources = session.admin().policies().sources(Arguments.orEmpty(names));
     session.output.list(sources, source -> source.text().stripTrailing());
@@ -143,12 +147,15 @@ public final class ClusterPolicies extends ClusterChangeCommand {
     session.output.show(report, report.lines());
   }
 
-  @Command(name = "promote", description =
-      "Activate policies that were loaded with --shadow (default: all).")
+  @Command(
+      name = "promote",
+      description = "Activate policies that were loaded with --shadow (default: all).")
   static void promote(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description =
-          "File names of the policies, as shown by 'policy list'.")
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.promote(Arguments.orEmpty(names)));
   }
@@ -162,8 +169,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       })
   static void remove(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME", description =
-          "File names of the policies, as shown by 'policy list'.")
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "NAME",
+              description = "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.remove(names));
   }
@@ -173,8 +182,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       description = "Re-enable policies that were disabled after a failure (default: all).")
   static void enable(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME", description =
-          "File names of the policies, as shown by 'policy list'.")
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "File names of the policies, as shown by 'policy list'.")
           List<String> names) {
     session.apply(PolicyChanges.enable(Arguments.orEmpty(names)));
   }

@@ -127,10 +127,16 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               + " the whole CIB including the status.")
   static void save(
       @Mixin LiveSession session,
-      @Parameters(index = "0", paramLabel = "crmsh|xml", description =
-          "Format to write: crmsh statements, or the CIB as XML.") String form,
-      @Parameters(index = "1", paramLabel = "FILE", description =
-          "File to write, or - for standard output.") String file) {
+      @Parameters(
+              index = "0",
+              paramLabel = "crmsh|xml",
+              description = "Format to write: crmsh statements, or the CIB as XML.")
+          String form,
+      @Parameters(
+              index = "1",
+              paramLabel = "FILE",
+              description = "File to write, or - for standard output.")
+          String file) {
     if (!form.equals("xml") && !form.equals("crmsh")) {
       throw INVALID_ARGUMENT.exception(
           "Invalid format '%s': expected xml or crmsh. To print one object, use 'rulemaker"
@@ -161,8 +167,10 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               + " IDs, replaces only those objects, without this check.")
   static void edit(
       @Mixin ChangeSession session,
-      @Option(names = "--xml", description =
-          "Edit XML instead of crmsh syntax. Has no effect if IDs are given.") boolean xml,
+      @Option(
+              names = "--xml",
+              description = "Edit XML instead of crmsh syntax. Has no effect if IDs are given.")
+          boolean xml,
       @Parameters(
               arity = "0..*",
               paramLabel = "ID",

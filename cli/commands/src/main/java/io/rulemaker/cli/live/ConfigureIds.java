@@ -18,8 +18,10 @@ public final class ConfigureIds extends ClusterChangeCommand {
               + " a group or clone keeps the resources in it.")
   static void delete(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "ID", description =
-          "IDs of the resources, constraints or other objects to delete.")
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "ID",
+              description = "IDs of the resources, constraints or other objects to delete.")
           List<String> ids) {
     session.apply(ConfigurationChanges.delete(ids));
   }
@@ -33,8 +35,10 @@ public final class ConfigureIds extends ClusterChangeCommand {
       })
   static void rename(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "ID", description = "ID of the object to rename.") String id,
-      @Parameters(index = "1", paramLabel = "NEW-ID", description = "New ID of the object.") String newId) {
+      @Parameters(index = "0", paramLabel = "ID", description = "ID of the object to rename.")
+          String id,
+      @Parameters(index = "1", paramLabel = "NEW-ID", description = "New ID of the object.")
+          String newId) {
     session.apply(ConfigurationChanges.rename(id, newId));
   }
 
@@ -45,10 +49,13 @@ public final class ConfigureIds extends ClusterChangeCommand {
               + " 20s'.")
   static void set(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "ID.[OPERATION.]NAME", description =
-          "Setting to change, such as vip.ip or vip.monitor.interval.")
+      @Parameters(
+              index = "0",
+              paramLabel = "ID.[OPERATION.]NAME",
+              description = "Setting to change, such as vip.ip or vip.monitor.interval.")
           String path,
-      @Parameters(index = "1", paramLabel = "VALUE", description = "New value of the setting.") String value) {
+      @Parameters(index = "1", paramLabel = "VALUE", description = "New value of the setting.")
+          String value) {
     session.apply(ConfigurationChanges.set(path, value));
   }
 

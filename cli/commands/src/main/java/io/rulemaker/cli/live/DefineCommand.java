@@ -25,9 +25,13 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
                   + " NAME=VALUE…] [utilization NAME=VALUE…] [op ACTION interval=10s timeout=20s"
                   + " …]…"),
           entry("rsc_template", "Define a resource template, with the syntax of 'primitive'."),
-          entry("group", "Define a resource group. Syntax: ID MEMBER… [params NAME=VALUE…] [meta"
+          entry(
+              "group",
+              "Define a resource group. Syntax: ID MEMBER… [params NAME=VALUE…] [meta"
                   + " NAME=VALUE…]"),
-          entry("clone", "Define a clone, which runs a resource on several nodes. Syntax: ID RESOURCE"
+          entry(
+              "clone",
+              "Define a clone, which runs a resource on several nodes. Syntax: ID RESOURCE"
                   + " [params NAME=VALUE…] [meta NAME=VALUE…]"),
           entry("ms", "Define a promotable clone. Syntax: ID RESOURCE [meta NAME=VALUE…]"),
           entry("master", "Define a promotable clone; same as 'ms'."),
@@ -54,14 +58,22 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
               "Make resources depend on a ticket. Syntax: ID TICKET: RESOURCE[:ROLE]…"
                   + " [loss-policy=POLICY]"),
           entry("property", "Set cluster properties. Syntax: NAME=VALUE…"),
-          entry("rsc_defaults", "Set default meta attributes for resources. Syntax: [ID:] [SCORE:] [rule"
+          entry(
+              "rsc_defaults",
+              "Set default meta attributes for resources. Syntax: [ID:] [SCORE:] [rule"
                   + " EXPRESSION] NAME=VALUE…"),
-          entry("op_defaults", "Set defaults for operations, such as timeout. Syntax: [ID:] [SCORE:] [rule"
+          entry(
+              "op_defaults",
+              "Set defaults for operations, such as timeout. Syntax: [ID:] [SCORE:] [rule"
                   + " EXPRESSION] NAME=VALUE…"),
-          entry("node", "Define a node. Syntax: [ID:] NAME [attributes NAME=VALUE…] [utilization"
+          entry(
+              "node",
+              "Define a node. Syntax: [ID:] NAME [attributes NAME=VALUE…] [utilization"
                   + " NAME=VALUE…]"),
           entry("tag", "Define a tag that names a set of objects. Syntax: ID: OBJECT…"),
-          entry("monitor", "Add a monitor operation to a resource. Syntax: RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
+          entry(
+              "monitor",
+              "Add a monitor operation to a resource. Syntax: RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
           entry(
               "fencing_topology",
               "Define the order in which fence devices are tried. Syntax:"
@@ -74,7 +86,9 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
           entry(
               "role",
               "Define an ACL role. Syntax: ID read|write|deny xpath:PATH|ref:ID|tag:TAG|SHORTCUT …"),
-          entry("user", "Grant ACL roles or permissions to a user. Syntax: USER role:ROLE… [read|write|deny"
+          entry(
+              "user",
+              "Grant ACL roles or permissions to a user. Syntax: USER role:ROLE… [read|write|deny"
                   + " …]"),
           entry("acl_target", "Assign ACL roles to a user. Syntax: USER ROLE…"),
           entry("acl_group", "Assign ACL roles to a group. Syntax: GROUP ROLE…"),
@@ -83,8 +97,10 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "1..*", paramLabel = "WORD", description =
-      "Arguments in crmsh syntax, as described above.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "WORD",
+      description = "Arguments in crmsh syntax, as described above.")
   private List<String> words;
 
   /** Adds a subcommand for each crmsh statement to {@code configure}. */

@@ -39,9 +39,7 @@ final class Editor {
     }
   }
 
-  /**
-   * Saves rejected edits in a temporary file so that they are not lost, and returns its path.
-   */
+  /** Saves rejected edits in a temporary file so that they are not lost, and returns its path. */
   static Path keep(String text, String suffix) {
     try {
       return Files.writeString(Files.createTempFile("rulemaker-kept-", suffix), text);

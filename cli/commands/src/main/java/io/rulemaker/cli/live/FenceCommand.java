@@ -23,8 +23,10 @@ public final class FenceCommand extends ClusterChangeCommand {
   @Command(name = "history", description = "Show recent fencing operations.")
   static void history(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..1", paramLabel = "NODE", description =
-          "Show only the operations that targeted this node.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "NODE",
+              description = "Show only the operations that targeted this node.")
           String node) {
     List<Reply.Fencing> fencings = session.admin().cluster().fencings(node);
     session.output.show(
@@ -67,10 +69,14 @@ public final class FenceCommand extends ClusterChangeCommand {
       })
   static void confirm(
       @Mixin MutatingSession session,
-      @Parameters(paramLabel = "NODE", description =
-          "Node that you have verified to be powered off.") String node,
-      @Option(names = "--force", description =
-          "Acknowledge that you have checked that the node is powered off (required).")
+      @Parameters(
+              paramLabel = "NODE",
+              description = "Node that you have verified to be powered off.")
+          String node,
+      @Option(
+              names = "--force",
+              description =
+                  "Acknowledge that you have checked that the node is powered off (required).")
           boolean force) {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
   }

@@ -50,8 +50,10 @@ public final class IncidentCommand extends ClusterQueryCommand {
               + " 'incident list' shows).")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..1", paramLabel = "INCIDENT", description =
-          "Incident ID, as shown by 'incident list'.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "INCIDENT",
+              description = "Incident ID, as shown by 'incident list'.")
           String id) {
     Reply.Incidents reply = session.admin().history().incidents(id);
     List<Incident> incidents = reply.incidents();

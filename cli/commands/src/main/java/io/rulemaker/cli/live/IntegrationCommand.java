@@ -49,9 +49,13 @@ public final class IntegrationCommand extends ClusterChangeCommand {
                       + " node=, name= and value=. Each of these is a literal or a JSON pointer"
                       + " into the message, such as node=/host.")
           boolean receive,
-      @Parameters(index = "0", paramLabel = "NAME", description = "Name of the integration.") String id,
-      @Parameters(index = "1", paramLabel = "KIND", description =
-          "Protocol: webhook, kafka, mqtt, mail or syslog.") String kind,
+      @Parameters(index = "0", paramLabel = "NAME", description = "Name of the integration.")
+          String id,
+      @Parameters(
+              index = "1",
+              paramLabel = "KIND",
+              description = "Protocol: webhook, kafka, mqtt, mail or syslog.")
+          String kind,
       @Parameters(
               index = "2..*",
               arity = "0..*",

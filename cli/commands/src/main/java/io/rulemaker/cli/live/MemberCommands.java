@@ -29,8 +29,9 @@ public final class MemberCommands extends ClusterChangeCommand {
                   "Keep the member's attributes and constraints for a replacement host with the"
                       + " same name.")
           boolean replace,
-      @Parameters(paramLabel = "NODE", description =
-          "Member to remove. Run the command on a different member.")
+      @Parameters(
+              paramLabel = "NODE",
+              description = "Member to remove. Run the command on a different member.")
           String node) {
     session.apply(MemberChanges.remove(node, replace));
   }

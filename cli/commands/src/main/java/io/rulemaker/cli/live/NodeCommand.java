@@ -70,7 +70,9 @@ public final class NodeCommand extends ClusterChangeCommand {
   static void standby(
       @Mixin ChangeSession session,
       @Mixin NodeNames nodes,
-      @Option(names = "--until-restart", description = "Keep the nodes in standby only until their next restart.")
+      @Option(
+              names = "--until-restart",
+              description = "Keep the nodes in standby only until their next restart.")
           boolean untilRestart) {
     session.apply(NodeChanges.standby(nodes.resolve(session), untilRestart));
   }
@@ -124,15 +126,18 @@ public final class NodeCommand extends ClusterChangeCommand {
     session.apply(NodeChanges.delete(nodes));
   }
 
-  @Command(name = "fence", description =
-      "Fence a node immediately, even if it is healthy. Same as 'fence node'.")
+  @Command(
+      name = "fence",
+      description = "Fence a node immediately, even if it is healthy. Same as 'fence node'.")
   static void fence(@Mixin MutatingSession session, @Mixin FenceCommand.Target target) {
     FenceCommand.node(session, target);
   }
 
   static final class Values {
-    @Parameters(index = "0", paramLabel = "NODE", description =
-        "Node whose attributes to show or change.")
+    @Parameters(
+        index = "0",
+        paramLabel = "NODE",
+        description = "Node whose attributes to show or change.")
     private String node;
 
     @Parameters(

@@ -23,24 +23,34 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
         "Create a resource with the operations that its agent recommends. Syntax: ID AGENT"
             + " [NAME=VALUE…] [op ACTION NAME=VALUE…]… [meta NAME=VALUE…] [clone|promotable"
             + " [NAME=VALUE…]] [--group GROUP] [--disabled]");
-    RESOURCE.put("update", "Change the parameters, meta attributes or operations of a resource. Syntax: ID"
+    RESOURCE.put(
+        "update",
+        "Change the parameters, meta attributes or operations of a resource. Syntax: ID"
             + " [NAME=VALUE…] [meta NAME=VALUE…] [op ACTION NAME=VALUE…]…");
-    RESOURCE.put("delete", "Delete resources, including the members of a group or clone. Syntax: ID…");
+    RESOURCE.put(
+        "delete", "Delete resources, including the members of a group or clone. Syntax: ID…");
     RESOURCE.put(
         "group",
         "Manage a resource group. Syntax: add GROUP RESOURCE… [--before ID|--after ID], remove"
             + " GROUP RESOURCE…, or delete GROUP");
-    RESOURCE.put("ungroup", "Remove resources from a group (default: all). Syntax: GROUP [RESOURCE…]");
-    RESOURCE.put("clone", "Clone a resource so that it runs on several nodes. Syntax: RESOURCE [ID] [NAME=VALUE…]");
+    RESOURCE.put(
+        "ungroup", "Remove resources from a group (default: all). Syntax: GROUP [RESOURCE…]");
+    RESOURCE.put(
+        "clone",
+        "Clone a resource so that it runs on several nodes. Syntax: RESOURCE [ID] [NAME=VALUE…]");
     RESOURCE.put("promotable", "Create a promotable clone. Syntax: RESOURCE [ID] [NAME=VALUE…]");
-    RESOURCE.put("master", "Create a promotable clone, as older pcs versions do. Syntax: [ID] RESOURCE [NAME=VALUE…]");
+    RESOURCE.put(
+        "master",
+        "Create a promotable clone, as older pcs versions do. Syntax: [ID] RESOURCE [NAME=VALUE…]");
     RESOURCE.put("unclone", "Remove a clone, but keep its resource. Syntax: CLONE|RESOURCE");
     RESOURCE.put(
         "bundle",
         "Run a resource in containers. Syntax: create|update ID [container docker|podman image=…"
             + " replicas=N] [network NAME=VALUE…] [port-map NAME=VALUE…]… [storage-map"
             + " NAME=VALUE…]… [meta NAME=VALUE…]");
-    RESOURCE.put("op", "Manage resource operations and their defaults. Syntax: add|remove RESOURCE ACTION"
+    RESOURCE.put(
+        "op",
+        "Manage resource operations and their defaults. Syntax: add|remove RESOURCE ACTION"
             + " [NAME=VALUE…], or defaults NAME=VALUE…");
     RESOURCE.put("defaults", "Set the default meta attributes of resources. Syntax: NAME=VALUE…");
   }
@@ -68,8 +78,10 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "WORD", description =
-      "Arguments in pcs syntax, as described above.")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "WORD",
+      description = "Arguments in pcs syntax, as described above.")
   private List<String> words = List.of();
 
   /** Creates a top-level pcs-style command, such as {@code constraint} or {@code stonith}. */

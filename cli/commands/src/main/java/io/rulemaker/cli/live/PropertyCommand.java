@@ -33,8 +33,10 @@ public final class PropertyCommand extends ClusterChangeCommand {
   @Command(name = "set", description = "Set cluster properties.")
   static void set(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME=VALUE", description =
-          "Properties and their new values, such as maintenance-mode=true.")
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "NAME=VALUE",
+              description = "Properties and their new values, such as maintenance-mode=true.")
           List<String> pairs) {
     session.apply(ConfigurationChanges.setProperties(Arguments.parse(pairs)));
   }

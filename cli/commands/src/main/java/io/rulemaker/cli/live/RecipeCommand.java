@@ -89,8 +89,10 @@ public final class RecipeCommand extends ClusterChangeCommand {
               paramLabel = "RECIPE",
               description = "Recipe name, or path to a .yml recipe file.")
           String name,
-      @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description =
-          "Values for the parameters that 'recipe show' lists.")
+      @Parameters(
+              index = "1..*",
+              paramLabel = "NAME=VALUE",
+              description = "Values for the parameters that 'recipe show' lists.")
           List<String> given) {
     Recipe recipe = Recipe.read(name);
     Map<String, String> values = Arguments.parse(given);

@@ -66,8 +66,9 @@ public final class RecordCommand implements Callable<Integer> {
       description = "Stop recording after this duration, such as 10m (default: no limit).")
   private String duration;
 
-  @Option(names = "--until-idle", description =
-      "Stop recording when the cluster has no pending actions.")
+  @Option(
+      names = "--until-idle",
+      description = "Stop recording when the cluster has no pending actions.")
   private boolean untilIdle;
 
   private final CountDownLatch closed = new CountDownLatch(1);

@@ -65,16 +65,18 @@ public final class ResourceCommand extends ClusterChangeCommand {
   static int where(
       @Mixin LiveSession session,
       @Parameters(paramLabel = "RESOURCE", description = "ID of the resource.") String id,
-      @Option(names = "--here", description =
-          "Exit with 0 if the resource runs on the local node, otherwise with 1.")
+      @Option(
+              names = "--here",
+              description = "Exit with 0 if the resource runs on the local node, otherwise with 1.")
           boolean here,
       @Option(
               names = "--on",
               paramLabel = "NODE",
               description = "Exit with 0 if the resource runs on NODE, otherwise with 1.")
           String on,
-      @Option(names = "--promoted", description =
-          "Consider only the nodes on which the resource is promoted.")
+      @Option(
+              names = "--promoted",
+              description = "Consider only the nodes on which the resource is promoted.")
           boolean promoted) {
     if (here || on != null) {
       ClusterQueries.ResourcePresence presence =
@@ -117,8 +119,10 @@ public final class ResourceCommand extends ClusterChangeCommand {
       description = "Show resource fail counts by node; 'resource cleanup' resets them.")
   static void failCounts(
       @Mixin LiveSession session,
-      @Option(names = "--on", paramLabel = "NODE", description =
-          "Show only the fail counts on NODE.")
+      @Option(
+              names = "--on",
+              paramLabel = "NODE",
+              description = "Show only the fail counts on NODE.")
           String on,
       @Parameters(
               arity = "0..1",

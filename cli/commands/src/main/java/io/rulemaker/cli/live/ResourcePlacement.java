@@ -39,15 +39,17 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       description = "Remove the constraints created by 'move' and 'ban'.")
   static void clear(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "RESOURCE", description = "ID of the resource.") String id,
+      @Parameters(index = "0", paramLabel = "RESOURCE", description = "ID of the resource.")
+          String id,
       @Parameters(
               index = "1",
               arity = "0..1",
               paramLabel = "NODE",
               description = "Remove only the constraints for NODE.")
           String node,
-      @Option(names = "--expired", description =
-          "Remove only the constraints whose --lifetime has expired.")
+      @Option(
+              names = "--expired",
+              description = "Remove only the constraints whose --lifetime has expired.")
           boolean expired) {
     session.apply(ResourceChanges.clear(id, node, expired));
   }

@@ -45,8 +45,9 @@ public final class ResourceRequests extends ClusterChangeCommand {
     session.apply(ResourceChanges.demote(id));
   }
 
-  @Command(name = "manage", description =
-      "Let the cluster start and stop resources again after 'unmanage'.")
+  @Command(
+      name = "manage",
+      description = "Let the cluster start and stop resources again after 'unmanage'.")
   static void manage(@Mixin ChangeSession session, @Mixin Resources resources) {
     session.apply(ResourceChanges.manage(resources.ids));
   }
@@ -64,8 +65,11 @@ public final class ResourceRequests extends ClusterChangeCommand {
       description = "Restart a resource and its dependents, and wait for completion.")
   static void restart(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "RESOURCE", description =
-          "ID of the resource to restart.") String id,
+      @Parameters(
+              index = "0",
+              paramLabel = "RESOURCE",
+              description = "ID of the resource to restart.")
+          String id,
       @Parameters(
               index = "1",
               arity = "0..1",
@@ -103,8 +107,10 @@ public final class ResourceRequests extends ClusterChangeCommand {
   }
 
   static final class Resources {
-    @Parameters(arity = "1..*", paramLabel = "RESOURCE", description =
-        "IDs of the resources to change.")
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "RESOURCE",
+        description = "IDs of the resources to change.")
     private List<String> ids;
   }
 

@@ -29,14 +29,16 @@ public final class TicketCommand extends ClusterQueryCommand {
         + (ticket.standby() ? " (standby)" : "");
   }
 
-  @Command(name = "grant", description =
-      "Grant a ticket to this cluster, so that its dependent resources may run.")
+  @Command(
+      name = "grant",
+      description = "Grant a ticket to this cluster, so that its dependent resources may run.")
   static void grant(@Mixin MutatingSession session, @Mixin Target ticket) {
     ticket.apply(session, TicketAction.GRANT);
   }
 
-  @Command(name = "revoke", description =
-      "Revoke a ticket from this cluster, applying each constraint's loss-policy.")
+  @Command(
+      name = "revoke",
+      description = "Revoke a ticket from this cluster, applying each constraint's loss-policy.")
   static void revoke(@Mixin MutatingSession session, @Mixin Target ticket) {
     ticket.apply(session, TicketAction.REVOKE);
   }

@@ -6,8 +6,9 @@ import picocli.CommandLine.Option;
 
 /** Adds {@code --wait} and {@code --timeout} for commands that can wait for a change's effects. */
 class WaitingSession extends MutatingSession {
-  @Option(names = "--wait", description =
-      "Wait until the cluster has completed the actions that the change causes.")
+  @Option(
+      names = "--wait",
+      description = "Wait until the cluster has completed the actions that the change causes.")
   private boolean await;
 
   @Option(

@@ -59,8 +59,10 @@ public final class AgentActionCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE", description =
-      "ID of the primitive resource whose agent to run.")
+  @Parameters(
+      index = "0",
+      paramLabel = "RESOURCE",
+      description = "ID of the primitive resource whose agent to run.")
   private String id;
 
   @Parameters(

@@ -33,8 +33,10 @@ public final class AgentOutputCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE", description =
-      "Resource whose agent output to show.")
+  @Parameters(
+      index = "0",
+      paramLabel = "RESOURCE",
+      description = "Resource whose agent output to show.")
   private String resource;
 
   @Parameters(

@@ -25,8 +25,10 @@ public final class ToolCommand implements Callable<Integer> {
   private final Console console;
   private final LiveConnector source;
 
-  @Parameters(arity = "1..*", paramLabel = "WORD", description =
-      "Name of the Pacemaker tool, followed by its arguments.")
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "WORD",
+      description = "Name of the Pacemaker tool, followed by its arguments.")
   private List<String> words;
 
   public ToolCommand(Console console, LiveConnector source) {

@@ -71,8 +71,8 @@ class RecipesTest extends LiveConnectionTest {
   }
 
   /**
-   * Checks only that the resources start in a simulation. The lab tests run the recipes
-   * with real applications.
+   * Checks only that the resources start in a simulation. The lab tests run the recipes with real
+   * applications.
    */
   @Test
   void everyRecipeCreatesResourcesThatStart() throws IOException {

@@ -128,8 +128,8 @@ class ExecutorServiceTest {
   }
 
   /**
-   * Runs all failure scenarios on one cluster, because starting its four services takes longer
-   * than most scenarios.
+   * Runs all failure scenarios on one cluster, because starting its four services takes longer than
+   * most scenarios.
    */
   @Test
   @Tag("long")

@@ -67,8 +67,7 @@ final class TestNode {
   }
 
   private static List<String> program(String... arguments) {
-    List<String> command =
-        ClassArchive.program(System.getProperty("java.class.path"));
+    List<String> command = ClassArchive.program(System.getProperty("java.class.path"));
     command.addAll(List.of(arguments));
     return command;
   }

@@ -47,7 +47,8 @@ public final class FenceVerificationHistory {
       for (Node node : cluster.nodes) {
         if (!node.isGuest()) {
           Evidence last = lastEvidence(state, node.name, digest);
-          verifiedAt.put(node.name, last.proves() && !coverage.isUnfenceable(node) ? last.atSeconds() : 0);
+          verifiedAt.put(
+              node.name, last.proves() && !coverage.isUnfenceable(node) ? last.atSeconds() : 0);
         }
       }
     }

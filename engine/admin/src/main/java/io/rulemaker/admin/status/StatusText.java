@@ -115,7 +115,8 @@ public record StatusText(
     String advice = "A majority of the " + members.size() + " members must be connected.";
     if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
       missing += " or the witness";
-      advice = "If the missing members and the witness are permanently lost, see the troubleshooting guide.";
+      advice =
+          "If the missing members and the witness are permanently lost, see the troubleshooting guide.";
     } else if (members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true)) {
       advice =
           "If you have verified that it is powered off, run 'rulemaker fence confirm "

@@ -40,7 +40,8 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
           action.runnable()
               ? input.inGraph()
               : !other.runnable()
-                  && ((input.kinds() & BLOCKING) != 0 || isNamedAsUnrunnable(other, action.reason()));
+                  && ((input.kinds() & BLOCKING) != 0
+                      || isNamedAsUnrunnable(other, action.reason()));
       if (awaited && !outcome.has(other)) {
         String cause = cause(action.resource, other);
         if (cause == null) {

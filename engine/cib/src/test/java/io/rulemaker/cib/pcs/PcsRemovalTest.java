@@ -70,8 +70,7 @@ class PcsRemovalTest {
   }
 
   @Test
-  void preferringNodeKeepsPreferenceForSimilarlyNamedNode()
-      throws CibException, EditException {
+  void preferringNodeKeepsPreferenceForSimilarlyNamedNode() throws CibException, EditException {
     String configuration = after("constraint location c prefers db=10");
     assertTrue(configuration.contains("c 10: db\n"), configuration);
     assertTrue(configuration.contains("c 50: db-2\n"), configuration);

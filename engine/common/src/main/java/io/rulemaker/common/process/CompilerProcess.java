@@ -12,7 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * The child process of a {@link ConfinedPolicyCompiler}. It reads policy texts from standard input and writes the compiled artifacts to standard output. Each message has a length prefix.
+ * The child process of a {@link ConfinedPolicyCompiler}. It reads policy texts from standard input
+ * and writes the compiled artifacts to standard output. Each message has a length prefix.
  */
 final class CompilerProcess {
   private static final int MAX_MESSAGE_BYTES = 32 << 20;

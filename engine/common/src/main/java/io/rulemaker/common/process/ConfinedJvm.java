@@ -60,7 +60,9 @@ public final class ConfinedJvm {
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (option.startsWith(ARCHIVE_OPTION)) {
         options(option).readable(Path.of(option.substring(ARCHIVE_OPTION.length())));
-      } else if (option.startsWith(JIT_OPTION)) { options(option); }
+      } else if (option.startsWith(JIT_OPTION)) {
+        options(option);
+      }
     }
   }
 

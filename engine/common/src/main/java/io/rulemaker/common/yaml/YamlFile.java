@@ -149,7 +149,9 @@ public final class YamlFile {
     return errorAt(line(pointer), problem, null);
   }
 
-  /** Creates an error that names the key and then the problem, such as {@code 'name' is required}. */
+  /**
+   * Creates an error that names the key and then the problem, such as {@code 'name' is required}.
+   */
   public YamlException invalid(String pointer, String predicate) {
     return error(pointer, "'" + pointer.substring(pointer.lastIndexOf('/') + 1) + "' " + predicate);
   }

@@ -188,9 +188,8 @@ public final class CommandHandler {
   private void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
     long watchdogMs = control.controller().watchdogMs(node);
- long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
-    FencingRequest fencing =
-        new FencingRequest(node, request.action(), timeoutMs, 0, watchdogMs);
+    long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
+    FencingRequest fencing = new FencingRequest(node, request.action(), timeoutMs, 0, watchdogMs);
     fencings.begin(
         new FenceNode(null, term.number(), fencing),
         "a client",

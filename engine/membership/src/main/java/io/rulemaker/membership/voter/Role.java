@@ -154,7 +154,8 @@ final class Role {
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
-          stepDown.stop(true, "all local resources have stopped, but no leader confirmed the shutdown");
+          stepDown.stop(
+              true, "all local resources have stopped, but no leader confirmed the shutdown");
         }
       }
       case Timers.ESCALATION ->

@@ -1,9 +1,9 @@
 package io.rulemaker.node.config;
-import io.rulemaker.controller.Members;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
+import io.rulemaker.controller.Members;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,9 @@ final class MemberAddresses {
       throw yaml.invalid("/members", "is required; list every member as name: host:port");
     }
     if (written.addresses().size() > Members.RANK_LIMIT) {
-      throw yaml.invalid("/members", "has more than " + Members.RANK_LIMIT + " entries; add further nodes as executors");
+      throw yaml.invalid(
+          "/members",
+          "has more than " + Members.RANK_LIMIT + " entries; add further nodes as executors");
     }
     Map<String, String> owners = new LinkedHashMap<>();
     int links = written.addresses().values().iterator().next().size();

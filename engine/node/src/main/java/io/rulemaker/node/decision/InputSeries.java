@@ -48,8 +48,9 @@ public final class InputSeries implements AutoCloseable {
           new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
           InputSeries::newThread,
           (task, pool) ->
-              LOG.warn("Discarded the scheduler input of a decision because the write queue is"
-+ " full; 'rulemaker explain' cannot show that decision"));
+              LOG.warn(
+                  "Discarded the scheduler input of a decision because the write queue is"
+                      + " full; 'rulemaker explain' cannot show that decision"));
 
   /**
    * Creates a series in a directory. The callback runs on the writer thread after each file is

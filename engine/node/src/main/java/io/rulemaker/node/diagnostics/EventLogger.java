@@ -1,6 +1,5 @@
 package io.rulemaker.node.diagnostics;
 
-import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
@@ -80,16 +79,15 @@ public final class EventLogger {
   private static void operation(OperationRequest request, OperationResult result) {
     String reason = result.exitReason().isEmpty() ? "" : ": " + result.exitReason();
     String outcome =
- switch (result.status()) {
- case DONE -> "returned exit code " + result.exitCode();
- case TIMEOUT -> "timed out";
- case CANCELLED -> "was cancelled";
- default -> "failed (" + result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
- };
+        switch (result.status()) {
+          case DONE -> "returned exit code " + result.exitCode();
+          case TIMEOUT -> "timed out";
+          case CANCELLED -> "was cancelled";
+          default ->
+              "failed (" + result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
+        };
     LOG.info(
-        "Operation '{}' {} after {} ms{}", describe(request), outcome,
-        result.execTimeMs(),
-        reason);
+        "Operation '{}' {} after {} ms{}", describe(request), outcome, result.execTimeMs(), reason);
   }
 
   private static String describe(OperationRequest request) {

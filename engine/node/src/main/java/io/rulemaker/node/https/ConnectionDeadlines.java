@@ -91,7 +91,8 @@ final class ConnectionDeadlines extends Handler.Wrapper implements SelectorManag
   }
 
   /**
-   * Shuts the socket down rather than closing it, so that Jetty notices and cleans up. The output is shut down first, because Jetty would otherwise send TLS alerts when the input ends.
+   * Shuts the socket down rather than closing it, so that Jetty notices and cleans up. The output
+   * is shut down first, because Jetty would otherwise send TLS alerts when the input ends.
    */
   private static void abort(SelectableChannel channel) {
     try {

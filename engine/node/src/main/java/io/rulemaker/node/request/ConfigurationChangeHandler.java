@@ -20,8 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tests a client's configuration change with a {@link TrialDecision}, and passes it to the member if the trial succeeds. If the trial cannot start, the change is applied untested, unless ACLs restrict the user. The reply has a warning for each failure that the cluster would no longer survive. No
- * method blocks.
+ * Tests a client's configuration change with a {@link TrialDecision}, and passes it to the member
+ * if the trial succeeds. If the trial cannot start, the change is applied untested, unless ACLs
+ * restrict the user. The reply has a warning for each failure that the cluster would no longer
+ * survive. No method blocks.
  */
 record ConfigurationChangeHandler(MemberClient member, Worker worker) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationChangeHandler.class);
@@ -113,7 +115,7 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
             failure -> {
               LOG.warn(
                   "Cannot analyze how a configuration change affects fault tolerance; the client"
-+ " receives no warnings about it: {}",
+                      + " receives no warnings about it: {}",
                   failure.getMessage());
               return List.of();
             })

@@ -118,7 +118,8 @@ public final class AgentTools implements AutoCloseable {
   }
 
   /**
-   * Handles a request line, which consists of the process ID, tool, resource and arguments, each followed by the separator 0x1F. Newlines within an argument are encoded as 0x1E.
+   * Handles a request line, which consists of the process ID, tool, resource and arguments, each
+   * followed by the separator 0x1F. Newlines within an argument are encoded as 0x1E.
    */
   private void handle(String line) {
     List<String> words = List.of(line.replace('\u001e', '\n').split("\u001f", -1));

@@ -3,7 +3,8 @@ package io.rulemaker.node.worker;
 /**
  * The limits of a worker process.
  *
- * @param timeoutMs the time limit for one analysis, excluding process startup and policy compilation
+ * @param timeoutMs the time limit for one analysis, excluding process startup and policy
+ *     compilation
  */
 public record WorkerLimits(int heapMb, long timeoutMs) {
 

@@ -60,7 +60,8 @@ final class WorkerProcess {
     ConfinedProcess child = kind.jvm(limits.heapMb()).start(kind.toString());
     child.gaps().stream()
         .filter(REPORTED_GAPS::add)
-        .forEach(gap -> LOG.warn("The sandbox of the '{}' worker process is incomplete. {}", kind, gap));
+        .forEach(
+            gap -> LOG.warn("The sandbox of the '{}' worker process is incomplete. {}", kind, gap));
     this.process = child.process();
     this.in = new DataInputStream(process.getInputStream());
     this.out = new DataOutputStream(process.getOutputStream());

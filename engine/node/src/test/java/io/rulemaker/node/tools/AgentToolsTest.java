@@ -254,9 +254,7 @@ class AgentToolsTest {
     assertTrue(run("cibadmin", "-Q").output().contains("<nodes>"));
   }
 
-  /**
-   * Checks the XML attributes that the agents of replicated databases parse.
-   */
+  /** Checks the XML attributes that the agents of replicated databases parse. */
   @Test
   void printsStatusXmlInTheFormatThatAgentsParse() throws Exception {
     for (String[] call :

@@ -12,8 +12,8 @@ import java.util.Locale;
  */
 public record Problem(Severity severity, String where, String message, String remedy) {
   /**
-   * Returns whether a custom rule caused the problem. The message of such a problem starts
-   * with the rule's name.
+   * Returns whether a custom rule caused the problem. The message of such a problem starts with the
+   * rule's name.
    */
   public boolean isCausedByPolicy() {
     return message.startsWith("rule \"");

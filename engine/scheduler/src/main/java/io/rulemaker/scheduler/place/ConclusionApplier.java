@@ -117,8 +117,8 @@ final class ConclusionApplier {
   }
 
   /**
-   * Requires the {@code EndangersData} annotation on a custom rule that restricts probes, unless the
-   * rule only passes on the {@code resource-discovery} setting of a configured constraint.
+   * Requires the {@code EndangersData} annotation on a custom rule that restricts probes, unless
+   * the rule only passes on the {@code resource-discovery} setting of a configured constraint.
    */
   private void checkProbes(LocationScore location) {
     Derivation rule = location.probes() == ProbeMode.ALWAYS ? null : userRule(location);

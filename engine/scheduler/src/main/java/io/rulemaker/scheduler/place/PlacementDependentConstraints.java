@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Applies custom policy constraints that depend on where other resources run, such as "at most two in
- * a rack". These policies see assigned resources on their planned nodes and unassigned resources on
- * their current nodes. Each constraint is applied just before its resource is assigned. If all
+ * Applies custom policy constraints that depend on where other resources run, such as "at most two
+ * in a rack". These policies see assigned resources on their planned nodes and unassigned resources
+ * on their current nodes. Each constraint is applied just before its resource is assigned. If all
  * constraints were applied up front, they would describe an outdated placement, and resources would
  * move on every scheduler run.
  */
@@ -66,7 +66,10 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     return target == null ? null : target.rootIncludingBundle();
   }
 
-  /** Returns whether a conclusion of a custom rule is applied during assignment rather than before it. */
+  /**
+   * Returns whether a conclusion of a custom rule is applied during assignment rather than before
+   * it.
+   */
   public static boolean appliesDuringAssignment(
       Cluster cluster, Object conclusion, Derivation rule) {
     return PLACEMENT_CONCLUSIONS.contains(conclusion.getClass())

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Drops the conclusions of custom rules that would keep a resource active after its ticket is lost. Another
- * site may start the resource as soon as it gets the ticket, so the ticket's {@code loss-policy}
- * must take precedence.
+ * Drops the conclusions of custom rules that would keep a resource active after its ticket is lost.
+ * Another site may start the resource as soon as it gets the ticket, so the ticket's {@code
+ * loss-policy} must take precedence.
  */
 final class TicketPrecedence {
   private static final Set<String> LOSS_SOURCES =

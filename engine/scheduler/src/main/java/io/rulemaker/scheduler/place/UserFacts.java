@@ -33,7 +33,9 @@ import java.util.Set;
 
 /** Converts the state of a cluster to the facts that custom policies match. */
 public final class UserFacts {
-  /** The fact types from {@link PlaceFacts#constraints}, collected only if a custom rule uses one. */
+  /**
+   * The fact types from {@link PlaceFacts#constraints}, collected only if a custom rule uses one.
+   */
   private static final List<Class<? extends Record>> CONSTRAINTS =
       List.of(
           LocationConstraint.class,

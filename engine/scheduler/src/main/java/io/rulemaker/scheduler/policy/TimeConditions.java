@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Predicts how the conclusions of custom policies will change over time after a decision. Valid only
- * until the scheduler session begins its next decision.
+ * Predicts how the conclusions of custom policies will change over time after a decision. Valid
+ * only until the scheduler session begins its next decision.
  */
 public final class TimeConditions {
   private final Cluster cluster;

@@ -41,7 +41,9 @@ public final class UserPolicyRun {
     this.conclusions = rules.derive(facts);
   }
 
-  /** Applies the custom policies' quorum, failure and capacity settings before the status is read. */
+  /**
+   * Applies the custom policies' quorum, failure and capacity settings before the status is read.
+   */
   public static void afterConfiguration(Cluster cluster) {
     if (cluster.policies.user().isEmpty()) {
       return;
@@ -51,7 +53,9 @@ public final class UserPolicyRun {
         new UserPolicyRun(
             cluster,
             UserRules.of(cluster).afterConfiguration(),
-            needsStatus ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
+            needsStatus
+                ? UserFacts.withPredictedStatus(cluster)
+                : UserFacts.ofConfiguration(cluster));
     run.applyQuorum();
     ResourceDemands demands = new ResourceDemands(cluster, run.conclusions);
     run.safest(FailureLimit.class, cluster::report).forEach(demands::apply);

@@ -5,9 +5,9 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
 
 /**
- * Holds the evaluators that run custom rules after the configuration is read and after the status is
- * read. An instance can be reused for the next scheduler run with the same policies, so that only
- * changed facts are matched again.
+ * Holds the evaluators that run custom rules after the configuration is read and after the status
+ * is read. An instance can be reused for the next scheduler run with the same policies, so that
+ * only changed facts are matched again.
  */
 public final class UserRules {
   private final PolicySet policies;

@@ -51,7 +51,8 @@ final class SuccessfulOperationHandler {
     }
   }
 
-  private static boolean isSameOperationAsLastFailure(ResourceHistory history, OperationEntry entry) {
+  private static boolean isSameOperationAsLastFailure(
+      ResourceHistory history, OperationEntry entry) {
     return history.lastFailure != null && history.lastFailure.key().equals(entry.key());
   }
 

@@ -1,5 +1,4 @@
 package io.rulemaker.harness.lab.cluster;
-import io.rulemaker.fixtures.ClassArchive;
 
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -11,6 +10,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.fixtures.ClassArchive;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;

@@ -319,7 +319,7 @@ public final class Replication {
             return;
           }
           change.agreed = policies;
- change.configuration = requested;
+          change.configuration = requested;
           add(change);
         });
     return false;
