@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,8 +45,11 @@ final class EncryptedRecordCodec {
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
 
-  /** The highest sequence number read so far, by record type and sender instance. */
-  private final Map<String, Long> highestNumbers = new HashMap<>();
+  /**
+   * The highest sequence number read so far, by record type, sender and sender instance. The sender
+   * is part of the key, because a node can specify any instance ID.
+   */
+  private final Map<List<String>, Long> highestNumbers = new HashMap<>();
 
   /** The offset at which reading began, by topic. */
   private final Map<String, Long> startOffsets = new HashMap<>();
@@ -283,7 +287,7 @@ final class EncryptedRecordCodec {
           settings.key());
       return Optional.empty();
     }
-    String sender = label.kind() + " " + label.fromInstance();
+    List<String> sender = List.of(label.kind(), label.from(), label.fromInstance());
     if (label.number() <= highestNumbers.getOrDefault(sender, 0L)) {
       return Optional.empty(); // A duplicate or replay of a record that was already read.
     }

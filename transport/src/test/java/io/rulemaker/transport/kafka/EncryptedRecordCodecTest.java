@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
+import io.rulemaker.transport.kafka.RecordCipher.Label;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -76,6 +77,34 @@ class EncryptedRecordCodecTest {
     Presence present = new Presence("b", "b1", -1, false, false, 20);
     assertTrue(reader.presence(read(member("b").presence(present))).isPresent());
     assertTrue(x.presence(read(member("b").presence(present))).isPresent(), "presence");
+  }
+
+  @Test
+  void executorCannotSuppressMessagesByUsingMembersInstanceId() {
+    EncryptedRecordCodec reader = member("a");
+    Label label = new Label("message", "x", "b1", "a", "a1", 1_000_000);
+    assertTrue(reader.message(writtenBy("x", label, ACTION)).isPresent());
+
+    assertTrue(reader.message(read(member("b").message("a", "a1", ACTION))).isPresent());
+  }
+
+  /** Returns a record with an arbitrary label, encrypted with the secret of an executor. */
+  private static ConsumerRecord<byte[], byte[]> writtenBy(
+      String executor, Label label, byte[] body) {
+    RecordCipher cipher = new RecordCipher(EncryptedRecordCodecTest::secret, "demo");
+    ProducerRecord<byte[], byte[]> record =
+        new ProducerRecord<>("topic", cipher.encrypt(executor, label, body));
+    Map.of(
+            "format", "2",
+            "by", executor,
+            "from", label.from(),
+            "from-instance", label.fromInstance(),
+            "to", label.to(),
+            "to-instance", label.toInstance(),
+            "number", String.valueOf(label.number()))
+        .forEach(
+            (name, value) -> record.headers().add(name, value.getBytes(StandardCharsets.UTF_8)));
+    return read(record);
   }
 
   private static ConsumerRecord<byte[], byte[]> read(ProducerRecord<byte[], byte[]> written) {
