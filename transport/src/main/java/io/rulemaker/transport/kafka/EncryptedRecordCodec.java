@@ -187,10 +187,12 @@ final class EncryptedRecordCodec {
               .flatMap(all -> withoutMemberMac(label, all))
           : Optional.empty();
     }
+    // An executor's secret proves only that the executor or a member wrote the record, so it can
+    // vouch for another sender only to that executor itself.
     boolean allowed =
         secretName.equals(RecordCipher.MEMBERS)
             || secretName.equals(label.from())
-            || secretName.equals(label.to());
+            || (settings.executor() && secretName.equals(settings.node()));
     return allowed && !secretName.equals(RecordCipher.ALL)
         ? cipher.decrypt(secretName, label, record.value())
         : Optional.empty();

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import io.rulemaker.transport.kafka.RecordCipher.Label;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -86,6 +88,24 @@ class EncryptedRecordCodecTest {
     assertTrue(reader.message(writtenBy("x", label, ACTION)).isPresent());
 
     assertTrue(reader.message(read(member("b").message("a", "a1", ACTION))).isPresent());
+  }
+
+  @Test
+  void executorCannotForgeRecordsByNamingItselfAsReceiver() throws IOException {
+    Presence leave = new Presence("y", "y1", 3, true, true, 20);
+    byte[] body = new ObjectMapper().writeValueAsBytes(leave);
+    Label label = new Label("attendance", "y", "y1", "x", "", 1);
+    EncryptedRecordCodec reader = member("a");
+
+    assertEquals(Optional.empty(), reader.executorPresence(writtenBy("x", label, body)));
+    assertEquals(Optional.of(leave), reader.executorPresence(writtenBy("y", label, body)));
+  }
+
+  @Test
+  void memberRejectsMessageEncryptedWithExecutorSecretOfItsOwnName() {
+    Label label = new Label("message", "b", "b1", "a", "a1", 1);
+
+    assertEquals(Optional.empty(), member("a").message(writtenBy("a", label, ACTION)));
   }
 
   /** Returns a record with an arbitrary label, encrypted with the secret of an executor. */
