@@ -12,11 +12,13 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Controls systemd units (L-23) through {@code systemctl}, which waits for a start or stop job to
- * complete. A unit that is activating or reloading is polled until it reaches a final state.
+ * complete. A unit in a transitional state, such as activating or deactivating, may have running
+ * processes, so it is polled until it reaches a final state.
  */
 record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
     implements Executor {
@@ -24,6 +26,8 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
 
   /** Exit code of {@code systemctl} for an unknown unit. */
   private static final int NO_SUCH_UNIT = 5;
+
+  private static final Set<String> STOPPED_STATES = Set.of("inactive", "failed");
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
@@ -73,7 +77,7 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
 
   private static boolean isChangingState(ProcessOutcome outcome) {
     String state = property(outcome, "ActiveState");
-    return state.equals("activating") || state.equals("reloading");
+    return !state.isEmpty() && !state.equals("active") && !STOPPED_STATES.contains(state);
   }
 
   private static OperationResult monitorResult(OperationRequest request, ProcessOutcome outcome) {
@@ -86,7 +90,9 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
     }
     String load = property(outcome, "LoadState");
     String active = property(outcome, "ActiveState");
-    if (load.equals("not-found")) {
+    boolean stopped = STOPPED_STATES.contains(active);
+    // A unit keeps running after its file is removed.
+    if (load.equals("not-found") && stopped) {
       return ProcessOutcomeMapper.notInstalled(
           "unit '" + unit(request) + "' is not installed on this node");
     }
@@ -96,7 +102,11 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
           ExecutionStatus.TIMEOUT,
           "unit '" + unit(request) + "' was " + active + " for too long");
     }
-    int exitCode = active.equals("active") ? ExitCode.OK : ExitCode.NOT_RUNNING;
+    if (active.isEmpty()) {
+      return ProcessOutcomeMapper.result(
+          request, outcome, ExitCode.ERROR, "systemctl did not report the state of the unit");
+    }
+    int exitCode = stopped ? ExitCode.NOT_RUNNING : ExitCode.OK;
     return ProcessOutcomeMapper.result(
         request, outcome, exitCode, active.equals("failed") ? "failed" : "");
   }

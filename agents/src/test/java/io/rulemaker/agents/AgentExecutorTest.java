@@ -147,7 +147,7 @@ class AgentExecutorTest {
       assertEquals(7, agents.run("systemd:nginx", "monitor", Map.of()).exitCode());
       assertEquals(0, agents.run("systemd:nginx", "start", Map.of()).exitCode());
       assertEquals(0, agents.run("systemd:nginx.service", "monitor", Map.of()).exitCode());
-      Files.writeString(unit, "activating");
+      Files.writeString(unit, "activating active");
       assertEquals(0, agents.run("systemd:nginx", "monitor", Map.of()).exitCode());
       Files.writeString(unit, "failed");
       OperationResult failed = agents.run("systemd:nginx", "monitor", Map.of());
@@ -157,6 +157,30 @@ class AgentExecutorTest {
       assertEquals(5, agents.run("systemd:nosuch", "monitor", Map.of()).exitCode());
       assertEquals(5, agents.run("service:nosuch", "start", Map.of()).exitCode());
       assertEquals(0, agents.run("systemd:nosuch", "stop", Map.of()).exitCode());
+    }
+  }
+
+  @Test
+  void doesNotReportUnitAsStoppedWhileItIsDeactivating() throws IOException {
+    Path unit = Files.writeString(directory.resolve("nginx.service"), "deactivating failed");
+    try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", directory.toString()))) {
+      OperationResult stopped = agents.run("systemd:nginx", "monitor", Map.of());
+      assertEquals(7, stopped.exitCode());
+      assertEquals("failed", stopped.exitReason(), "the monitor waits for the final state");
+
+      Files.writeString(unit, "deactivating");
+      OperationResult stuck = agents.run("systemd:nginx", "monitor", Map.of(), Map.of(), 400);
+      assertEquals(1, stuck.exitCode());
+      assertEquals(ExecutionStatus.TIMEOUT, stuck.status());
+    }
+  }
+
+  @Test
+  void reportsActiveUnitAsRunningAfterItsFileWasRemoved() throws IOException {
+    Files.writeString(directory.resolve("nginx.service"), "active");
+    try (AgentFixture agents =
+        AgentFixture.ofTest(Map.of("UNITS", directory.toString(), "LOAD_STATE", "not-found"))) {
+      assertEquals(0, agents.run("systemd:nginx", "monitor", Map.of()).exitCode());
     }
   }
 
