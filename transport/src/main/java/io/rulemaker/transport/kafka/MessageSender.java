@@ -61,7 +61,8 @@ final class MessageSender implements AutoCloseable {
   /**
    * Creates the sender and starts its thread.
    *
-   * @param outranked called if the brokers did not confirm a write made as leader
+   * @param outranked called if this member cannot write as leader, or the brokers did not confirm
+   *     such a write
    * @param plainProducer the producer for writes not made as leader; not closed by this class
    */
   MessageSender(
@@ -187,6 +188,13 @@ final class MessageSender implements AutoCloseable {
     try {
       leaderProducer =
           producer(settings, Map.of("transactional.id", id, "transaction.timeout.ms", timeoutMs));
+    } catch (KafkaException e) {
+      outranked.accept(
+          "it cannot create a Kafka producer. "
+              + BrokerErrors.text(settings, e, AclOperation.WRITE));
+      return;
+    }
+    try {
       leaderProducer.initTransactions();
     } catch (KafkaException e) {
       onWriteFailure(e);
