@@ -29,7 +29,7 @@ record ResourceTool(String node, Admin admin, AgentChanges changes) {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
-            "r/resource: N/node: H/host: Q/quiet m/meta z/utilization g/get-parameter:"
+            "r/resource: N/node: H/node,host: Q/quiet m/meta z/utilization g/get-parameter:"
                 + " p/set-parameter: d/delete-parameter: v/parameter-value: W/locate"
                 + " C/cleanup O/list-operations o/list-all-operations f/-,force");
     String id = options.get("resource", call.resource());

@@ -297,6 +297,13 @@ class AgentToolsTest {
   }
 
   @Test
+  void crmResourceCleansUpTheNodeGivenAsHost() throws Exception {
+    assertEquals(new ToolOutput(0, ""), run("crm_resource", "-C", "-r", "db", "-H", "n2"));
+    assertEquals(
+        List.of(new Command.SubmitEvent(new Event.HistoryCleared("db", "n2", true))), commands);
+  }
+
+  @Test
   void changesClusterPropertiesAndUtilization() throws Exception {
     String[] option = {"crm_attribute", "-t", "crm_config", "-n", "db_REPL", "-s", "repl"};
     assertEquals(
