@@ -109,6 +109,16 @@ public final class ToolCommands {
     boolean ofNode =
         promotion || options.has("node") || options.has("lifetime") || options.has("utilization");
     String type = options.get("type", ofNode ? "nodes" : "crm_config");
+    if (!type.matches("crm_config|nodes|status")) {
+      throw new UsageException(
+          "invalid --type '" + type + "'; expected crm_config, nodes or status");
+    }
+    Kind kind =
+        kind(options.get("lifetime", promotion || type.equals("status") ? "reboot" : "forever"));
+    if (kind == Kind.TRANSIENT && (type.equals("crm_config") || options.has("utilization"))) {
+      throw new UsageException(
+          "cluster properties and utilization are always permanent; use --lifetime forever");
+    }
     String target = options.get("node", node);
     String value = newValue(options);
     if (type.equals("crm_config")) {
@@ -125,8 +135,6 @@ public final class ToolCommands {
               edit -> edit.nodeUtilization(target, name, value))
           : print(options, "nodes", name, view().utilization(target, name));
     }
-    Kind kind =
-        kind(options.get("lifetime", promotion || type.equals("status") ? "reboot" : "forever"));
     return isChange(options)
         ? changes.set(new Update(target, name, value, kind, 0))
         : print(options, scope(kind), name, view().attribute(target, name, kind));
@@ -140,8 +148,14 @@ public final class ToolCommands {
     return options.has("delete") ? null : options.get("update", options.get("update-both"));
   }
 
-  private static Kind kind(String lifetime) {
-    return lifetime.matches("reboot|status") ? Kind.TRANSIENT : Kind.PERMANENT;
+  private static Kind kind(String lifetime) throws UsageException {
+    return switch (lifetime) {
+      case "reboot", "status" -> Kind.TRANSIENT;
+      case "forever", "nodes" -> Kind.PERMANENT;
+      default ->
+          throw new UsageException(
+              "invalid --lifetime '" + lifetime + "'; expected reboot or forever");
+    };
   }
 
   private static String scope(Kind kind) {

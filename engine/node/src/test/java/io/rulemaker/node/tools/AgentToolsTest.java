@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the tools that agents call, invoking them the way agents do. */
 @EnabledOnOs(OS.LINUX)
@@ -368,6 +370,22 @@ class AgentToolsTest {
     Command.ChangeConfiguration last =
         (Command.ChangeConfiguration) commands.get(commands.size() - 1);
     return CibWriter.write(last.configuration());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crm_attribute -l rebot -n rack -v 2, invalid --lifetime 'rebot'",
+    "crm_standby -l rebot -v on, invalid --lifetime 'rebot'",
+    "crm_attribute -t stauts -n rack -v 2, invalid --type 'stauts'",
+    "crm_attribute -t crm_config -l reboot -n maintenance-mode -v true, always permanent",
+    "crm_attribute -z -l reboot -n cpu -v 2, always permanent"
+  })
+  void makesNoPermanentChangeForInvalidLifetimeOrType(String call, String error) throws Exception {
+    ToolOutput refused = run(call.split(" "));
+
+    assertEquals(List.of(), commands);
+    assertEquals(64, refused.exitCode());
+    assertTrue(refused.output().contains(error), refused.output());
   }
 
   @Test
