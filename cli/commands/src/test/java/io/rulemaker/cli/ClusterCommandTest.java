@@ -160,6 +160,18 @@ class ClusterCommandTest {
   }
 
   @Test
+  void joinOmitsExecutorOptionsForMember() throws Exception {
+    String executor = "node: x1\nrole: executor\naddress: 10.0.0.9:7800\nwithout-leader: 30s";
+    Path source = config("s1");
+    Files.writeString(source, Files.readString(source).replaceFirst("(?m)^node:.*$", executor));
+
+    int code = run("s2", "join", "--from=" + source.getParent(), "--node=s2");
+
+    assertEquals(ExitCodes.OK, code, err::toString);
+    assertFalse(Files.readString(config("s2")).contains("without-leader"));
+  }
+
+  @Test
   void restoresDestroyedMemberFromBackup() throws Exception {
     String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(ExitCodes.OK, run("s1", "backup", archive), () -> err.toString());

@@ -214,7 +214,8 @@ public final class JoinCommand implements Callable<Integer> {
     } else if (!role.equals(NodeRole.MEMBER_NAME)) {
       throw INVALID_ARGUMENT.exception("Invalid --role '%s': expected member or executor.", role);
     }
-    String text = text(theirs).replaceAll("(?m)^(role|address):.*\\R", "");
+    String omitted = executor ? "role|address" : "role|address|without-leader";
+    String text = text(theirs).replaceAll("(?m)^(" + omitted + "):.*\\R?", "");
     boolean secret = other.bus() instanceof Bus.Kafka && ClusterFiles.isSecret(theirs);
     ClusterFiles.write(cluster.file(), text.replaceFirst("(?m)^node:.*$", lines), secret);
     try {

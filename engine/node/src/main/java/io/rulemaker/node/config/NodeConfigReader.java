@@ -145,6 +145,7 @@ public final class NodeConfigReader {
     if (!LOG_LEVELS.contains(level)) {
       throw yaml.error("/log-level", YamlFile.unknown("log level", level, LOG_LEVELS));
     }
+    rejectUnless(written.watchdog() != null, "/watchdog-timeout", "watchdog");
     String minTimeout = bus.minFailureDetectionMs() + "ms";
     return new NodeConfig(
         node,
@@ -183,6 +184,7 @@ public final class NodeConfigReader {
     if (addresses.size() > Math.max(1, links)) {
       throw yaml.invalid("/address", "has more addresses than the members, which have " + links);
     }
+    rejectUnless(role.equals(NodeRole.EXECUTOR_NAME), "/without-leader", "role: executor");
     if (role.equals(NodeRole.MEMBER_NAME)) {
       return new NodeRole(false, addresses, 0);
     }
@@ -273,6 +275,10 @@ public final class NodeConfigReader {
       String other = quorum.lastManStanding() ? "last_man_standing" : "allow_downscale";
       throw yaml.invalid("/quorum/" + other, "cannot be used with 'two_node'; remove one of them");
     }
+    rejectUnless(
+        quorum.autoTieBreaker(), "/quorum/auto_tie_breaker_node", "auto_tie_breaker: true");
+    rejectUnless(
+        quorum.lastManStanding(), "/quorum/last_man_standing_window", "last_man_standing: true");
     String window = quorum.lastManStandingWindow();
     long windowMs =
         quorum.lastManStanding()
@@ -327,6 +333,14 @@ public final class NodeConfigReader {
       throw mustBe(pointer, "a duration from " + min + " to " + max, text);
     }
     return ms;
+  }
+
+  /** Rejects an option that is present although its prerequisite is not met. */
+  private void rejectUnless(boolean met, String pointer, String prerequisite) throws YamlException {
+    if (!met && yaml.has(pointer)) {
+      throw yaml.invalid(
+          pointer, "has no effect without '" + prerequisite + "'; add that, or remove this option");
+    }
   }
 
   /** Resolves a path against the directory of the configuration file. */

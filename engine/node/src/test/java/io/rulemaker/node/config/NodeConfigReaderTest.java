@@ -106,6 +106,31 @@ class NodeConfigReaderTest {
     assertThrows(ConfigException.class, () -> read(misplaced), "quorum_votes belongs to quorum");
   }
 
+  @Test
+  void acceptsDependentOptionsWithTheirPrerequisites() throws Exception {
+    NodeConfig config =
+        read(
+            """
+            node: x1
+            cluster: demo
+            members: {s1: 10.0.0.1:7800, s2: 10.0.0.2:7800}
+            role: executor
+            address: 10.0.0.9:7800
+            without-leader: 30s
+            watchdog: /dev/watchdog
+            watchdog-timeout: 5s
+            quorum:
+              auto_tie_breaker: true
+              auto_tie_breaker_node: s2
+              last_man_standing: true
+              last_man_standing_window: 20s
+            """);
+    assertEquals(30_000, config.role().withoutLeaderMs());
+    assertEquals(5_000, config.watchdogTimeoutMs());
+    assertEquals("s2", config.quorum().tieBreaker());
+    assertEquals(20_000, config.quorum().lastManStandingMs());
+  }
+
   private static final String KAFKA =
       """
       node: s1
@@ -207,6 +232,10 @@ class NodeConfigReaderTest {
         "  two_node: true|  quorum_votes: {s1: 0, s2: 0}|7|at least one member",
         "loss-detection: 1500ms|loss-detection: 10ms|8|must be a duration from",
         "loss-detection: 1500ms|bus: carrier-pigeon|8|must be jgroups or kafka",
+        "policies: [policies]|watchdog-timeout: 5s|9|has no effect without 'watchdog'",
+        "policies: [policies]|without-leader: 30s|9|has no effect without 'role: executor'",
+        "  two_node: true|  last_man_standing_window: 20s|7|without 'last_man_standing: true'",
+        "  two_node: true|  auto_tie_breaker_node: s2|7|without 'auto_tie_breaker: true'",
         "policies: [policies]|http: {}|9|'listen' is required",
         "policies: [policies]|http: {listen: nowhere}|9|invalid address",
         "policies: [policies]|http: {listen: 'h:70000'}|9|invalid address",
