@@ -8,6 +8,7 @@ import io.rulemaker.transport.integration.IntegrationLink;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,12 +23,12 @@ final class EventDeliveryWorker implements AutoCloseable {
   /** The maximum number of queued events; beyond it, the oldest are dropped. */
   static final int MAX_QUEUE_SIZE = 1_000;
 
-  private static final long INITIAL_BACKOFF_MS = 1_000;
+  static final long INITIAL_BACKOFF_MS = 1_000;
   private static final long MAX_BACKOFF_MS = 60_000;
 
   private final Integration integration;
   private final Reasons reasons;
-
+  private final long initialBackoffMs;
   private final Consumer<String> listener;
   private final Deque<Notification> queue = new ArrayDeque<>();
   private final Thread thread;
@@ -44,10 +45,14 @@ final class EventDeliveryWorker implements AutoCloseable {
    * listener.
    */
   EventDeliveryWorker(
-      Integration integration, Reasons reasons, Runnable resetPriority, Consumer<String> listener) {
+      Integration integration,
+      Reasons reasons,
+      long initialBackoffMs,
+      Runnable resetPriority,
+      Consumer<String> listener) {
     this.integration = integration;
     this.reasons = reasons;
-
+    this.initialBackoffMs = initialBackoffMs;
     this.listener = listener;
     this.thread = DaemonThread.begin(() -> run(resetPriority), "integration-" + integration.id());
   }
@@ -99,13 +104,13 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   private void run(Runnable resetPriority) {
     resetPriority.run();
-    long pauseMs = INITIAL_BACKOFF_MS;
+    long pauseMs = initialBackoffMs;
     try {
       while (true) {
         if (!awaitWork()) {
           disconnect();
         } else if (deliver()) {
-          pauseMs = INITIAL_BACKOFF_MS;
+          pauseMs = initialBackoffMs;
         } else {
           disconnect();
           pause(pauseMs);
@@ -181,8 +186,12 @@ final class EventDeliveryWorker implements AutoCloseable {
     problem = current;
   }
 
+  /** Waits for the backoff. New events do not end it, but losing the leadership does. */
   private synchronized void pause(long ms) throws InterruptedException {
-    wait(ms);
+    long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+    while (isLeader && !closed && untilNs - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, untilNs - System.nanoTime());
+    }
     if (closed) {
       throw new InterruptedException("closed");
     }

@@ -137,7 +137,11 @@ public final class Integrations implements AutoCloseable {
       if (!deliveries.containsKey(each.id()) && needsDeliveryThread(each)) {
         EventDeliveryWorker delivery =
             new EventDeliveryWorker(
-                each, reasons, resetPriority, message -> receive(each, message));
+                each,
+                reasons,
+                EventDeliveryWorker.INITIAL_BACKOFF_MS,
+                resetPriority,
+                message -> receive(each, message));
         delivery.setLeader(sending);
         deliveries.put(each.id(), delivery);
       }

@@ -14,6 +14,7 @@ import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.admin.status.IntegrationStates;
+import io.rulemaker.admin.status.Progress;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -28,11 +29,14 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -85,9 +89,13 @@ class IntegrationsTest {
     server.stop(0);
   }
 
-  private Integrations member(String node) {
+  private Integration hook() {
     String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/hook";
-    Integration hook = new Integration("hook", Integration.Kind.WEBHOOK, false, Map.of("url", url));
+    return new Integration("hook", Integration.Kind.WEBHOOK, false, Map.of("url", url));
+  }
+
+  private Integrations member(String node) {
+    Integration hook = hook();
     Integrations member =
         new Integrations(
             "demo",
@@ -175,6 +183,47 @@ class IntegrationsTest {
     assertEquals("demo/3-7-0 n3 was lost", next());
     while (!IntegrationStates.problems(cluster.cib).isEmpty()) {
       member.reconcile();
+    }
+  }
+
+  @Test
+  void newEventDoesNotEndRetryBackoff() throws Exception {
+    httpStatus = 503;
+    CompletableFuture<Thread> started = new CompletableFuture<>();
+    Runnable onStart = () -> started.complete(Thread.currentThread());
+    try (EventDeliveryWorker worker =
+        new EventDeliveryWorker(hook(), reasons, TimeUnit.HOURS.toMillis(1), onStart, text -> {})) {
+      worker.setLeader(true);
+      worker.add(failure(7, "n3 was lost"));
+      while (!worker.state().contains("503")) {
+        Thread.sleep(10);
+      }
+      awaitWaiting(started.get(), worker);
+      httpStatus = 204;
+
+      worker.add(failure(8, "web failed"));
+
+      awaitWaiting(started.get(), worker);
+      assertNull(received.poll(), "the delivery was retried during the backoff");
+    }
+  }
+
+  private static Notification failure(int step, String text) {
+    TimelineEvent event = new TimelineEvent(AT_MS, Kind.FAILURE, "n1", text, List.of());
+    return Notification.of("demo", new Progress(3, step, 0, ""), event, null);
+  }
+
+  /** Returns once the thread waits for a notification from the worker. */
+  private static void awaitWaiting(Thread thread, EventDeliveryWorker worker)
+      throws InterruptedException {
+    while (true) {
+      ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+      if (info.getThreadState() != Thread.State.BLOCKED
+          && info.getLockInfo() != null
+          && info.getLockInfo().getIdentityHashCode() == System.identityHashCode(worker)) {
+        return;
+      }
+      Thread.sleep(10);
     }
   }
 
