@@ -134,11 +134,8 @@ public final class ConditionProbes {
     /** Returns the index of the token after the {@code over}, {@code from} or {@code or} clause. */
     private int endOfContinuation(int keyword) {
       int at = keyword + 1;
-      if (is(keyword, "from") && source.token(at).text().startsWith("$")) {
-        for (at++; is(at, ".") || is(at, "("); ) {
-          at = is(at, "(") ? closing(at) + 1 : at + 2;
-        }
-        return at;
+      if (is(keyword, "from")) {
+        return is(at, "window") ? at + 2 : endOfExpression(at);
       }
       while (!is(at, "(")) {
         at++;
@@ -173,6 +170,19 @@ public final class ConditionProbes {
     return source
         .text()
         .substring(source.token(start).offset(), last.offset() + last.text().length());
+  }
+
+  /** Returns the index of the token after an expression: a semicolon or an unconnected word. */
+  private int endOfExpression(int start) {
+    int at = start;
+    do {
+      at = is(at, "(") ? closing(at) + 1 : at + 1;
+    } while (!is(at, ";") && !(source.token(at).isWord() && endsOperand(source.token(at - 1))));
+    return at;
+  }
+
+  private static boolean endsOperand(Token token) {
+    return token.isWord() ? !token.is("new") : token.text().matches(".*[\\w\"')\\]]");
   }
 
   /** Returns the token index of the parenthesis that closes the one at {@code open}. */
