@@ -96,7 +96,7 @@ public final class PolicyTestFile {
     for (int i = 0; i < test.expect().size(); i++) {
       String item = at + "/expect/" + i;
       Map.Entry<String, JsonNode> entry = onlyEntry(item, test.expect().get(i));
-      List<?> concluded = conclusions.of(type(item, entry.getKey()));
+      List<?> concluded = conclusions.of(conclusionType(item, entry.getKey()));
       if (concluded.stream()
           .noneMatch(fact -> matchesExpected(entry.getValue(), FACTS.valueToTree(fact)))) {
         failures.add(
@@ -104,7 +104,7 @@ public final class PolicyTestFile {
       }
     }
     for (String never : test.never()) {
-      List<?> concluded = conclusions.of(type(at + "/never", never));
+      List<?> concluded = conclusions.of(conclusionType(at + "/never", never));
       if (!concluded.isEmpty()) {
         failures.add("expected no " + never + ", concluded " + concluded);
       }
@@ -188,7 +188,14 @@ public final class PolicyTestFile {
     if (!node.isObject() || node.size() != 1) {
       throw yaml.error(at, "expected one 'Record: {component: value}', but found '" + node + "'");
     }
-    return node.properties().iterator().next();
+    Map.Entry<String, JsonNode> entry = node.properties().iterator().next();
+    if (!entry.getValue().isObject()) {
+      throw yaml.error(
+          at,
+          "'%1$s' must be a mapping of its components, but is %2$s; write '%1$s: {component: value}'"
+              .formatted(entry.getKey(), entry.getValue()));
+    }
+    return entry;
   }
 
   private Object fact(String at, JsonNode given, long nowMs) throws YamlException {
@@ -200,9 +207,7 @@ public final class PolicyTestFile {
         values.put(component.getName(), "");
       }
     }
-    if (entry.getValue() instanceof ObjectNode written) {
-      values.setAll(written);
-    }
+    values.setAll((ObjectNode) entry.getValue());
     if (ClusterEvent.class.isAssignableFrom(type)) {
       setTimestamp(at, values, nowMs);
     }
@@ -221,6 +226,15 @@ public final class PolicyTestFile {
           "invalid value '%s' for '%s' of %s; see docs/reference/vocabulary.md"
               .formatted(values.path(component).asText(), component, entry.getKey()));
     }
+  }
+
+  private Class<? extends Record> conclusionType(String at, String name) throws YamlException {
+    Class<? extends Record> type = type(at, name);
+    if (Vocabulary.FACTS.contains(type)) {
+      throw yaml.error(
+          at, "'" + name + "' is an input fact, which no rule concludes; specify a conclusion");
+    }
+    return type;
   }
 
   private Class<? extends Record> type(String at, String name) throws YamlException {

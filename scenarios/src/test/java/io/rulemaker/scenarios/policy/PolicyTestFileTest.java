@@ -31,13 +31,25 @@ class PolicyTestFileTest {
           given: [ClusterNode]               | expected one 'Record: {component: value}'
           given: [ClusterNode: {onlin: yes}] | unknown component 'onlin' (did you mean 'online'?)
           given: [ClusterNode: {online: x}]  | invalid value 'x' for 'online' of ClusterNode
+          given: [NodeLost: n1]              | 'NodeLost' must be a mapping of its components
+          expect: [FencingHold: n9]          | 'FencingHold' must be a mapping of its components
+          expect: [FencingHold: [node: n9]]  | 'FencingHold' must be a mapping of its components
           time: noon                         | invalid time 'noon'
           given: [NodeLost: {ago: soon}]     | invalid value 'soon' for 'ago'
           given: [NodeLost: {ago: 200h}]     | invalid value '200h' for 'ago'
           """)
   void reportsInvalidCaseWithItsLine(String line, String expected) throws IOException {
-    Path file = directory.resolve("tests.yaml");
-    Files.writeString(file, "- never: [FencingHold]\n  " + line + "\n");
+    assertRejectedAtSecondLine("- never: [FencingHold]\n  " + line + "\n", expected);
+  }
+
+  @Test
+  void rejectsInputFactAsForbiddenConclusion() throws IOException {
+    assertRejectedAtSecondLine(
+        "- name: stays stopped\n  never: [Running]\n", "'Running' is an input fact");
+  }
+
+  private void assertRejectedAtSecondLine(String text, String expected) throws IOException {
+    Path file = Files.writeString(directory.resolve("tests.yaml"), text);
     String message =
         assertThrows(YamlException.class, () -> PolicyTestFile.read(file).run(PolicySet.builtIn()))
             .getMessage();
