@@ -244,7 +244,7 @@ record StepRunner(
       names.requireResource(a.resource());
       names.requireNode(a.node());
       happened.accept((a.resource() == null ? "everything" : a.resource()) + " is repaired");
-      actualState().repair(a.resource(), a.node());
+      repair(a.resource(), a.node());
     } else if (action instanceof BreakFencing a) {
       names.requireNodes(a.nodes());
       happened.accept(
@@ -271,6 +271,15 @@ record StepRunner(
       return false;
     }
     return true;
+  }
+
+  /** Repairs the primitives of a resource, or all primitives if it is null. */
+  private void repair(String resource, String node) {
+    if (resource == null) {
+      actualState().repair(null, node);
+    } else {
+      CibQueries.primitives(cluster.cib(), resource).forEach(id -> actualState().repair(id, node));
+    }
   }
 
   private long breakService(BreakService action) throws InapplicableStepException {

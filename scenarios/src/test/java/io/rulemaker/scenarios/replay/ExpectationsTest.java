@@ -128,6 +128,22 @@ class ExpectationsTest {
     assertTrue(error.contains("unknown resource 'db:0'") && !error.contains("db:1"), error);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"pair", "pairs"})
+  void repairsMembersOfCollectiveResource(String resource) throws Exception {
+    String rest =
+        """
+          primitive db ocf:heartbeat:Dummy
+          primitive cache ocf:heartbeat:Dummy
+          group pair db cache
+          clone pairs pair meta target-role=Stopped
+        steps:
+          - operation-fails: {resource: %1$s, operation: start}
+          - {repair: %1$s, start: pairs, expect: {running: {pairs: [n1, n2, n3]}}}
+        """;
+    assertEquals(List.of(), run(rest.formatted(resource)).failures());
+  }
+
   @Test
   void startsClockAtConfiguredDate() throws Exception {
     String steps =
