@@ -94,6 +94,7 @@ public final class ScenarioReader {
           "/cluster",
           "cannot read '" + cluster + "'; specify a path relative to the scenario file");
     }
+    rejectIneffectiveSettings(written, yaml);
     return new Scenario(
         file.toString(),
         Objects.requireNonNullElse(written.title(), file.toString()),
@@ -111,6 +112,16 @@ public final class ScenarioReader {
             ? List.of()
             : written.invariants().toInvariants(new Position(file.toString(), yaml, "/invariants")),
         steps(written.steps(), yaml));
+  }
+
+  private static void rejectIneffectiveSettings(Written written, YamlFile yaml)
+      throws YamlException {
+    if (written.nodes().isEmpty() && yaml.has("/nodes")) {
+      throw yaml.invalid("/nodes", "is empty; list a node, or remove the key to start all nodes");
+    }
+    if (yaml.has("/quorum/tie-breaker") && !written.quorum().autoTieBreaker()) {
+      throw yaml.invalid("/quorum/tie-breaker", "requires 'auto-tie-breaker: true'");
+    }
   }
 
   private static String resolve(Path file, String name) {

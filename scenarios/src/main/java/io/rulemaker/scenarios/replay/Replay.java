@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.replay;
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
@@ -290,10 +291,11 @@ public final class Replay implements Watcher {
         : "; the last triggers were " + last.subList(Math.max(0, last.size() - 3), last.size());
   }
 
-  private void start() {
+  private void start() throws ScenarioException {
     View recorded = new View(cluster.virtual().scheduler(cib), cib, startMs / 1000);
     names.addAll(recorded.cluster());
     List<String> nodes = recorded.onlineNodes();
+    checkNodeSettings(nodes);
     listener.step(0, 0, "the cluster starts");
     if (!nodes.isEmpty()) {
       listener.happened(
@@ -307,6 +309,27 @@ public final class Replay implements Watcher {
       cluster.join(nodes);
     }
     cluster.settle();
+  }
+
+  /** Checks the keys that name nodes, given the nodes that are online in the recorded status. */
+  private void checkNodeSettings(List<String> online) throws ScenarioException {
+    if (!online.isEmpty() && !scenario.nodes().isEmpty()) {
+      throw new ScenarioException(
+          "%s: 'nodes' conflicts with the status of the CIB, which shows %s online; remove one"
+              .formatted(scenario.file(), String.join(", ", online)),
+          null);
+    }
+    for (String node : scenario.nodes()) {
+      requireMember("nodes", node);
+    }
+    requireMember("tie-breaker", quorum().tieBreaker());
+  }
+
+  private void requireMember(String key, String node) throws ScenarioException {
+    if (node != null && !configuredNodes().contains(node)) {
+      String problem = YamlFile.unknown("node", node, configuredNodes());
+      throw new ScenarioException("%s: '%s': %s".formatted(scenario.file(), key, problem), null);
+    }
   }
 
   private void run(Step step, int number) throws ScenarioException {

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what replays of small scenarios detect and print. */
 class ReplayTest {
@@ -95,6 +97,31 @@ class ReplayTest {
             "  - expect: {running: {db: n1}, nothing-moved: true}\n"
                 + "  - service-fails: db\n    expect: {done: start db on n1}\n");
     assertEquals(List.of(), result.failures(), String.join("\n", lines));
+  }
+
+  @Test
+  void rejectsInitialNodesIfReplayResumesFromStatus() {
+    String status = "<status>" + state(1, "n1", "") + "</status>";
+    String message =
+        assertThrows(ScenarioException.class, () -> run(status, "  - wait: 1s\nnodes: [n2]\n"))
+            .getMessage();
+    assertTrue(message.contains("s.yaml: 'nodes' conflicts with the status"), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          nodes: [n1, n7]                                   | s.yaml: 'nodes': unknown node 'n7'
+          nodes: []                                         | : 'nodes' is empty
+          quorum: {auto-tie-breaker: true, tie-breaker: n7} | s.yaml: 'tie-breaker': unknown node
+          quorum: {tie-breaker: n2}                         | : 'tie-breaker' requires
+          """)
+  void rejectsSettingThatCannotTakeEffect(String setting, String expected) {
+    String message =
+        assertThrows(ScenarioException.class, () -> run("  - wait: 1s\n" + setting)).getMessage();
+    assertTrue(message.contains(expected), message);
   }
 
   private static String state(int id, String name, String operations) {
