@@ -147,7 +147,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("node-isolated", nodes(n -> new Cut(n, List.of(), false)));
     words.put("cut", either(words.get("node-isolated"), Link.class, ActionReader::cut));
     words.put("heal", nodes(n -> new Heal(n.equals(List.of("all")) ? List.of() : n)));
-    words.put("slow", as(Delay.class, v -> new SlowDown(required("node", v.node), ms(v.by, 0))));
+    words.put("slow", as(Delay.class, ActionReader::slowDown));
     words.put("link-flaps", as(Flap.class, ActionReader::flap));
     words.put("clock-step", as(ClockStep.class, ActionReader::stepClocks));
     words.put("host-frozen", nodes(n -> new Freeze(n, true, true)));
@@ -188,19 +188,17 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
         either(moveAway, Destination.class, v -> new Move(required("resource", v.resource), v.to)));
     words.put("ban", as(Exclusion.class, ActionReader::ban));
     words.put("clear", text(Clear::new));
-    words.put("start", names(r -> new SetMeta(r, "target-role", "Started")));
-    words.put("stop", names(r -> new SetMeta(r, "target-role", "Stopped")));
-    words.put("manage", names(r -> new SetMeta(r, "is-managed", "true")));
-    words.put("unmanage", names(r -> new SetMeta(r, "is-managed", "false")));
-    words.put(
-        "parameters",
-        as(Parameters.class, v -> new SetParameters(required("resource", v.resource), v.set)));
+    words.put("start", resources(r -> new SetMeta(r, "target-role", "Started")));
+    words.put("stop", resources(r -> new SetMeta(r, "target-role", "Stopped")));
+    words.put("manage", resources(r -> new SetMeta(r, "is-managed", "true")));
+    words.put("unmanage", resources(r -> new SetMeta(r, "is-managed", "false")));
+    words.put("parameters", as(Parameters.class, ActionReader::parameters));
 
-    words.put("grant", names(t -> new ChangeTickets(t, true, null)));
-    words.put("revoke", names(t -> new ChangeTickets(t, false, null)));
-    words.put("ticket-standby", names(t -> new ChangeTickets(t, null, true)));
-    words.put("ticket-activate", names(t -> new ChangeTickets(t, null, false)));
-    words.put("property", as(Properties.class, v -> new SetProperties(v.values)));
+    words.put("grant", tickets(t -> new ChangeTickets(t, true, null)));
+    words.put("revoke", tickets(t -> new ChangeTickets(t, false, null)));
+    words.put("ticket-standby", tickets(t -> new ChangeTickets(t, null, true)));
+    words.put("ticket-activate", tickets(t -> new ChangeTickets(t, null, false)));
+    words.put("property", as(Properties.class, ActionReader::properties));
     words.put("configure", text(Configure::new));
     words.put("during", ActionReader::during);
     words.put("wait", as(Duration.class, duration -> new Wait(duration.toMillis())));
@@ -231,13 +229,29 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     return new Cut(required("from", link.from), required("to", link.to), link.oneWay);
   }
 
+  private static StepAction slowDown(Delay v) {
+    return new SlowDown(required("node", v.node), required("by", v.by).toMillis());
+  }
+
+  private static StepAction parameters(Parameters v) {
+    return new SetParameters(required("resource", v.resource), required("set", v.set));
+  }
+
+  private static StepAction properties(Properties v) {
+    if (v.values.isEmpty()) {
+      throw new IllegalArgumentException("specify a property, such as {maintenance-mode: true}");
+    }
+    return new SetProperties(v.values);
+  }
+
   private static StepAction transientAttribute(TransientAttribute v) {
     return new SetTransientAttribute(
         required("node", v.node), required("name", v.name), orEmpty(v.value));
   }
 
   private static StepAction nodeAttribute(NodeAttribute v) {
-    return new SetNodeAttribute(v.node, required("name", v.name), orEmpty(v.value));
+    return new SetNodeAttribute(
+        required("node", v.node), required("name", v.name), orEmpty(v.value));
   }
 
   private static StepAction hang(Hang v) {
@@ -259,6 +273,9 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static StepAction crash(Crash crash) {
     int exitCode = requireNonNullElse(crash.rc, ExitCode.NOT_RUNNING);
+    if (exitCode == ExitCode.OK) {
+      throw new IllegalArgumentException("'rc' must not be 0, which means success");
+    }
     return new BreakService(required("resource", crash.resource), crash.node, exitCode);
   }
 
@@ -266,6 +283,9 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     if (!ActionPattern.OPERATIONS.contains(required("operation", failure.operation))) {
       throw new IllegalArgumentException(
           YamlFile.unknown("operation", failure.operation, ActionPattern.OPERATIONS));
+    }
+    if (failure.times != null && failure.times < 1) {
+      throw new IllegalArgumentException("'times' must be at least 1, but is " + failure.times);
     }
     return new FailOperation(
         required("resource", failure.resource),
@@ -297,18 +317,26 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     return as(String.class, action);
   }
 
-  private static Keyword names(Function<List<String>, StepAction> action) {
+  private static Keyword names(String kind, Function<List<String>, StepAction> action) {
     return parser -> {
       List<String> names = parser.readValueAs(new TypeReference<List<String>>() {});
       if (names != null && names.stream().anyMatch(ActionReader::isMissing)) {
         throw new IllegalArgumentException("a name in the list is empty");
       }
-      return action.apply(requireNonNullElse(names, List.of()));
+      return action.apply(required(kind, names));
     };
   }
 
   private static Keyword nodes(Function<List<String>, StepAction> action) {
-    return names(nodes -> action.apply(required("node", nodes)));
+    return names("node", action);
+  }
+
+  private static Keyword resources(Function<List<String>, StepAction> action) {
+    return names("resource", action);
+  }
+
+  private static Keyword tickets(Function<List<String>, StepAction> action) {
+    return names("ticket", action);
   }
 
   /**
@@ -336,7 +364,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
   }
 
   private static boolean isMissing(Object value) {
-    return value == null || value.equals("") || value.equals(List.of());
+    return value == null || value.equals("") || value.equals(List.of()) || value.equals(Map.of());
   }
 
   private static String orEmpty(String text) {

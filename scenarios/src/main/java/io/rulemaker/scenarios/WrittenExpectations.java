@@ -20,9 +20,11 @@ import io.rulemaker.scenarios.Expectation.Unpromoted;
 import io.rulemaker.scenarios.Expectation.Within;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The {@code expect} section of a scenario step, as written in the YAML file. */
@@ -54,7 +56,7 @@ record WrittenExpectations(
    * section in the file.
    */
   List<Expectation> toExpectations(YamlFile yaml, String at) throws YamlException {
-    rejectEmptyLists(yaml, at);
+    rejectEmptyValues(yaml, at);
     List<Expectation> all = new ArrayList<>();
     running.forEach(
         (id, on) -> all.add(new Running(yaml.line(at + "/running/" + id), id, new TreeSet<>(on))));
@@ -104,25 +106,25 @@ record WrittenExpectations(
     return all;
   }
 
-  private void rejectEmptyLists(YamlFile yaml, String at) throws YamlException {
-    Map<String, List<String>> lists =
-        Map.of(
-            "stopped",
-            stopped,
-            "done",
-            done,
-            "not-done",
-            notDone,
-            "order",
-            order,
-            "blocked",
-            blocked,
-            "unmanaged",
-            unmanaged,
-            "failed",
-            failed);
-    for (String key : new TreeSet<>(lists.keySet())) {
-      if (lists.get(key).isEmpty() && yaml.has(at + "/" + key)) {
+  private void rejectEmptyValues(YamlFile yaml, String at) throws YamlException {
+    Map<String, Collection<?>> values = new TreeMap<>();
+    values.put("running", running.keySet());
+    values.put("promoted", promoted.keySet());
+    values.put("unpromoted", unpromoted.keySet());
+    values.put("believed", believed.keySet());
+    values.put("stopped", stopped);
+    values.put("done", done);
+    values.put("not-done", notDone);
+    values.put("order", order);
+    values.put("nodes", nodes.keySet());
+    values.put("because", because.keySet());
+    values.put("fail-count", failCount.keySet());
+    failCount.forEach((id, counts) -> values.put("fail-count/" + id, counts.keySet()));
+    values.put("blocked", blocked);
+    values.put("unmanaged", unmanaged);
+    values.put("failed", failed);
+    for (String key : values.keySet()) {
+      if (values.get(key).isEmpty() && yaml.has(at + "/" + key)) {
         throw yaml.invalid(at + "/" + key, "is empty, so it cannot fail; add a value or remove it");
       }
     }

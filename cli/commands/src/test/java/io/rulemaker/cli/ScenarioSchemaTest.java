@@ -55,6 +55,34 @@ class ScenarioSchemaTest {
       delimiter = '|',
       textBlock =
           """
+          slow: {node: a}                                           | 'by' is required
+          parameters: {resource: a}                                 | 'set' is required
+          parameters: {resource: a, set: {}}                        | 'set' is required
+          node-attribute: {name: a, value: b}                       | 'node' is required
+          stop: []                                                  | 'resource' is required
+          grant: []                                                 | 'ticket' is required
+          standby: []                                               | 'node' is required
+          property: {}                                              | specify a property
+          service-fails: {resource: a, rc: 0}                       | 'rc' must not be 0
+          operation-fails: {resource: a, operation: stop, times: 0} | 'times' must be at least 1
+          expect: {quorum: true, running: {}}                       | 'running' is empty
+          expect: {quorum: true, fail-count: {a: {}}}               | 'a' is empty
+          """)
+  void schemaAndReaderRejectStepWithoutEffect(String step, String problem, @TempDir Path directory)
+      throws IOException {
+    String text = "cluster: <cib/>\nsteps: [{" + step + "}]";
+    Path file = Files.writeString(directory.resolve("s.yaml"), text);
+    String error =
+        assertThrows(ScenarioException.class, () -> ScenarioReader.read(file)).getMessage();
+    assertTrue(error.startsWith(file + ":2: ") && error.contains(problem), error);
+    assertFalse(schema.validate(text, InputFormat.YAML).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           typo: 1                      | /properties
           steps: [{typo: 1}]           | /$defs/step/properties /$defs/events/properties
           steps: [{expect: {typo: 1}}] | /$defs/expect/properties

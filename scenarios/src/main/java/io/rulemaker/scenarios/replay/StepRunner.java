@@ -180,6 +180,9 @@ record StepRunner(
           named(a.from())
               + (a.oneWay() ? " cannot send to " : " isolated from ")
               + (a.to().isEmpty() ? "the other nodes" : named(others)));
+      if (a.from().stream().allMatch(from -> others.stream().allMatch(from::equals))) {
+        throw new InapplicableStepException("no link to cut; leave a node on the other side");
+      }
       for (String from : a.from()) {
         for (String to : others) {
           network.cut(from, to);

@@ -16,6 +16,9 @@ public final class CibQueries {
   /** The prefix of the dummy cluster option that identifies each simulated change. */
   public static final String MARKER_PREFIX = "change-";
 
+  private static final List<String> RESOURCE_TAGS =
+      List.of("primitive", "group", "clone", "master", "bundle");
+
   private CibQueries() {}
 
   /** Returns a section of the configuration, creating it if necessary. */
@@ -88,7 +91,8 @@ public final class CibQueries {
   }
 
   private static Stream<Element> find(Element cib, String id) {
-    return section(cib, "resources").findAll(element -> id.equals(element.id())).stream();
+    return section(cib, "resources").findAll(element -> id.equals(element.id())).stream()
+        .filter(element -> RESOURCE_TAGS.stream().anyMatch(element::is));
   }
 
   private static boolean isFenceDevice(Element resource) {

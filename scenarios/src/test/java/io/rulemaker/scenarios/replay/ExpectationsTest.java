@@ -62,8 +62,11 @@ class ExpectationsTest {
           expect: {fail-count: {web: {n9: 0}}}        | unknown node 'n9'
           expect: {because: {web: ''}}                | 'web' has no text
           expect: {order: []}                         | 'order' is empty
-          wait: 1s, expect: {running: {}}             | 'expect' checks nothing
+          wait: 1s, expect: {}                        | 'expect' checks nothing
           repair: wbe                                 | unknown resource 'wbe'
+          cut: [n1, n2, n3]                           | no link to cut
+          cut: {from: n1, to: n1}                     | no link to cut
+          operation-fails: {resource: web-monitor-10s, operation: stop} | unknown resource
           fencing-fails: n9                           | unknown node 'n9'
           node-joined: n9                             | unknown node 'n9'
           operation-fails: {resource: web, operation: stop, node: n9} | unknown node 'n9'
