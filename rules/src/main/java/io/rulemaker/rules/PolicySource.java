@@ -54,20 +54,12 @@ public record PolicySource(String file, String text) {
     List<PolicySource> sources = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (Path path : paths) {
-      try {
-        if (Files.isDirectory(path)) {
-          readDirectory(path, sources);
-        } else {
-          sources.add(new PolicySource(path.toString(), Files.readString(path)));
+      for (Path file : expand(path, problems)) {
+        try {
+          sources.add(new PolicySource(file.toString(), Files.readString(file)));
+        } catch (IOException e) {
+          problems.add(describe(file, e));
         }
-      } catch (CharacterCodingException e) {
-        problems.add(path + ": not UTF-8 text; save the policy as UTF-8");
-      } catch (IOException e) {
-        problems.add(
-            path
-                + ": cannot read the file ("
-                + e.getMessage()
-                + "); check the path and permissions");
       }
     }
     if (!problems.isEmpty()) {
@@ -76,12 +68,22 @@ public record PolicySource(String file, String text) {
     return sources;
   }
 
-  private static void readDirectory(Path directory, List<PolicySource> into) throws IOException {
-    try (Stream<Path> entries = Files.list(directory)) {
-      List<Path> files = entries.filter(file -> file.toString().endsWith(".drl")).sorted().toList();
-      for (Path file : files) {
-        into.add(new PolicySource(file.toString(), Files.readString(file)));
-      }
+  /** Returns the policy files in a directory, or the path itself if it is not a directory. */
+  private static List<Path> expand(Path path, List<String> problems) {
+    if (!Files.isDirectory(path)) {
+      return List.of(path);
     }
+    try (Stream<Path> entries = Files.list(path)) {
+      return entries.filter(file -> file.toString().endsWith(".drl")).sorted().toList();
+    } catch (IOException e) {
+      problems.add(describe(path, e));
+      return List.of();
+    }
+  }
+
+  private static String describe(Path path, IOException e) {
+    return e instanceof CharacterCodingException
+        ? path + ": not UTF-8 text; save the policy as UTF-8"
+        : path + ": cannot read the file (" + e.getMessage() + "); check the path and permissions";
   }
 }
