@@ -50,7 +50,16 @@ public final class RecordingReader implements AutoCloseable {
     } catch (IOException e) {
       throw new RecordingException(file + ": cannot read: " + e.getMessage(), e);
     }
-    this.header = readHeader();
+    try {
+      this.header = readHeader();
+    } catch (RecordingException e) {
+      try {
+        in.close();
+      } catch (IOException suppressed) {
+        e.addSuppressed(suppressed);
+      }
+      throw e;
+    }
   }
 
   /** Returns whether a file looks like a recording; false if it cannot be read. */

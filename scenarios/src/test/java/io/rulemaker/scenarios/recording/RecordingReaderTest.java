@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.recording;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.StepTaken;
+import java.io.File;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,5 +118,15 @@ class RecordingReaderTest {
     assertFalse(RecordingReader.isRecording(file));
     assertFalse(RecordingReader.isRecording(directory.resolve("missing")));
     assertThrows(RecordingException.class, () -> count(file));
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "lists the open files in /proc")
+  void closesFileWithInvalidHeader() throws Exception {
+    Path file = Files.writeString(directory.resolve("r.jsonl"), "nonsense\n").toRealPath();
+    assertThrows(RecordingException.class, () -> count(file));
+    for (File descriptor : new File("/proc/self/fd").listFiles()) {
+      assertNotEquals(file.toString(), descriptor.getCanonicalPath());
+    }
   }
 }
