@@ -25,9 +25,7 @@ final class PatternLint {
       Map.of(
           "DecisionTime.hour", List.of(0, 23),
           "DecisionTime.minute", List.of(0, 59),
-          "DecisionTime.weekday", List.of(1, 7),
-          "DecisionTime.day", List.of(1, 31),
-          "DecisionTime.month", List.of(1, 12));
+          "DecisionTime.weekday", List.of(1, 7));
 
   /** Bounds the quadratic search for contradictions. */
   private static final int MAX_COMPARISONS = 100;

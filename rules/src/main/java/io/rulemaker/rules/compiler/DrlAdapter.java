@@ -39,8 +39,6 @@ import org.drools.mvel.parser.ast.expr.DrlxExpression;
  * patterns that do not select a resource by name.
  */
 final class DrlAdapter {
-  private static final String VOCABULARY = "io.rulemaker.rules.";
-
   private static final List<String> IMPLICIT_FUNCTIONS =
       List.of(
           Numbers.class.getName() + ".number",
@@ -105,11 +103,6 @@ final class DrlAdapter {
   }
 
   private void addImports() {
-    if (policy.getImports().stream().anyMatch(each -> each.getTarget().equals(VOCABULARY + "*"))) {
-      policy.getImports().removeIf(each -> each.getTarget().equals(VOCABULARY + "*"));
-      Stream.of("fact", "place", "demand", "event")
-          .forEach(part -> policy.addImport(new ImportDescr(VOCABULARY + part + ".*")));
-    }
     for (Class<?> type : Vocabulary.IMPLICIT_TYPES) {
       if (policy.getClassAndEnumDeclarationDescrs().stream()
           .noneMatch(declared -> declared.getTypeName().equals(type.getSimpleName()))) {

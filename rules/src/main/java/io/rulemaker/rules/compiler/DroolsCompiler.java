@@ -38,7 +38,7 @@ public final class DroolsCompiler implements PolicyCompiler {
   private static final Set<String> STATEFUL_ATTRIBUTES =
       Set.of("activation-group", "agenda-group", "auto-focus", "lock-on-active", "no-loop");
   private static final Pattern STATEFUL_ACTION =
-      Pattern.compile("\\b(insert|insertAsync|modify|update|delete|retract|halt|setFocus)\\s*\\(");
+      Pattern.compile("\\b(insert|insertAsync|modify|update|delete|retract)\\s*\\(");
 
   /** Serializes compilations, because the Drools compiler keeps state in static fields. */
   private static final Object LOCK = new Object();

@@ -47,7 +47,7 @@ final class TokenGuard {
   private static final Set<String> ENGINE_VARIABLES = Set.of("drools", "kcontext");
 
   private static final Set<String> ENGINE_METHODS =
-      Set.of("getRule", "setFocus", "insert", "insertLogical", "update", "delete", "retract");
+      Set.of("getRule", "insert", "insertLogical", "update", "delete", "retract");
 
   /** The classes that generated code can name without a package. */
   private static final Pattern GENERATED_CLASS =

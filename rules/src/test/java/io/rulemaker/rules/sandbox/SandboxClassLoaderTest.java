@@ -70,6 +70,7 @@ class SandboxClassLoaderTest implements Opcodes {
     assertCallRejected("java/lang/System", "nanoTime", "()J");
     assertCallRejected("java/lang/Math", "random", "()D");
     assertCallRejected("org/drools/modelcompiler/dsl/pattern/D", "executeScript", "()V");
+    assertCallRejected("org/drools/model/Drools", "setFocus", "(Ljava/lang/String;)V");
     assertCallRejected("io/rulemaker/rules/sandbox/Meter", "exit", "()V");
     assertCallRejected("policy/other/Functions", "call", "()V");
     // A method that the class does not declare resolves to its superclass.
