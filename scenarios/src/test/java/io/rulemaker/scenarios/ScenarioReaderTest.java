@@ -121,6 +121,7 @@ class ScenarioReaderTest {
           cluster: <cib/>@stpes: [] | 2: unknown key 'stpes' (did you mean 'steps'?)
           cluster: <cib/>@steps:@  - | 3: 'steps' has an empty value
           title: x@cluster: no.xml | 2: cannot read 'no.xml'; specify a path relative to
+          cluster: <cib/>@steps: [wait: 1s]@---@steps: [] | 4: the file has a second document
           @ | 1: the file is empty
           - a@- b | 1: the document must be a mapping
           """)

@@ -76,7 +76,8 @@ public final class YamlFile {
    * Parses a YAML text.
    *
    * @param name the file name for error messages
-   * @throws YamlException if the text is empty or malformed, or has a duplicate key
+   * @throws YamlException if the text is empty or malformed, or has a duplicate key or a second
+   *     document
    */
   public YamlFile(String name, String text) throws YamlException {
     this.name = name;
@@ -89,6 +90,10 @@ public final class YamlFile {
           throw errorAt(line, "duplicate key '" + parser.currentName() + "'; remove one", null);
         }
         if (parser.getParsingContext().inRoot()) {
+          if (parser.nextToken() != null) {
+            int next = parser.currentTokenLocation().getLineNr();
+            throw errorAt(next, "the file has a second document; remove the '---'", null);
+          }
           return;
         }
       }
