@@ -110,7 +110,7 @@ record Declarations(PackageDescr file, Names names, Collection<Diagnostic> probl
 
   private void checkHeader(RuleDescr rule) {
     String name = rule.getName();
-    if (name.isBlank() || !Mistake.printable(name).equals(name)) {
+    if (name.isBlank() || !Messages.printable(name).equals(name)) {
       reject(rule, "invalid rule name '%s'; use a single line of printable text", name);
     }
     for (AttributeDescr attribute : rule.getAttributes().values()) {

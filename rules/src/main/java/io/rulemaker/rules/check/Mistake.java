@@ -18,16 +18,11 @@ final class Mistake extends RuntimeException {
   static String message(String format, Object... arguments) {
     Object[] texts = new Object[arguments.length];
     for (int i = 0; i < texts.length; i++) {
-      String text = printable(String.valueOf(arguments[i]));
+      String text = Messages.printable(String.valueOf(arguments[i]));
       texts[i] =
           text.length() > MAX_ARGUMENT_LENGTH ? text.substring(0, MAX_ARGUMENT_LENGTH) + "…" : text;
     }
     return format.formatted(texts);
-  }
-
-  /** Replaces line breaks and other control characters with spaces. */
-  static String printable(String text) {
-    return text.replaceAll("[\\p{Cntrl}\\x80-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+", " ");
   }
 
   Diagnostic diagnostic() {

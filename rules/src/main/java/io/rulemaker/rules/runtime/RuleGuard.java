@@ -1,6 +1,6 @@
 package io.rulemaker.rules.runtime;
 
-import static io.rulemaker.rules.sandbox.Messages.abbreviate;
+import static io.rulemaker.rules.check.Messages.abbreviate;
 
 import io.rulemaker.rules.sandbox.EvaluationBudget;
 import io.rulemaker.rules.sandbox.EvaluationException;

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.check.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.rulemaker.rules.sandbox;
 
 import io.rulemaker.rules.check.AllowedValues;
+import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.check.WordSuggester;
 import java.lang.reflect.Constructor;

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import io.rulemaker.rules.check.Messages;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.sandbox;
 
+import io.rulemaker.rules.check.Messages;
+
 /**
  * Thrown when the code of a policy cannot be evaluated for the matched facts. The enclosing rule
  * then fails.

@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.sandbox.AllowList.Permit;
 import io.rulemaker.rules.sandbox.BytecodeVerifier.Violation;
 import java.util.ArrayList;

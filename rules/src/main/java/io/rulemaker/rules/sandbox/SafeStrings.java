@@ -1,5 +1,6 @@
 package io.rulemaker.rules.sandbox;
 
+import io.rulemaker.rules.check.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IllegalFormatException;

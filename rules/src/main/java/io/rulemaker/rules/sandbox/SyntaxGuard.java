@@ -2,6 +2,7 @@ package io.rulemaker.rules.sandbox;
 
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
 import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.check.ParsedPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,6 +9,7 @@ import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.NodeAttribute;
 import io.rulemaker.rules.fact.NodeKind;

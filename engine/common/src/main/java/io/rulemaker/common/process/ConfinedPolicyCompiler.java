@@ -1,10 +1,10 @@
 package io.rulemaker.common.process;
 
+import io.rulemaker.rules.check.Messages;
 import io.rulemaker.rules.compiler.DiskCache;
 import io.rulemaker.rules.compiler.PolicyArtifact;
 import io.rulemaker.rules.compiler.PolicyCompiler;
 import io.rulemaker.rules.compiler.PolicyCompilers;
-import io.rulemaker.rules.sandbox.Messages;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

@@ -1,4 +1,4 @@
-package io.rulemaker.rules.sandbox;
+package io.rulemaker.rules.check;
 
 /** Makes text from a policy safe to print in a log or on a terminal. */
 public final class Messages {
@@ -23,7 +23,7 @@ public final class Messages {
     return result;
   }
 
-  static boolean isControl(int character) {
+  private static boolean isControl(int character) {
     return Character.isISOControl(character)
         || (character >= 0x2028 && character <= 0x202E)
         || (character >= 0x2066 && character <= 0x2069);
