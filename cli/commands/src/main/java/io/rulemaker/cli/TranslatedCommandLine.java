@@ -55,7 +55,6 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
           "--no-expire-check",
           "--nodesc",
           "--hide-inactive",
-          "--monitor",
           "--brief",
           "--debug",
           "--output-format=text");

@@ -31,8 +31,8 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
         "delete", "Delete resources, including the members of a group or clone. Syntax: ID…");
     RESOURCE.put(
         "group",
-        "Manage a resource group. Syntax: add GROUP RESOURCE… [--before ID|--after ID], remove"
-            + " GROUP RESOURCE…, or delete GROUP");
+        "Manage a resource group. Syntax: add GROUP RESOURCE… [--before ID|--after ID], or"
+            + " remove|delete GROUP [RESOURCE…], which keeps the resources");
     RESOURCE.put(
         "ungroup", "Remove resources from a group (default: all). Syntax: GROUP [RESOURCE…]");
     RESOURCE.put(

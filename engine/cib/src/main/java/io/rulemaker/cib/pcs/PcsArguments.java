@@ -2,6 +2,7 @@ package io.rulemaker.cib.pcs;
 
 import io.rulemaker.cib.edit.EditException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,12 @@ final class PcsArguments {
   private static final Set<String> OPTIONS_WITH_VALUE =
       Set.of("--group", "--before", "--after", "--request-timeout");
 
+  /** Options that control how pcs runs. They occur in scripts, and do not affect the result. */
+  private static final Set<String> EXECUTION_OPTIONS =
+      Set.of("--force", "--wait", "--request-timeout", "--debug", "--agent-validation");
+
   private final Map<String, String> options = new LinkedHashMap<>();
+  private final Set<String> usedOptions = new HashSet<>(EXECUTION_OPTIONS);
   private final List<String> words = new ArrayList<>();
   private int at;
 
@@ -36,6 +42,7 @@ final class PcsArguments {
 
   /** Returns the value of an option, an empty string for a flag, or null if it was not given. */
   String option(String name) {
+    usedOptions.add(name);
     return options.get(name);
   }
 
@@ -118,6 +125,16 @@ final class PcsArguments {
   void end() throws EditException {
     if (has()) {
       throw new EditException("unexpected '" + peek() + "' in '" + String.join(" ", words) + "'");
+    }
+  }
+
+  /** Throws an exception if the command has not read every word and option. */
+  void requireAllUsed() throws EditException {
+    end();
+    for (String name : options.keySet()) {
+      if (!usedOptions.contains(name)) {
+        throw new EditException("option '" + name + "' is not valid for this command");
+      }
     }
   }
 

@@ -18,6 +18,13 @@ public final class PcsChange {
    */
   public static String apply(ConfigurationEdit edit, List<String> words) throws EditException {
     PcsArguments arguments = new PcsArguments(words);
+    String description = execute(edit, arguments);
+    arguments.requireAllUsed();
+    return description;
+  }
+
+  private static String execute(ConfigurationEdit edit, PcsArguments arguments)
+      throws EditException {
     return switch (arguments.verb("resource", "stonith", "constraint", "alert", "acl", "tag")) {
       case "resource" -> new PcsResources(edit, arguments, false).execute();
       case "stonith" -> new PcsResources(edit, arguments, true).execute();

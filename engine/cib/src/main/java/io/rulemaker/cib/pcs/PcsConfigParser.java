@@ -120,7 +120,7 @@ public final class PcsConfigParser {
             && words.subList(0, 2).equals(List.of("constraint", "location"))
             && words.get(3).matches("prefers|avoids");
     if (location) {
-      words.subList(4, words.size()).forEach(node -> addNode(edit, node.split("=")[0]));
+      words.subList(4, words.size()).forEach(node -> addNode(edit, node.split("=", 2)[0]));
     }
     if (words.get(0).equals("property")) {
       words.stream()
@@ -265,6 +265,10 @@ public final class PcsConfigParser {
           target.heading().contains("regexp") ? "regexp%" : name.contains("=") ? "attrib%" : "";
       for (IndentedLine level : target.below()) {
         String[] parts = level.text().replaceFirst("^Level ", "").split(" - ", 2);
+        if (parts.length < 2) {
+          throw new EditException("'" + level.text() + "' has no device; expected Level N - DEVICE")
+              .atLine(level.number());
+        }
         PcsChange.apply(
             edit, List.of("stonith", "level", "add", parts[0].strip(), prefix + name, parts[1]));
       }

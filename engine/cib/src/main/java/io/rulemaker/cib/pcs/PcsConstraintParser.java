@@ -59,6 +59,10 @@ record PcsConstraintParser(ConfigurationEdit edit) {
 
   private void location(String resource, String node, String score, IndentedLine line)
       throws EditException {
+    if (score == null) {
+      throw new EditException("'" + line.text() + "' has no score; expected (score:N)")
+          .atLine(line.number());
+    }
     PcsConfigParser.addNode(edit, node);
     Map<String, String> remarks = line.remarks();
     String id = remarks.get("id");

@@ -9,7 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Implements the {@code pcs constraint …} commands that change the configuration, in old and new
@@ -20,6 +22,9 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
 
   private static final Set<String> ROLES =
       Set.of("started", "stopped", "master", "slave", "promoted", "unpromoted");
+
+  private static final Set<String> RULE_OPTIONS =
+      Set.of("constraint-id", "resource-discovery", "id", "role", "score", "score-attribute");
 
   String execute() throws EditException {
     return switch (words.verb("location", "order", "colocation", "ticket", "remove", "delete")) {
@@ -32,8 +37,16 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
   }
 
   private String delete(List<String> ids) throws EditException {
+    if (ids.isEmpty()) {
+      throw new EditException("the id of the constraint is missing");
+    }
     for (String id : ids) {
-      edit.delete(id);
+      Element constraint = edit.tree().find(id);
+      if (constraint == null || !constraint.parent().is("constraints")) {
+        throw EditException.notFound(
+            "constraint '" + id + "' not found; run 'rulemaker constraint --full' to list the ids");
+      }
+      constraint.detach();
     }
     return "deleted " + String.join(", ", ids);
   }
@@ -45,6 +58,23 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
   private String statement(List<String> statement) throws EditException {
     new CrmshLoader(edit.result(), true).statement(statement);
     return "configured constraint " + statement.get(1);
+  }
+
+  /**
+   * Applies a constraint statement under the ID that the user specified or, if that is null, under
+   * the generated ID in the statement. Generated IDs omit roles and actions, so a different
+   * constraint with the same ID is kept. An identical constraint is not added twice.
+   */
+  private void add(List<String> statement, String specifiedId) throws EditException {
+    String id = specifiedId == null ? edit.tree().unusedId(statement.get(1)) : specifiedId;
+    statement.set(1, id);
+    statement(statement);
+    Element added = edit.tree().find(id);
+    if (specifiedId == null
+        && added.parent().children().stream()
+            .anyMatch(old -> old != added && old.contentEquals(added.copy().set("id", old.id())))) {
+      added.detach();
+    }
   }
 
   private String location() throws EditException {
@@ -102,6 +132,12 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
 
   private String rule(String named, String resource) throws EditException {
     Map<String, String> options = words.pairs();
+    for (String name : options.keySet()) {
+      if (!RULE_OPTIONS.contains(name)) {
+        throw new EditException(
+            "unknown rule option '" + name + "'; expected one of " + new TreeSet<>(RULE_OPTIONS));
+      }
+    }
     String id = options.getOrDefault("constraint-id", "location-" + named);
     List<String> statement =
         new ArrayList<>(List.of("location", edit.tree().unusedId(id), resource));
@@ -140,8 +176,10 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
         extraOptions.add("symmetrical=true");
       } else if (words.take("nonsymmetrical")) {
         extraOptions.add("symmetrical=false");
-      } else if (!words.atPair()) {
+      } else if (words.peek().matches("(?i)[+-]?(\\d+|INFINITY)")) {
         kind = words.next("the score").equals("0") ? "Optional" : "Mandatory";
+      } else if (!words.atPair()) {
+        words.end();
       }
       for (Map.Entry<String, String> option : words.pairs().entrySet()) {
         switch (option.getKey()) {
@@ -152,18 +190,12 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
         }
       }
     }
-    if (id == null) {
-      id =
-          "order-"
-              + withoutSuffix(first)
-              + "-"
-              + withoutSuffix(then)
-              + "-"
-              + kind.toLowerCase(Locale.ROOT);
-    }
-    List<String> statement = new ArrayList<>(List.of("order", id, kind + ":", first, then));
+    String generated =
+        String.join(
+            "-", "order", withoutSuffix(first), withoutSuffix(then), kind.toLowerCase(Locale.ROOT));
+    List<String> statement = new ArrayList<>(List.of("order", generated, kind + ":", first, then));
     statement.addAll(extraOptions);
-    statement(statement);
+    add(statement, id);
     return "ordered " + first + " before " + then;
   }
 
@@ -185,7 +217,8 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
     return edit.tree().resource(words.next("the resource")).id() + ":" + role(word);
   }
 
-  private static String role(String word) {
+  /** Returns the current name of a role, or the word itself if it is not a role. */
+  static String role(String word) {
     return switch (word.toLowerCase(Locale.ROOT)) {
       case "master", "promoted" -> "Promoted";
       case "slave", "unpromoted" -> "Unpromoted";
@@ -213,22 +246,20 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
     String score = words.has() && !words.atPair() ? words.next("the score") : "INFINITY";
     Map<String, String> options = words.pairs();
     words.end();
-    score = options.getOrDefault("score", score);
+    score = Objects.requireNonNullElse(options.remove("score"), score);
     if (options.containsKey("rsc-role")) {
-      dependent = withoutSuffix(dependent) + ":" + role(options.get("rsc-role"));
+      dependent = withoutSuffix(dependent) + ":" + role(options.remove("rsc-role"));
     }
     if (options.containsKey("with-rsc-role")) {
-      primary = withoutSuffix(primary) + ":" + role(options.get("with-rsc-role"));
+      primary = withoutSuffix(primary) + ":" + role(options.remove("with-rsc-role"));
     }
-    String id =
+    String id = options.remove("id");
+    String generated =
         "colocation-" + withoutSuffix(dependent) + "-" + withoutSuffix(primary) + "-" + score;
-    List<String> statement = new ArrayList<>();
-    statement.addAll(List.of("colocation", options.getOrDefault("id", id), score + ":"));
-    statement.addAll(List.of(dependent, primary));
-    if (options.containsKey("influence")) {
-      statement.add("influence=" + options.get("influence"));
-    }
-    statement(statement);
+    List<String> statement =
+        new ArrayList<>(List.of("colocation", generated, score + ":", dependent, primary));
+    options.forEach((name, value) -> statement.add(name + "=" + value));
+    add(statement, id);
     return "colocated " + dependent + " with " + primary + " (score " + score + ")";
   }
 
@@ -304,12 +335,12 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
     String ticket = words.next("the ticket");
     String resource = name(ROLES);
     Map<String, String> options = words.pairs();
-    String id = options.getOrDefault("id", "ticket-" + ticket + "-" + withoutSuffix(resource));
-    options.remove("id");
-    List<String> statement = new ArrayList<>(List.of("rsc_ticket", id, ticket + ":", resource));
+    String id = options.remove("id");
+    String generated = "ticket-" + ticket + "-" + withoutSuffix(resource);
+    List<String> statement =
+        new ArrayList<>(List.of("rsc_ticket", generated, ticket + ":", resource));
     options.forEach((name, value) -> statement.add(name + "=" + value));
-    words.end();
-    statement(statement);
+    add(statement, id);
     return resource + " now requires ticket " + ticket;
   }
 }

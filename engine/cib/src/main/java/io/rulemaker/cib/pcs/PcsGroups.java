@@ -13,21 +13,17 @@ import java.util.Set;
 /** Adds resources to groups and removes resources from groups. */
 final class PcsGroups {
   private final ConfigurationEdit edit;
+  private final PcsArguments words;
   private String before;
   private String after;
 
-  /**
-   * Creates an editor that inserts members at the position given by the {@code --before} or {@code
-   * --after} option.
-   */
   PcsGroups(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
-    before = words.option("--before");
-    after = words.option("--after");
+    this.words = words;
   }
 
   /** Parses an optional position of the form {@code before MEMBER} or {@code after MEMBER}. */
-  void parsePosition(PcsArguments words) throws EditException {
+  void parsePosition() throws EditException {
     if (words.take("before")) {
       before = words.next("a member of the group");
     } else if (words.take("after")) {
@@ -35,13 +31,19 @@ final class PcsGroups {
     }
   }
 
-  /** Adds resources to a group, creating the group if it does not exist. */
+  /**
+   * Adds resources to a group, creating the group if it does not exist. The options {@code
+   * --before} and {@code --after} specify the position.
+   */
   String putInto(String id, List<String> members) throws EditException {
+    before = before == null ? words.option("--before") : before;
+    after = after == null ? words.option("--after") : after;
     Element group = edit.tree().findResource(id);
     if (group == null) {
       List<String> statement = new ArrayList<>(List.of("group", id));
       statement.addAll(members);
       new CrmshLoader(edit.result(), false).statement(statement);
+      position(requireGroup(id)); // Rejects a position outside the new group.
     } else {
       int position = position(requireGroup(id));
       for (String name : members) {

@@ -8,6 +8,7 @@ import io.rulemaker.cib.edit.EditException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Implements the {@code pcs resource …} and {@code pcs stonith …} configuration commands.
@@ -72,7 +73,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
         addPairs(primitive, "meta", words.pairs());
       } else if (words.take("group")) {
         group = words.next("the group");
-        groups.parsePosition(words);
+        groups.parsePosition();
       } else if (words.take("bundle")) {
         bundle = words.next("the bundle");
       } else if (isCloneKeyword(words.peek())) {
@@ -200,14 +201,22 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     return "updated " + id;
   }
 
-  /** Updates the first operation with the given name, or adds one if there is none. */
+  /** Updates the first operation with the given name and role, or adds one if there is none. */
   private void setOperation(Element resource, String name) throws EditException {
-    Element op = resource.getOrCreateChild("operations").child("op", "name", name);
-    if (op == null) {
-      addOperation(resource, name, words.pairs());
-    } else {
-      words.updates().forEach(op::set);
+    Map<String, String> updates = words.updates();
+    String role = operationRole(updates.get("role"));
+    for (Element op : resource.childrenOf("operations", "op")) {
+      if (name.equals(op.get("name")) && role.equals(operationRole(op.get("role")))) {
+        updates.forEach(op::set);
+        return;
+      }
     }
+    updates.values().removeIf(Objects::isNull);
+    addOperation(resource, name, updates);
+  }
+
+  private static String operationRole(String role) {
+    return role == null ? "Started" : PcsConstraints.role(role);
   }
 
   private void addOperation(Element resource, String name, Map<String, String> pairs)
@@ -282,10 +291,9 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     String verb = words.verb("add", "remove", "delete");
     String group = words.next("the group");
     List<String> members = words.rest();
-    return switch (verb) {
-      case "add" -> new PcsGroups(edit, words).putInto(group, members);
-      case "remove" -> new PcsGroups(edit, words).removeFromGroup(group, members);
-      default -> delete(List.of(group));
-    };
+    PcsGroups groups = new PcsGroups(edit, words);
+    return verb.equals("add")
+        ? groups.putInto(group, members)
+        : groups.removeFromGroup(group, members);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.cib.pcs;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,10 +35,16 @@ class PcsRemovalTest {
     return new ConfigurationEdit(ClusterReader.parse(text, "test", Status.NODES_UP));
   }
 
-  private static String after(String command) throws CibException, EditException {
+  private static ConfigurationEdit apply(String... commands) throws CibException, EditException {
     ConfigurationEdit edit = cluster();
-    PcsChange.apply(edit, List.of(command.split(" ")));
-    return new CrmshPrinter(edit.result()).all();
+    for (String command : commands) {
+      PcsChange.apply(edit, List.of(command.split(" ")));
+    }
+    return edit;
+  }
+
+  private static String after(String command) throws CibException, EditException {
+    return new CrmshPrinter(apply(command).result()).all();
   }
 
   @ParameterizedTest
@@ -49,6 +56,10 @@ class PcsRemovalTest {
         "resource group remove g a c, 'c' is not in group 'g'",
         "acl permission ad ops-0, unknown subcommand 'ad'",
         "resource ungroup c, not a group",
+        "constraint remove c, constraint 'c' not found",
+        "constraint location remove g, constraint 'g' not found",
+        "constraint delete db, constraint 'db' not found",
+        "constraint remove, is missing",
         "resource ungroup g a c, 'c' is not in group 'g'"
       })
   void rejectsInvalidRemovalCommand(String command, String expected) {
@@ -86,5 +97,65 @@ class PcsRemovalTest {
   @Test
   void ungroupingSameMemberTwiceKeepsOtherMembers() throws CibException, EditException {
     assertTrue(after("resource ungroup g a a").contains("group g b"));
+  }
+
+  @Test
+  void groupDeleteRemovesOnlyNamedMemberAndKeepsResources() throws CibException, EditException {
+    String configuration = after("resource group delete g a");
+    assertTrue(configuration.contains("group g b\n"), configuration);
+    assertTrue(configuration.contains("primitive a "), configuration);
+    configuration = after("resource group delete g");
+    assertFalse(configuration.contains("group g"), configuration);
+    assertTrue(configuration.contains("primitive b "), configuration);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "resource create d Dummy --disabeld, --disabeld",
+    "resource create d Dummy --before a, --before",
+    "resource update c x=1 --disabled, --disabled",
+    "resource group add h c --after a, not in group",
+    "constraint order a then b then c, then",
+    "constraint order a then c Optional, Optional",
+    "constraint location c rule scroe=-INFINITY defined x, scroe",
+    "resource op delete a-monitor-10s surplus, surplus",
+    "acl role delete ops surplus, surplus"
+  })
+  void rejectsArgumentThatWouldBeIgnored(String command, String expected) {
+    String message = assertThrows(EditException.class, () -> after(command)).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  @Test
+  void colocationKeepsAllOptions() throws CibException, EditException {
+    String configuration = after("constraint colocation add c with g node-attribute=rack");
+    assertTrue(configuration.contains("node-attribute=rack"), configuration);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rsc_order, order start g then c, order stop g then c",
+    "rsc_colocation, colocation add c with g, colocation add c with Promoted g",
+    "rsc_ticket, ticket add T c, ticket add T Promoted c"
+  })
+  void generatedIdNeitherReplacesNorDuplicatesConstraint(String tag, String first, String second)
+      throws CibException, EditException {
+    String one = "constraint " + first;
+    String other = "constraint " + second;
+    assertEquals(2, apply(one, other, one, other).result().descendants(tag).size());
+  }
+
+  @Test
+  void updatesOnlyOperationOfGivenRole() throws CibException, EditException {
+    ConfigurationEdit edit =
+        apply(
+            "resource op add c monitor interval=10s role=Promoted",
+            "resource op add c monitor interval=11s role=Slave",
+            "resource update c op monitor interval=20s role=Unpromoted");
+    assertEquals(
+        List.of("Promoted 10s", "Unpromoted 20s"),
+        edit.tree().resource("c").descendants("op").stream()
+            .map(op -> op.get("role") + " " + op.get("interval"))
+            .toList());
   }
 }

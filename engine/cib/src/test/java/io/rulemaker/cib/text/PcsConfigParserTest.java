@@ -86,4 +86,15 @@ class PcsConfigParserTest {
         assertThrows(CibException.class, () -> read("Resources:\n Sauce: x (class=ocf type=y)\n"));
     assertTrue(error.getMessage().contains("line 2: 'Sauce: x"), error.getMessage());
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Fencing Levels:\n Target: n1\n  Level 1\n",
+        "Location Constraints:\n Resource: a\n  Enabled on: n1\n"
+      })
+  void reportsIncompleteLineWithLineNumber(String text) {
+    CibException error = assertThrows(CibException.class, () -> read(text));
+    assertTrue(error.getMessage().contains("line 3: '"), error.getMessage());
+  }
 }
