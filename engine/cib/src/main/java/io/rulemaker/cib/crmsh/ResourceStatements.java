@@ -99,12 +99,8 @@ record ResourceStatements(Sections sections, StatementCursor words) {
     if (replaced != null) {
       List<Element> removed = new ArrayList<>(replaced.children());
       removed.removeIf(child -> !ConfigurationTree.isResource(child) || members.contains(child));
+      removed.forEach(ConfigurationTree::makeStandalone);
       replaced.detach();
-      // A removed member becomes a standalone resource, placed after its former parent.
-      for (Element former : removed) {
-        former.detach();
-        parent.insert(position, former);
-      }
     }
     for (Element member : members) {
       if (member.parent() == parent && parent.children().indexOf(member) < position) {

@@ -93,6 +93,19 @@ public final class ConfigurationTree {
     return null;
   }
 
+  /**
+   * Makes a member a standalone resource, placed after the outermost resource that contained it. A
+   * member of a cloned group also leaves the clone, which can have only one child.
+   */
+  public static void makeStandalone(Element member) {
+    Element top = member.parent();
+    while (isResource(top.parent())) {
+      top = top.parent();
+    }
+    member.detach();
+    top.parent().insert(top.parent().children().indexOf(top) + 1, member);
+  }
+
   /** Returns the node with the given name, or null if there is none. */
   public Element findNode(String name) {
     Element nodes = configuration.child("nodes");

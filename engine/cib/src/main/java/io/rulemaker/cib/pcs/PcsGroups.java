@@ -99,11 +99,7 @@ final class PcsGroups {
       edit.delete(id);
       return "removed group " + id;
     }
-    for (Element member : removed) {
-      Element outer = group.parent();
-      member.detach();
-      outer.insert(outer.children().indexOf(group) + 1, member);
-    }
+    removed.forEach(ConfigurationTree::makeStandalone);
     return "removed " + String.join(", ", members) + " from group " + id;
   }
 }
