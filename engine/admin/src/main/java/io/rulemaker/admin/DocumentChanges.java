@@ -85,7 +85,7 @@ public final class DocumentChanges {
 
   /**
    * Applies the changes that turn {@code base} into {@code source}. Both XML documents must cover
-   * the same part of the configuration.
+   * the same part of the configuration. Fails if they conflict with a concurrent change.
    */
   public static Change applyDifference(ConfigurationSource base, ConfigurationSource source) {
     base.requireXml("--base", INVALID_ARGUMENT);
@@ -101,7 +101,13 @@ public final class DocumentChanges {
         "Applied the differences between " + base.name() + " and " + source.name(),
         state -> {
           Element configuration = Cibs.configuration(state.cib());
-          ChangeReverter.apply(configuration, after, before);
+          List<String> conflicts = ChangeReverter.apply(configuration, after, before);
+          if (!conflicts.isEmpty()) {
+            throw OUTDATED.exception(
+                "Another client has also changed %s, so nothing was changed. Repeat your edit on a"
+                    + " current copy of the configuration.",
+                String.join(", ", conflicts));
+          }
           return configuration;
         });
   }

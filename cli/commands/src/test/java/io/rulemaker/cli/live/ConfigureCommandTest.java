@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the {@code rulemaker configure} commands. */
 class ConfigureCommandTest extends LiveConnectionTest {
@@ -226,5 +228,23 @@ class ConfigureCommandTest extends LiveConnectionTest {
   void sendsLoadAsSingleCommandWithExpectedVersion() throws IOException {
     ok("configure", "load", file("primitive x lsb:x\nprimitive y lsb:y"));
     assertEquals("0.5", onlyCommand(Command.ChangeConfiguration.class).expected());
+  }
+
+  /** The file changes, deletes or adds an element that another client has also changed. */
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.1, 10.0.0.2, resource param vip ip=10.0.0.3, vip-ip",
+    "10.0.0.1, 10.0.0.2, configure delete vip, vip",
+    "<primitive id=.apache.*/>, '', resource param apache port=81, apache",
+    "</resources>, <primitive id=\"x\" class=\"lsb\" type=\"x\"/>$0, configure primitive x Dummy, x"
+  })
+  void replaceWithBaseRejectsConflictingChange(
+      String pattern, String replacement, String concurrent, String id) throws IOException {
+    String edited = file(FakeCluster.DOCUMENT.replaceFirst(pattern, replacement));
+    ok(concurrent.split(" "));
+    String before = cluster.text();
+    String refusal = refused(103, "configure", "replace", edited, "--base", FakeCluster.DOCUMENT);
+    assertTrue(refusal.contains("id=\"" + id + "\""), refusal);
+    assertEquals(before, cluster.text());
   }
 }

@@ -7,6 +7,8 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests reverting one change of a configuration. */
 class ChangeReverterTest {
@@ -49,5 +51,37 @@ class ChangeReverterTest {
         after,
         after.replace("id='c'", "id='c' type='z'").replace("2s", "9s"));
     assertRevertsTo(BEFORE, after, BEFORE); // Reverting an already reverted change has no effect.
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<tags>%s</tags>, <tag id='%s'/>",
+    "<rsc_defaults><meta_attributes id='m'>%s</meta_attributes></rsc_defaults>, <nvpair id='%s'/>",
+    "<clone id='k'><group id='g'>%s</group></clone>, <primitive id='%s'/>"
+  })
+  void keepsLaterEntryOfContainerThatChangeCreated(String container, String entry)
+      throws CibException {
+    String first = entry.formatted("first");
+    String later = entry.formatted("later");
+    assertRevertsTo(
+        BEFORE + container.formatted(later),
+        BEFORE + container.formatted(first),
+        BEFORE + container.formatted(first + later));
+  }
+
+  @Test
+  void restoresEntriesOfDeletedContainerThatWasCreatedAgain() throws CibException {
+    String later = "<primitive id='later'/></resources>";
+    assertRevertsTo(BEFORE.replace("</resources>", later), "", "<resources>" + later);
+  }
+
+  @Test
+  void restoresOrderOfGroupMembers() throws CibException {
+    String group = "<group id='g'><primitive id='%s'/><primitive id='%s'/>%s</group>";
+    String later = "<primitive id='later'/>";
+    Element current = read(group.formatted("b", "a", later));
+    ChangeReverter.apply(
+        current, read(group.formatted("a", "b", "")), read(group.formatted("b", "a", "")));
+    assertEquals(CibWriter.write(read(group.formatted("a", "b", later))), CibWriter.write(current));
   }
 }
