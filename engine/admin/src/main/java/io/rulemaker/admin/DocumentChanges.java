@@ -60,12 +60,18 @@ public final class DocumentChanges {
   /**
    * Replaces the whole configuration, except that existing nodes are kept. If the source contains
    * only one section or object, replaces only that part.
+   *
+   * @param rejectOutdated whether to fail if the source is a CIB with an older configuration
+   *     version
    */
-  public static Change replace(ConfigurationSource source) {
+  public static Change replace(ConfigurationSource source, boolean rejectOutdated) {
     Element xml = source.configuration();
     return replaceWith(
         "Replaced the configuration with " + source.name(),
         state -> {
+          if (rejectOutdated) {
+            requireNotOlder(source, CibVersion.of(state.cib()));
+          }
           Element current = Cibs.configuration(state.cib());
           if (source.isPart()) {
             if (source.isSection()) {
@@ -81,6 +87,19 @@ public final class DocumentChanges {
           }
           return replacement;
         });
+  }
+
+  private static void requireNotOlder(ConfigurationSource source, CibVersion current) {
+    Element root = source.requireXml("a version check", INVALID_INPUT);
+    CibVersion given = CibVersion.of(root);
+    if (root.has("epoch")
+        && given.compareTo(current) < 0
+        && !given.configuration().equals(current.configuration())) {
+      throw OUTDATED.exception(
+          "The input has version %s, but the current version is %s. To discard the newer changes,"
+              + " use 'rulemaker configure replace FILE'.",
+          given.configuration(), current.configuration());
+    }
   }
 
   /**

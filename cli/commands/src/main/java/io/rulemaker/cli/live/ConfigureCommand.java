@@ -91,13 +91,19 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               paramLabel = "SECTION",
               description = "Replace only this section, such as constraints. The file must be XML.")
           String scope,
+      @Option(
+              names = "--reject-outdated",
+              description =
+                  "Fail if the file is a CIB that is older than the active configuration. Applies"
+                      + " only without --base and --scope.")
+          boolean rejectOutdated,
       @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
     ConfigurationSource given = ConfigurationSource.read(file);
     ConfigurationSource source = scope == null ? given : given.within(scope);
     session.apply(
         base == null
-            ? DocumentChanges.replace(source)
+            ? DocumentChanges.replace(source, rejectOutdated && scope == null)
             : DocumentChanges.applyDifference(ConfigurationSource.read(base), source));
   }
 

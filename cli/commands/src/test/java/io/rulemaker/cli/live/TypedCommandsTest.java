@@ -380,4 +380,23 @@ class TypedCommandsTest extends LiveConnectionTest {
       System.setIn(before);
     }
   }
+
+  @Test
+  void outdatedCibReplacesNewerChangesOnlyOnRequest(@TempDir Path directory) throws IOException {
+    String old = Files.writeString(directory.resolve("old.xml"), cluster.text()).toString();
+    ok("property", "set", "batch-limit=3");
+    refused(103, "cibadmin", "-R", "-x", old);
+    refused(103, "pcs", "cluster", "cib-push", old);
+    assertTrue(section("crm_config").contains("batch-limit"));
+    ok("pcs", "cluster", "cib-push", old, "--config");
+    assertFalse(section("crm_config").contains("batch-limit"));
+  }
+
+  @Test
+  void crmResourceDeletesOnlyResourceOfGivenType() {
+    ok("crm_resource", "-D", "-r", "web", "-t", "primitive");
+    assertTrue(section("resources").contains("<group id=\"web\""));
+    ok("crm_resource", "--delete", "--resource-type=primitive", "--resource=db");
+    assertFalse(section("resources").contains("id=\"db\""));
+  }
 }

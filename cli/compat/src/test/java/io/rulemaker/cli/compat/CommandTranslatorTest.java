@@ -34,7 +34,7 @@ class CommandTranslatorTest {
     "resource cleanup db node=n1 --dry-run, resource cleanup db n1 --dry-run",
     "resource reprobe n1, resource refresh --node n1",
     "cluster node remove n3 --undo-after 9m --force, cluster remove n3 --undo-after 9m --force",
-    "cluster cib-push --dry-run new.xml, configure replace new.xml --dry-run",
+    "cluster cib-push --dry-run new.xml, configure replace new.xml --reject-outdated --dry-run",
     "cluster cib-push f scope=tags --wait, configure replace f --scope tags --wait",
     "crm_resource -U -f -r web -N n1, resource clear web n1 --force",
     "crm_resource -U -r web -N n1 -e, resource clear web n1 --expired",
