@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that {@code --wait} exits with 0 only if the requested state was reached. */
 class WaitingTest extends LiveConnectionTest {
@@ -74,5 +76,43 @@ class WaitingTest extends LiveConnectionTest {
     String output = refused(1, "resource", "start", "cs", "--wait");
     assertTrue(output.contains("cs is only partially running, on [n"), output);
     assertTrue(output.contains("start on n2 failed with 'Error occurred'"), output);
+  }
+
+  @Test
+  void promoteAndDemoteSucceedOnlyIfRoleChanges() {
+    ok("node", "attribute", "n1", "master-st=10");
+    ok("resource", "demote", "ms", "--wait");
+    ok("resource", "promote", "ms", "--wait");
+    ok("property", "set", "maintenance-mode=true");
+    String output = refused(1, "resource", "demote", "ms", "--wait");
+    assertTrue(output.contains("ms is still promoted on [n1]"), output);
+  }
+
+  @Test
+  void promoteFailsIfNoInstanceCanBePromoted() {
+    ok("configure location never ms rule $role=Promoted -inf: defined #uname".split(" "));
+    String output = refused(1, "resource", "promote", "ms", "--wait");
+    assertTrue(output.contains("ms is not promoted"), output);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "web rule -inf: #uname ne n1",
+        "web rule -inf: rack eq n1",
+        "web rule -inf: #uname eq n1 and date lt 2001-01-01",
+        "ms rule $role=Promoted -inf: #uname eq n2"
+      })
+  void acceptsPlacementThatSatisfiesLocationRule(String rule) {
+    ok(("configure location l " + rule + " --wait").split(" "));
+    assertTrue(ok("resource", "where", "web").contains("n1"), output);
+  }
+
+  @Test
+  void reportsPlacementThatViolatesLocationRule() {
+    ok("resource", "unmanage", "web");
+    String output =
+        refused(1, "configure location l web rule -inf: #uname ne n2 --wait".split(" "));
+    assertTrue(output.contains("web is running on n1"), output);
   }
 }

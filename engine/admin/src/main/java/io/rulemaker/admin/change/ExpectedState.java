@@ -12,11 +12,13 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
@@ -29,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The state that {@code --wait} expects after a change. Named or changed resources must be running,
@@ -124,10 +128,26 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
     }
     boolean runs = runs(resource) && !hasFailedElsewhere(explained, resource, active);
     if (runs || !resource.config.managed()) {
-      return null;
+      return describeWrongRole(explained, resource);
     }
     String what = active.isEmpty() ? " is not running" : " is only partially running, on " + active;
     return resource.id + what + why(explained, resource, null);
+  }
+
+  /** Describes a requested promotion or demotion that has not happened; otherwise returns null. */
+  private static String describeWrongRole(ExplainedDecision explained, Resource resource) {
+    List<String> promoted = ActiveNodes.promotedOn(resource.top());
+    for (Primitive instance : resource.primitives()) {
+      // The scheduler treats Promoted like Started (CF-42), so requestedRole() does not report it.
+      Role target = Role.parse(instance.config.meta("target-role")).orElse(Role.STARTED);
+      if (target == Role.PROMOTED && instance.config.promotable() && promoted.isEmpty()) {
+        return resource.id + " is not promoted" + why(explained, resource, null);
+      }
+      if (target == Role.UNPROMOTED && instance.role() == Role.PROMOTED) {
+        return resource.id + " is still promoted on " + promoted + why(explained, resource, null);
+      }
+    }
+    return null;
   }
 
   /** Returns whether a clone has failed on an online node where no instance is now active. */
@@ -163,10 +183,7 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
           .takeWhile(child -> !shouldBeStopped(child))
           .allMatch(ExpectedState::runs);
     }
-    boolean promoted =
-        resource.config.requestedRole() != Role.PROMOTED
-            || !ActiveNodes.promotedOn(resource).isEmpty();
-    return promoted && resource.children().stream().anyMatch(ExpectedState::runs);
+    return resource.children().stream().anyMatch(ExpectedState::runs);
   }
 
   /**
@@ -174,25 +191,34 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
    * returns null if it does not.
    */
   private static String describeMisplacement(ExplainedDecision explained, Element constraint) {
-    Element rule = constraint.child("rule");
-    Element expression = rule == null ? null : rule.child("expression");
-    String name = expression == null ? constraint.get("node") : expression.get("value");
-    String score = (rule == null ? constraint : rule).get("score", "");
-    Node node = name == null ? null : explained.decision().cluster().nodes.named(name);
-    Resource resource =
-        constraint.has("rsc") && node != null ? explained.find(constraint.get("rsc")) : null;
-    if (resource == null || shouldBeStopped(resource)) {
+    Resource resource = constraint.has("rsc") ? explained.find(constraint.get("rsc")) : null;
+    LocationPreference preference =
+        explained.decision().cluster().locations.stream()
+            .filter(each -> each.id().equals(constraint.id()))
+            .findFirst()
+            .orElse(null);
+    if (resource == null || preference == null || shouldBeStopped(resource)) {
       return null;
     }
-    boolean promoted = "Promoted".equals(constraint.get("role"));
-    boolean there = ActiveNodes.runsOn(resource, node.name, promoted);
-    String runs = resource.id + (promoted ? " is promoted on " : " is running on ");
-    if (score.equals("-INFINITY") && there) {
-      return runs + node.name + why(explained, resource, null);
+    boolean promoted = preference.role() == Role.PROMOTED;
+    Predicate<Node> runsThere = node -> ActiveNodes.runsOn(resource, node.name, promoted);
+    List<Node> banned = nodesWithScore(preference, -Score.INFINITY).filter(runsThere).toList();
+    if (!banned.isEmpty()) {
+      String runs = promoted ? " is promoted on " : " is running on ";
+      return resource.id + runs + banned.get(0).name + why(explained, resource, null);
     }
-    return score.equals("INFINITY") && !there
-        ? resource.id + " is not on " + node.name + why(explained, resource, node)
-        : null;
+    List<Node> wanted = nodesWithScore(preference, Score.INFINITY).toList();
+    return wanted.isEmpty() || wanted.stream().anyMatch(runsThere)
+        ? null
+        : resource.id
+            + " is not on "
+            + wanted.get(0).name
+            + why(explained, resource, wanted.get(0));
+  }
+
+  private static Stream<Node> nodesWithScore(LocationPreference preference, int score) {
+    return preference.scores().keySet().stream()
+        .filter(node -> preference.scores().get(node) == score);
   }
 
   private static String describeRemainingResources(Cluster cluster, String name) {
