@@ -67,6 +67,7 @@ public final class MemberChanges {
    */
   public static Change remove(String node, boolean keepConfiguration) {
     return context -> {
+      context.rejectUndoDelay();
       if (node.equals(context.state().node())) {
         throw INVALID_ARGUMENT.exception(
             "Cannot remove the local member '%s'. Run the command on another host.", node);

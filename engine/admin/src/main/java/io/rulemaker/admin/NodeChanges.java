@@ -4,14 +4,18 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ExpectedState;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** Changes to the state of nodes. */
 public final class NodeChanges {
@@ -26,9 +30,15 @@ public final class NodeChanges {
       return attribute(nodes, STANDBY, "on", "Put %s in standby");
     }
     return context -> {
-      requireNodes(context.state(), nodes);
+      Reply.State state = context.state();
+      requireNodes(state, nodes);
       for (String node : nodes) {
         setTransient(context, node, STANDBY, "on", "Put " + node + " in standby until it restarts");
+      }
+      if (context.options().await()) {
+        context.await(
+            CibVersion.of(state.cib()),
+            new ExpectedState(Set.of(), List.of(), new LinkedHashSet<>(nodes)));
       }
     };
   }

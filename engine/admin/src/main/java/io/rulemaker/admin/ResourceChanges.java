@@ -119,6 +119,7 @@ public final class ResourceChanges {
    */
   public static Change restart(String id, String node) {
     return context -> {
+      context.rejectUndoDelay();
       Set<String> nodes = activeNodes(context.state(), id);
       if (nodes.isEmpty()) {
         throw NOT_FOUND.exception(

@@ -187,6 +187,21 @@ class AdminTest {
   }
 
   @Test
+  void rejectsUndoDelayForChangeThatCannotBeReverted() {
+    ChangeOptions temporary = new ChangeOptions(false, false, false, 0, 60_000);
+    for (Change change :
+        List.of(
+            NodeChanges.standby(List.of("n1"), true),
+            NodeChanges.setTransientAttributes("n1", Map.of("pingd", "0")),
+            ResourceChanges.restart("vip", null),
+            MemberChanges.remove("n2", false))) {
+      assertEquals(
+          AdminException.Kind.INVALID_ARGUMENT, failure(() -> operator.apply(change, temporary)));
+      assertEquals(List.of(), cluster.receivedCommands);
+    }
+  }
+
+  @Test
   void draftCommitFailsAfterConcurrentChange() {
     Draft draft = new Draft(operator);
     new Admin(draft, Caller.local()).apply(ConfigurationChanges.delete(List.of("web")), FORCED);

@@ -17,6 +17,20 @@ class WaitingTest extends LiveConnectionTest {
   }
 
   @Test
+  void standbyUntilRestartFailsIfResourcesRemain() {
+    cluster.meanwhile = () -> cluster.standbyUntilRestart("n1");
+    String output = refused(1, "node", "standby", "n1", "--until-restart", "--wait");
+    assertTrue(output.contains("n1 is in standby but still runs"), output);
+  }
+
+  @Test
+  void transientAttributeWaitsForPendingActions() {
+    cluster.settled = false;
+    String output = refused(124, "attribute", "pingd=0", "--wait", "--timeout=0");
+    assertTrue(output.contains("still has pending actions"), output);
+  }
+
+  @Test
   void succeedsWhenRequestedStateIsReached() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "--wait");
     ok("resource", "stop", "new", "--wait");

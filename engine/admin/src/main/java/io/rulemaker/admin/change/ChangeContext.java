@@ -40,6 +40,7 @@ public final class ChangeContext {
   private final List<String> messages = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean changed;
+  private boolean submittedSinceLastWait;
   private ChangeResult.Undo undo;
 
   private ChangeContext(
@@ -67,6 +68,9 @@ public final class ChangeContext {
     ChangeContext context = new ChangeContext(connection, caller, analyzer, options, listener);
     try {
       change.run(context);
+      if (options.await() && context.submittedSinceLastWait) {
+        context.await(CibVersion.of(context.state().cib()), ExpectedState.of(Set.of()));
+      }
       return context.result();
     } catch (EditException e) {
       throw AdminException.of(e);
@@ -183,7 +187,17 @@ public final class ChangeContext {
 
   /** Sends a command that does not change the configuration, and fails if it is rejected. */
   public void submit(Command command, String description) {
+    rejectUndoDelay();
     accept(connection.ask(command), description);
+    submittedSinceLastWait = true;
+  }
+
+  /** Fails if an undo delay is requested. Only a single configuration edit can be reverted. */
+  public void rejectUndoDelay() {
+    if (options.undoAfterMs() > 0) {
+      throw INVALID_ARGUMENT.exception(
+          "This operation cannot be reverted automatically. Run it without --undo-after.");
+    }
   }
 
   /**
@@ -216,6 +230,7 @@ public final class ChangeContext {
    * the expected one. Does nothing in a dry run.
    */
   public void await(CibVersion version, ExpectedState expected) {
+    submittedSinceLastWait = false;
     if (!options.dryRun()) {
       expected.require(
           ConvergenceWaiter.await(connection, version, options.timeoutSeconds()), analyzer);
