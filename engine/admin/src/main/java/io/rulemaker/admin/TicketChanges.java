@@ -38,7 +38,22 @@ public final class TicketChanges {
         case STANDBY -> submit(context, ticket, null, true, "Enabled standby for");
         case ACTIVATE -> submit(context, ticket, null, false, "Activated");
       }
-      context.undoWith(new ChangeResult.Undo(null, ticket, action.inverse()));
+      TicketState before =
+          known.contains(ticket)
+              ? tickets.get(known.indexOf(ticket))
+              : new TicketState(ticket, false, false);
+      if (changes(before, action)) {
+        context.undoWith(new ChangeResult.Undo(null, ticket, action.inverse()));
+      }
+    };
+  }
+
+  private static boolean changes(TicketState state, TicketAction action) {
+    return switch (action) {
+      case GRANT -> !state.granted();
+      case REVOKE -> state.granted();
+      case STANDBY -> !state.standby();
+      case ACTIVATE -> state.standby();
     };
   }
 

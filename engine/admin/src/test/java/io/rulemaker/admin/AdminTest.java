@@ -18,6 +18,7 @@ import io.rulemaker.admin.change.TicketAction;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
@@ -221,5 +222,19 @@ class AdminTest {
       assertTrue(shown.contains("******"), shown);
       assertFalse(shown.contains("10.0.0.1"), shown);
     }
+  }
+
+  @Test
+  void offersUndoOnlyIfTicketStateChanges() {
+    Element tickets = cluster.cib.child("status").getOrCreateChild("tickets");
+    tickets.add("ticket_state", "T").set("granted", "true");
+    assertNull(undoOf(TicketAction.GRANT));
+    assertNull(undoOf(TicketAction.ACTIVATE));
+    assertEquals(TicketAction.GRANT, undoOf(TicketAction.REVOKE).action());
+    assertEquals(TicketAction.ACTIVATE, undoOf(TicketAction.STANDBY).action());
+  }
+
+  private ChangeResult.Undo undoOf(TicketAction action) {
+    return operator.apply(TicketChanges.of("T", action), ChangeOptions.DEFAULT).undo();
   }
 }
