@@ -42,6 +42,8 @@ public final class ResourceChanges {
   private static final String TARGET_ROLE = "target-role";
   private static final String IS_MANAGED = "is-managed";
   private static final String META = "meta_attributes";
+  private static final String INVALID_LIFETIME =
+      "Invalid lifetime '%s': expected a positive duration such as PT30M, PT8H or P2D.";
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -296,20 +298,21 @@ public final class ResourceChanges {
     if (lifetime == null) {
       return null;
     }
+    ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+    int time = lifetime.indexOf('T');
+    String days = time < 0 ? lifetime : lifetime.substring(0, time);
+    ZonedDateTime end;
     try {
-      int time = lifetime.indexOf('T');
-      String days = time < 0 ? lifetime : lifetime.substring(0, time);
-      ZonedDateTime end = ZonedDateTime.now(ZoneOffset.UTC);
-      if (days.length() > 1) {
-        end = end.plus(Period.parse(days));
-      }
+      end = days.equals("P") ? now : now.plus(Period.parse(days));
       if (time >= 0) {
         end = end.plus(Duration.parse("P" + lifetime.substring(time)));
       }
-      return TIME.format(end);
-    } catch (DateTimeException e) {
-      throw INVALID_ARGUMENT.exception(
-          e, "Invalid lifetime '%s': expected a duration such as PT30M, PT8H or P2D.", lifetime);
+    } catch (DateTimeException | ArithmeticException e) {
+      throw INVALID_ARGUMENT.exception(e, INVALID_LIFETIME, lifetime);
     }
+    if (!end.isAfter(now)) {
+      throw INVALID_ARGUMENT.exception(INVALID_LIFETIME, lifetime);
+    }
+    return TIME.format(end.toInstant());
   }
 }

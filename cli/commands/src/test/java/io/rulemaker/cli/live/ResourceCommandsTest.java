@@ -9,6 +9,8 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the {@code rulemaker resource} commands. */
 class ResourceCommandsTest extends LiveConnectionTest {
@@ -283,5 +285,13 @@ class ResourceCommandsTest extends LiveConnectionTest {
     assertTrue(errors.contains("ua is still affected by is-managed=false on its group ug"), errors);
     ok("resource", "manage", "ug");
     assertFalse(errors.contains("still affected"), errors);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5", "P", "5T1H", "PT0S", "PT-5M", "-P1D"})
+  void rejectsLifetimeThatIsNotPositiveDuration(String lifetime) {
+    String refusal = refused(64, "resource", "ban", "web", "n2", "--lifetime=" + lifetime);
+    assertTrue(refusal.contains("Invalid lifetime '" + lifetime + "'"), refusal);
+    assertTrue(cluster.receivedCommands.isEmpty());
   }
 }
