@@ -15,6 +15,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.MoveTarget;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.Dates;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -25,12 +26,10 @@ import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -44,8 +43,6 @@ public final class ResourceChanges {
   private static final String META = "meta_attributes";
   private static final String INVALID_LIFETIME =
       "Invalid lifetime '%s': expected a positive duration such as PT30M, PT8H or P2D.";
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private ResourceChanges() {}
 
@@ -262,7 +259,7 @@ public final class ResourceChanges {
    * if {@code node} is null. If {@code expiredOnly} is true, keeps those that have not expired.
    */
   public static Change clear(String id, String node, boolean expiredOnly) {
-    String expiredAt = expiredOnly ? TIME.format(Instant.now()) : null;
+    String expiredAt = expiredOnly ? Dates.formatUtc(Instant.now()) : null;
     return Change.edit(
         (edit, state) -> "Removed " + String.join(", ", edit.clear(id, node, expiredAt)));
   }
@@ -313,6 +310,6 @@ public final class ResourceChanges {
     if (!end.isAfter(now)) {
       throw INVALID_ARGUMENT.exception(INVALID_LIFETIME, lifetime);
     }
-    return TIME.format(end.toInstant());
+    return Dates.formatUtc(end.toInstant());
   }
 }

@@ -6,6 +6,7 @@ import io.rulemaker.analysis.report.StatusReport;
 import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Dates;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
@@ -16,12 +17,9 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,9 +37,6 @@ public record StatusText(
     Reply.State state, Cluster cluster, Set<Section> sections, boolean notes, boolean byNode) {
   /** The prefix of the {@link #simple} line when the cluster is healthy. */
   static final String HEALTHY_PREFIX = "CLUSTER OK: ";
-
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   public void write(Consumer<String> lines) {
     OutlineWriter out = new OutlineWriter(lines);
@@ -180,7 +175,7 @@ public record StatusText(
     if (survival != null) {
       out.item("Survives any single failure", survival.answer());
     }
-    out.item("Last updated", TIME.format(Instant.now()));
+    out.item("Last updated", Dates.formatUtc(Instant.now()));
     out.item("Last change", lastChange(state.cib()));
     Map<String, Long> verifiedAt = FenceVerificationHistory.of(state, cluster);
     if (!verifiedAt.isEmpty()) {
@@ -306,7 +301,7 @@ public record StatusText(
     String operation =
         fencing.action() + " of " + fencing.target() + " " + outcome(fencing.outcome());
     String when = "pending".equals(fencing.outcome()) ? "since" : "completed";
-    String time = TIME.format(Instant.ofEpochMilli(fencing.atMs()));
+    String time = Dates.formatUtc(Instant.ofEpochMilli(fencing.atMs()));
     String detail = fencing.detail();
     return "%s: origin=%s, %s='%s'".formatted(operation, fencing.origin(), when, time)
         + (detail == null || detail.isEmpty() ? "" : " (" + detail + ")");

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Dates;
 import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
@@ -9,22 +10,16 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /** Formats the Migration Summary and Failed Resource Actions sections (SO-46). */
 final class FailureFormatter {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
   private FailureFormatter() {}
 
   private static String time(long epochSeconds) {
-    return TIME.format(Instant.ofEpochSecond(epochSeconds));
+    return Dates.formatUtc(Instant.ofEpochSecond(epochSeconds));
   }
 
   /** Writes the Migration Summary section. The title is written even if nothing failed. */

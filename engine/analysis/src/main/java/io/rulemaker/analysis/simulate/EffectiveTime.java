@@ -5,8 +5,6 @@ import io.rulemaker.cib.value.Dates;
 import io.rulemaker.cib.value.Integers;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
@@ -16,8 +14,6 @@ import java.util.OptionalLong;
  * @param given the time as entered by the user; null if none was given
  */
 public record EffectiveTime(long epochSeconds, Source source, String given) {
-  private static final DateTimeFormatter UTC =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   public enum Source {
     GIVEN,
@@ -51,7 +47,7 @@ public record EffectiveTime(long epochSeconds, Source source, String given) {
       case GIVEN -> "Setting effective cluster time: " + given;
       case RECORDED ->
           "Using the original execution date of: "
-              + UTC.format(Instant.ofEpochSecond(epochSeconds));
+              + Dates.formatUtc(Instant.ofEpochSecond(epochSeconds));
       case CLOCK -> null;
     };
   }

@@ -8,12 +8,14 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.IsoFields;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses dates and times in the CIB (CF-9). */
+/** Parses and formats dates and times in the CIB (CF-9). */
 public final class Dates {
   private static final String DATE =
       "epoch|(?<y>\\d{4})(?:-(?<mo>\\d\\d)-(?<d>\\d\\d)|(?<mo2>\\d\\d)(?<d2>\\d\\d)|-(?<yd>\\d{3})"
@@ -26,7 +28,15 @@ public final class Dates {
   private static final Pattern TIME_ONLY =
       Pattern.compile("(?:T|(?=\\d\\d:))" + TIME + "(?:" + OFFSET + ")?");
 
+  private static final DateTimeFormatter UTC_FORMAT =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   private Dates() {}
+
+  /** Formats a time in UTC as {@code YYYY-MM-DD hh:mm:ssZ}. */
+  public static String formatUtc(Instant time) {
+    return UTC_FORMAT.format(time);
+  }
 
   /**
    * Parses a date, a date and time, or a time of the current day into epoch seconds. Returns empty
