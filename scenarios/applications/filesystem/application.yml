@@ -1,5 +1,5 @@
 title: A file system on a shared disk
-recipe: {device: /shared/data.img, folder: /srv/one, options: loop}
+recipe: {device: /shared/data.img, directory: /srv/one, options: loop}
 packages: [resource-agents, psmisc]
 needs: [/usr/lib/ocf/resource.d/heartbeat/Filesystem, fuser, mkfs.ext4]
 prepare: |

@@ -3,7 +3,7 @@ prepare: the server on every node, disabled at boot; a shared disk that contains
 parameters:
   ip: {about: address of the database, is: address}
   device: {about: shared block device, is: path}
-  folder: {about: mount point, is: path, default: /srv/mariadb}
+  directory: {about: mount point, is: path, default: /srv/mariadb}
   prefix: {about: network prefix length, is: number, default: 24}
   type: {about: file system type, is: name, default: ext4}
   mount-options: {about: mount options, default: ""}
@@ -13,7 +13,7 @@ parameters:
   name: {about: group id, is: name, default: database}
 configuration: |
   primitive {name}-data ocf:heartbeat:Filesystem \
-    params device={device} directory={folder} fstype={type} options={mount-options} \
+    params device={device} directory={directory} fstype={type} options={mount-options} \
     op monitor interval=10s timeout=40s \
     op start timeout=60s \
     op stop timeout=60s
@@ -22,7 +22,7 @@ configuration: |
     op monitor interval=10s
   primitive {name}-server ocf:heartbeat:mysql \
     params binary={program} client_binary=/usr/bin/mariadb config={config} \
-      datadir={folder}/data pid=/run/mysqld/mysqld.pid socket=/run/mysqld/mysqld.sock \
+      datadir={directory}/data pid=/run/mysqld/mysqld.pid socket=/run/mysqld/mysqld.sock \
       log=/var/log/mysql/mariadb.log additional_parameters={options} \
     op monitor interval=10s timeout=30s \
     op start timeout=120s \

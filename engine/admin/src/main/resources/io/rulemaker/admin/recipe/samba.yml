@@ -3,7 +3,7 @@ prepare: Samba, with the same smb.conf on every node, disabled at boot; a shared
 parameters:
   ip: {about: address of the file server, is: address}
   device: {about: shared block device, is: path}
-  folder: {about: mount point, is: path, default: /srv/share}
+  directory: {about: mount point, is: path, default: /srv/share}
   prefix: {about: network prefix length, is: number, default: 24}
   type: {about: file system type, is: name, default: ext4}
   options: {about: mount options, default: ""}
@@ -12,7 +12,7 @@ parameters:
   name: {about: group id, is: name, default: share}
 configuration: |
   primitive {name}-data ocf:heartbeat:Filesystem \
-    params device={device} directory={folder} fstype={type} options={options} \
+    params device={device} directory={directory} fstype={type} options={options} \
     op monitor interval=10s timeout=40s \
     op start timeout=60s \
     op stop timeout=60s
