@@ -72,7 +72,7 @@ class OscillationDetectorTest {
               <constraints/>
             </configuration><status>%s</status></cib>
             """
-                .formatted(nodes, PRIMITIVE, states),
+                .formatted(nodes, resource, states),
             "cluster",
             "cib");
     SchemaUpgrade.upgrade(cib, notice -> {});

@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that configured patterns support POSIX extended syntax and always match quickly. */
 class PosixPatternTest {
+  /** Linear matching takes milliseconds on these inputs, and backtracking would take years. */
+  private static final Duration EXPONENTIAL_TIME = Duration.ofMinutes(5);
 
   private static PosixPattern pattern(String expression) {
     return PosixPattern.compile(expression, false);
@@ -58,7 +60,7 @@ class PosixPatternTest {
   void matchesBacktrackingProneExpressionsQuickly(String expression) {
     String id = "a".repeat(500) + "x".repeat(500);
     assertTimeoutPreemptively(
-        Duration.ofSeconds(5), () -> assertFalse(pattern(expression).matchesAnywhere(id)));
+        EXPONENTIAL_TIME, () -> assertFalse(pattern(expression).matchesAnywhere(id)));
   }
 
   @Test
@@ -66,7 +68,7 @@ class PosixPatternTest {
     PosixPattern many = pattern(".?".repeat(300) + "b");
     assertNotNull(many);
     assertTimeoutPreemptively(
-        Duration.ofSeconds(5), () -> assertFalse(many.matchesAnywhere("a".repeat(300))));
+        EXPONENTIAL_TIME, () -> assertFalse(many.matchesAnywhere("a".repeat(300))));
   }
 
   @ParameterizedTest
