@@ -126,7 +126,7 @@ final class CompareCommand implements Callable<Integer> {
     Element cib = ClusterReader.read(file, ClusterReader.Status.NONE);
     SchemaUpgrade.upgrade(cib, notice -> {});
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, PolicyComparison.decidedAt(cib, file));
-    Decision decision = new Scheduler(PolicySet.builtIn()).schedule(snapshot);
+    Decision decision = new Scheduler(PolicySet.builtIn()).forSanitizedInput().schedule(snapshot);
     return decision.summary().lines().stream().map(String::strip).toList();
   }
 

@@ -27,7 +27,7 @@ record SchedulerProfiler(Output output, Path directory, int repetitions) {
 
   void run() throws CibException {
     List<Timing> timings = new ArrayList<>();
-    Scheduler scheduler = new Scheduler(PolicySet.builtIn());
+    Scheduler scheduler = new Scheduler(PolicySet.builtIn()).forSanitizedInput();
     for (Path file : clusters()) {
       if (timings.isEmpty()) {
         output.progress("Timings:");

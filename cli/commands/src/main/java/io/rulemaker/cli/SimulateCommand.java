@@ -172,7 +172,8 @@ final class SimulateCommand implements Callable<Integer> {
 
   private Simulation.Result run(Element cib, OutputFiles outputs, SimulationListener listener)
       throws CibException {
-    Scheduler scheduler = new Scheduler(EffectivePolicies.of(activePolicies, input.policies));
+    Scheduler scheduler =
+        new Scheduler(EffectivePolicies.of(activePolicies, input.policies)).forSanitizedInput();
     List<SimulationListener> listeners = List.of(new PolicyAdvice(console), outputs, listener);
     return new Simulation(new SchedulerSession(scheduler), request(), listeners, Cibs.nowSeconds())
         .run(cib);

@@ -83,6 +83,34 @@ class SimulateCommandTest {
   }
 
   @Test
+  void ignoresChangeOfPrivateParameterLikeCrmSimulate() throws IOException {
+    String parameter =
+        """
+        type="Dummy"><instance_attributes id="i"><nvpair id="p" name="passwd" value="****"/>
+        </instance_attributes></primitive>
+        """;
+    String history =
+        """
+        expected="member"><lrm id="1"><lrm_resources>
+        <lrm_resource id="db" class="ocf" provider="heartbeat" type="Dummy">
+        <lrm_rsc_op id="db_last_0" operation="start" interval="0" call-id="1" rc-code="0"
+          op-status="0" transition-key="1:1:0:u" op-digest="0" op-secure-params=" passwd "
+          op-secure-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>
+        </lrm_resource></lrm_resources></lrm></node_state>
+        """;
+    String running =
+        CLUSTER
+            .replace("type=\"Dummy\"/>", parameter)
+            .replaceFirst("expected=\"member\"/>", history);
+    Files.writeString(Path.of(cib), running);
+    assertEquals(0, simulate("-R", "-x", cib));
+    assertFalse(output.contains("Restart"), output);
+    Files.writeString(Path.of(cib), running.replace("name=\"passwd\"", "name=\"state\""));
+    assertEquals(0, simulate("-R", "-x", cib));
+    assertTrue(output.contains("Restart"), output);
+  }
+
+  @Test
   void printsFullSimulationAsText() {
     assertEquals(0, simulate("-x", cib, "-S"));
     assertTrue(

@@ -393,6 +393,17 @@ class ControllerTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
+  @Test
+  void reloadsOnceWhenOnlyPrivateParameterChanges() {
+    cluster(false);
+    runReloadable();
+    parameter("passwd", "new");
+    List<String> reload = runReloadable();
+    assertEquals(1, reload.stream().filter("reload-agent"::equals).count(), reload.toString());
+    assertFalse(reload.contains("stop"), reload.toString());
+    assertTrue(controller.idle());
+  }
+
   /**
    * Regression test: after an agent change, each clone instance deleted the history on every node.
    */

@@ -33,9 +33,24 @@ import java.util.function.Function;
  */
 public final class Scheduler {
   private final PolicySet policies;
+  private final boolean sanitizedInput;
 
   public Scheduler(PolicySet policies) {
+    this(policies, false);
+  }
+
+  private Scheduler(PolicySet policies, boolean sanitizedInput) {
     this.policies = policies;
+    this.sanitizedInput = sanitizedInput;
+  }
+
+  /**
+   * Returns a scheduler that ignores changes to private parameters, as {@code crm_simulate} does,
+   * because passwords may have been masked in its input (AC-27, F-30). Do not use it to control a
+   * cluster.
+   */
+  public Scheduler forSanitizedInput() {
+    return new Scheduler(policies, true);
   }
 
   /** Reads the configuration and status without making any decisions. */
@@ -61,7 +76,7 @@ public final class Scheduler {
     PolicySet informed =
         policies.withClusterFacts(
             () -> UserFacts.forOverrides(snapshot.cib(), snapshot.now(), policies));
-    return new Cluster(snapshot.cib(), snapshot.now(), informed, recorder);
+    return new Cluster(snapshot.cib(), snapshot.now(), informed, recorder, sanitizedInput);
   }
 
   /** Reads only the configuration, without applying the conclusions of custom policies. */

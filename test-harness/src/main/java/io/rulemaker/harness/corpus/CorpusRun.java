@@ -101,7 +101,7 @@ public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
         new SimulationRequest(SimulationRequest.Stage.SIMULATE, corpusCase.time());
     Throwable error = null;
     try {
-      new Simulation(scheduler, request, printer, clockSeconds)
+      new Simulation(scheduler.forSanitizedInput(), request, printer, clockSeconds)
           .run(CibReader.read(corpus.input(corpusCase)));
     } catch (Exception | StackOverflowError | AssertionError e) {
       error = e;

@@ -16,7 +16,7 @@ import java.util.List;
 /** Runs Rulemaker's scheduler so that its decision can be compared with {@code crm_simulate}. */
 final class LocalSchedulerRunner {
 
-  private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn());
+  private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn()).forSanitizedInput();
 
   private LocalSchedulerRunner() {}
 

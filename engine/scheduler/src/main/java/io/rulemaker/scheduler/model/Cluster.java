@@ -64,6 +64,9 @@ public final class Cluster {
 
   public final boolean quorate;
 
+  /** Whether the values of private parameters may be masked, and so cannot be compared (AC-27). */
+  public final boolean sanitizedInput;
+
   public final NodeList nodes = new NodeList();
 
   /** The top-level resources, highest priority first (CF-2). */
@@ -121,17 +124,23 @@ public final class Cluster {
   private final Map<Class<?>, Object> parts = new HashMap<>();
 
   public Cluster(Element cib, long now, PolicySet policies) {
-    this(cib, now, policies, PlacementRecorder.NONE);
+    this(cib, now, policies, PlacementRecorder.NONE, false);
   }
 
   /** Creates an empty working set that reports placement reasons to {@code recorder}. */
-  public Cluster(Element cib, long now, PolicySet policies, PlacementRecorder recorder) {
+  public Cluster(
+      Element cib,
+      long now,
+      PolicySet policies,
+      PlacementRecorder recorder,
+      boolean sanitizedInput) {
     this.cib = cib;
     this.document = new CibDocument(cib);
     this.now = now;
     this.zone = LocalTime.zone(document).orElseGet(ZoneId::systemDefault);
     this.policies = policies.withOverrideListener(this::recordOverride);
     this.placementRecorder = recorder;
+    this.sanitizedInput = sanitizedInput;
     this.quorate = Booleans.isTrue(cib.get("have-quorum"));
   }
 

@@ -20,13 +20,17 @@ final class DeviceDigests {
 
   private final Cluster cluster;
   private final Node target;
+  private final boolean comparesPrivate;
   private final StringBuilder all = new StringBuilder();
   private final StringBuilder secure = new StringBuilder();
   private boolean changed;
 
-  private DeviceDigests(Cluster cluster, Node target) {
+  private DeviceDigests(Cluster cluster, Action fencing) {
     this.cluster = cluster;
-    this.target = target;
+    this.target = fencing.node();
+    // A difference makes any operation required, but a new password must never cause a reboot.
+    this.comparesPrivate =
+        !cluster.sanitizedInput && "on".equals(fencing.meta.get("stonith_action"));
   }
 
   /**
@@ -37,7 +41,7 @@ final class DeviceDigests {
     if (!cluster.unfencingInUse()) {
       return false;
     }
-    DeviceDigests devices = new DeviceDigests(cluster, fencing.node());
+    DeviceDigests devices = new DeviceDigests(cluster, fencing);
     List<Primitive> primitives = cluster.primitives();
     for (int i = primitives.size() - 1; i >= 0; i--) {
       if (unfences(primitives.get(i))) {
@@ -63,7 +67,7 @@ final class DeviceDigests {
     secure.append(withoutPrivate).append(',');
     if (target.attribute("#digests-all") != null
         && !contains("#digests-all", complete)
-        && !contains("#digests-secure", withoutPrivate)) {
+        && (comparesPrivate || !contains("#digests-secure", withoutPrivate))) {
       changed = true;
     }
   }

@@ -43,8 +43,8 @@ final class DefinitionCheck {
 
   /**
    * Requests the actions that a changed definition requires, preferring a reload to a restart
-   * (AC-25). Ignores changes that affect only private parameters, whose values may be hidden from
-   * the scheduler.
+   * (AC-25). Ignores changes to private parameters only if their values may be masked (AC-27): in
+   * sanitized input, or if redaction has removed the entry's main digest.
    *
    * @return whether the recorded operation no longer matches the configuration
    */
@@ -57,7 +57,8 @@ final class DefinitionCheck {
       return true;
     }
     Digests.Comparison comparison = Digests.of(cluster).compare(resource, node, entry);
-    if (comparison.privateOnly() || !(comparison.restartDiffers() || comparison.differs())) {
+    boolean masked = comparison.privateOnly() && (cluster.sanitizedInput || !comparison.recorded());
+    if (masked || !(comparison.restartDiffers() || comparison.differs())) {
       return false;
     }
     boolean reloadable =

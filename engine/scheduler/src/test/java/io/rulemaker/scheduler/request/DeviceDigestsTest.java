@@ -1,14 +1,18 @@
 package io.rulemaker.scheduler.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,16 +34,39 @@ class DeviceDigestsTest {
       </status></cib>
       """;
 
-  private static GraphAction unfencing(String devices, String password) throws CibException {
+  private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn());
+
+  private static ClusterSnapshot snapshot(String devices, String password) throws CibException {
     String text = CIB.replace("DEVICES", devices).replace("PASSWORD", password);
-    List<GraphAction> fencings =
-        new Scheduler(PolicySet.builtIn())
-                .schedule(new ClusterSnapshot(CibReader.parse(text, "test"), 1_700_000_000L))
-                .graph()
-                .actions()
-                .stream()
-                .filter(GraphAction::isFencing)
-                .toList();
+    return new ClusterSnapshot(CibReader.parse(text, "test"), 1_700_000_000L);
+  }
+
+  /** Returns a cluster whose node was unfenced while the password was {@code old}. */
+  private static ClusterSnapshot unfenced(String password) throws CibException {
+    GraphAction earlier = unfencing("/dev/sda", "old");
+    ClusterSnapshot snapshot = snapshot("/dev/sda", password);
+    Element state = snapshot.cib().child("status").child("node_state");
+    Element set = state.getOrCreateChild("transient_attributes").add("instance_attributes", "t");
+    set.add("nvpair", "t1").set("name", "#node-unfenced").set("value", "1");
+    set.add("nvpair", "t2").set("name", "#digests-secure").set("value", secure(earlier));
+    set.add("nvpair", "t3")
+        .set("name", "#digests-all")
+        .set("value", earlier.meta().get("digests_all"));
+    return snapshot;
+  }
+
+  private static List<GraphAction> fencings(Scheduler scheduler, ClusterSnapshot snapshot) {
+    return scheduler.schedule(snapshot).graph().actions().stream()
+        .filter(GraphAction::isFencing)
+        .toList();
+  }
+
+  private static GraphAction unfencing(String devices, String password) throws CibException {
+    return unfencing(snapshot(devices, password));
+  }
+
+  private static GraphAction unfencing(ClusterSnapshot snapshot) {
+    List<GraphAction> fencings = fencings(SCHEDULER, snapshot);
     assertEquals(1, fencings.size());
     assertEquals("on", fencings.get(0).meta().get("stonith_action"));
     return fencings.get(0);
@@ -61,5 +88,23 @@ class DeviceDigestsTest {
   @Test
   void diskChangeAffectsSecureDigest() throws CibException {
     assertNotEquals(secure(unfencing("/dev/sda", "p")), secure(unfencing("/dev/sdb", "p")));
+  }
+
+  @Test
+  void unfencesAgainOnlyIfPasswordHasChanged() throws CibException {
+    assertEquals(List.of(), fencings(SCHEDULER, unfenced("old")));
+    assertEquals("n1", unfencing(unfenced("new")).node());
+  }
+
+  @Test
+  void ignoresPasswordInSanitizedInput() throws CibException {
+    assertEquals(List.of(), fencings(SCHEDULER.forSanitizedInput(), unfenced("****")));
+  }
+
+  @Test
+  void passwordChangeDoesNotMakeOptionalRebootRequired() throws CibException {
+    Cluster cluster = SCHEDULER.observe(unfenced("new"));
+    Node node = cluster.nodes.named("n1");
+    assertFalse(FenceRequests.operation(cluster, node, "reboot", true, null, false).required());
   }
 }

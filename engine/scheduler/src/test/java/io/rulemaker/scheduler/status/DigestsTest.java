@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
@@ -85,8 +86,19 @@ class DigestsTest {
   }
 
   @Test
-  void ignoresChangeOfPrivateParameters() {
+  void restartsWhenOnlyPrivateParametersChange() {
     running("passwd", "secret").set("op-secure-params", " passwd ").set("op-secure-digest", NONE);
+    Action start = Observed.action(checked(), "a_start_0");
+    assertNotNull(start);
+    assertTrue(start.required());
+  }
+
+  @Test
+  void comparesOnlySecureDigestOfRedactedEntry() {
+    running("passwd", "******")
+        .set("op-digest", null)
+        .set("op-secure-params", " passwd ")
+        .set("op-secure-digest", NONE);
     assertEquals(0, checked().actions.size());
   }
 
