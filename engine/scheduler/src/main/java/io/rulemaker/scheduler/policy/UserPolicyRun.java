@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -144,7 +145,11 @@ public final class UserPolicyRun {
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> requested = new TreeSet<>(up);
     requested.retainAll(
-        conclusions.of(FencingDemand.class).stream().map(FencingDemand::node).toList());
+        conclusions.of(FencingDemand.class).stream()
+            .map(demand -> cluster.nodes.named(demand.node()))
+            .filter(Objects::nonNull)
+            .map(node -> node.name)
+            .toList());
     int limit = Math.max(1, (up.size() - 1) / 2);
     if (requested.size() <= limit) {
       each(FencingDemand.class, this::applyFencing);
