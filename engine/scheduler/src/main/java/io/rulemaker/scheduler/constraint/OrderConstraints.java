@@ -131,7 +131,15 @@ public final class OrderConstraints {
     }
   }
 
-  private static OrderSet readSet(Cluster cluster, Element constraint, Element element) {
+  private static OrderSet readSet(Cluster cluster, Element constraint, Element written) {
+    Element element = cluster.document.resolve(written);
+    if (element == null) {
+      cluster.error(
+          constraint,
+          "set '" + written.get("id-ref") + "' does not exist",
+          "specify an existing set");
+      return null;
+    }
     List<Resource> members = new ArrayList<>();
     for (Element reference : element.children("resource_ref")) {
       List<Resource> named = resolve(cluster, constraint, reference.id());

@@ -44,9 +44,11 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
     List<String> ids = new ArrayList<>();
     ids.add(constraint.get("first"));
     ids.add(constraint.get("then"));
-    for (Element set : constraint.children("resource_set")) {
-      set.children("resource_ref").forEach(reference -> ids.add(reference.id()));
-    }
+    constraint.children("resource_set").stream()
+        .map(cluster.document::resolve)
+        .filter(Objects::nonNull)
+        .flatMap(set -> set.children("resource_ref").stream())
+        .forEach(reference -> ids.add(reference.id()));
     return ids.stream()
         .flatMap(id -> cluster.expand(id).stream())
         .map(cluster::named)

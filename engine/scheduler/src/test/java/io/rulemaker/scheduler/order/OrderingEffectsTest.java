@@ -24,6 +24,26 @@ class OrderingEffectsTest {
   }
 
   @Test
+  void ordersMembersOfReferencedSet() {
+    String constraints =
+        """
+        <rsc_location id='l' node='node1' score='1'>
+          <resource_set id='s'><resource_ref id='A'/><resource_ref id='B'/></resource_set>
+        </rsc_location>
+        <rsc_order id='o'><resource_set id-ref='s'/></rsc_order>
+        """;
+    Decided decided = Decided.of(primitive("A") + primitive("B"), constraints, "-A", "-B");
+    assertEquals(List.of("A_start_0"), decided.inputs("B_start_0"));
+  }
+
+  @Test
+  void reportsReferenceToMissingSet() {
+    String order = "<rsc_order id='o'><resource_set id-ref='s'/></rsc_order>";
+    String problems = Decided.of(primitive("A"), order).decision().cluster().problems.toString();
+    assertTrue(problems.contains("set 's' does not exist"), problems);
+  }
+
+  @Test
   void enforcesCloneMinWrittenWithPlusSign() {
     String meta =
         "<meta_attributes id='m'><nvpair id='n' name='clone-min' value='+3'/></meta_attributes>";
