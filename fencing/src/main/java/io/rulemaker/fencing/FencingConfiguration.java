@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.fence.FencingLevel;
 import io.rulemaker.scheduler.fence.FencingTopology;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.place.PermanentBans;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,8 +47,8 @@ public record FencingConfiguration(
 
   /**
    * Reads the fencing configuration from an observed cluster. A device is not used if its
-   * target-role is Stopped, or if a location constraint gives it a negative score on this node
-   * (L-28). The instances of a cloned device count as one device with the id of the primitive.
+   * target-role is Stopped, or if location constraints {@linkplain PermanentBans ban} it from this
+   * node (L-28). The instances of a cloned device count as one device with the id of the primitive.
    *
    * @param node the node that will use the devices
    * @param problems receives one line for each device whose configuration is invalid
@@ -55,6 +56,7 @@ public record FencingConfiguration(
   public static FencingConfiguration of(Cluster cluster, String node, Consumer<String> problems) {
     List<FenceDevice> usable = new ArrayList<>();
     List<FenceDevice> foreign = new ArrayList<>();
+    PermanentBans bans = new PermanentBans(cluster);
     for (Primitive resource : DeviceResources.enabled(cluster)) {
       String id = DeviceResources.id(resource);
       try {
@@ -64,9 +66,9 @@ public record FencingConfiguration(
           parameters.put("provides", "unfencing");
         }
         FenceDevice device = FenceDevice.of(id, resource.config.agent().type(), parameters);
-        if (DeviceResources.isUsableBy(cluster, resource, node)) {
+        if (!bans.isBanned(resource, node)) {
           usable.add(device);
-        } else if (!DeviceResources.users(cluster, resource).isEmpty()) {
+        } else if (!DeviceResources.users(cluster, bans, resource).isEmpty()) {
           foreign.add(device);
         }
       } catch (IllegalArgumentException e) {

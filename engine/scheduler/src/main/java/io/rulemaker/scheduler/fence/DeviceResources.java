@@ -1,12 +1,11 @@
 package io.rulemaker.scheduler.fence;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.PermanentBans;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -63,34 +62,10 @@ public final class DeviceResources {
   }
 
   /** Returns the names of the members that may use a device. */
-  public static List<String> users(Cluster cluster, Primitive device) {
+  public static List<String> users(Cluster cluster, PermanentBans bans, Primitive device) {
     return cluster.nodes.stream()
-        .filter(node -> !node.remote && isUsableBy(cluster, device, node.name))
+        .filter(node -> !node.remote && !bans.isBanned(device, node.name))
         .map(node -> node.name)
         .toList();
-  }
-
-  /**
-   * Returns whether a node may use a device. Returns false if a location constraint that names the
-   * node gives the device, its group or its clone a negative score. Constraints that use a rule, a
-   * pattern, a tag or a resource set are not considered.
-   */
-  public static boolean isUsableBy(Cluster cluster, Primitive device, String node) {
-    Element constraints = cluster.document.configuration("constraints");
-    if (constraints == null) {
-      return true;
-    }
-    for (Element location : constraints.children("rsc_location")) {
-      if (isOrContains(location.get("rsc"), device)
-          && node.equalsIgnoreCase(location.get("node", ""))
-          && Score.parse(location.get("score")).orElse(0) < 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static boolean isOrContains(String id, Resource resource) {
-    return resource != null && (id(resource).equals(id) || isOrContains(id, resource.parent));
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.place.PermanentBans;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class FenceDeviceCoverage {
   private final Cluster cluster;
   private List<Primitive> devices;
   private FencingTopology topology;
+  private PermanentBans bans;
   private final Map<Primitive, List<String>> users = new HashMap<>();
 
   public FenceDeviceCoverage(Cluster cluster) {
@@ -207,7 +209,10 @@ public final class FenceDeviceCoverage {
   }
 
   private List<String> usersOf(Primitive device) {
-    return users.computeIfAbsent(device, each -> DeviceResources.users(cluster, each));
+    if (bans == null) {
+      bans = new PermanentBans(cluster);
+    }
+    return users.computeIfAbsent(device, each -> DeviceResources.users(cluster, bans, each));
   }
 
   private boolean mayUseAll(Node member, List<Primitive> together) {

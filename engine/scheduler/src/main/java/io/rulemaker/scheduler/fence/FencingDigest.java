@@ -1,7 +1,9 @@
 package io.rulemaker.scheduler.fence;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.place.ResourcePattern;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,8 +30,14 @@ public final class FencingDigest {
         text.append(CibWriter.write(resource));
       }
     }
+    for (Element tag : children(configuration, "tags")) {
+      if (refersToAny(tag, ids)) {
+        ids.add(tag.id());
+      }
+    }
+    CibDocument document = new CibDocument(cib);
     for (Element constraint : children(configuration, "constraints")) {
-      if (constraint.name().equals("rsc_location") && ids.contains(constraint.get("rsc"))) {
+      if (constraint.name().equals("rsc_location") && appliesToAny(document, constraint, ids)) {
         text.append(CibWriter.write(constraint));
       }
     }
@@ -52,6 +60,23 @@ public final class FencingDigest {
       ids.add(resource.id());
     }
     return found;
+  }
+
+  /** Returns whether a location constraint selects one of the ids by name, pattern or set. */
+  private static boolean appliesToAny(CibDocument document, Element location, Set<String> ids) {
+    if (location.has("rsc-pattern")) {
+      ResourcePattern pattern = ResourcePattern.compile(location.get("rsc-pattern"));
+      return pattern != null
+          && ids.stream().anyMatch(id -> id != null && pattern.match(id) != null);
+    }
+    return ids.contains(location.get("rsc"))
+        || location.children("resource_set").stream()
+            .map(document::resolve)
+            .anyMatch(set -> set != null && refersToAny(set, ids));
+  }
+
+  private static boolean refersToAny(Element tagOrSet, Set<String> ids) {
+    return tagOrSet.children().stream().anyMatch(reference -> ids.contains(reference.id()));
   }
 
   private static List<Element> children(Element configuration, String section) {

@@ -19,7 +19,7 @@ public record LocationBan(
   /** Returns the bans of an observed cluster in CIB order, with rules evaluated. */
   public static List<LocationBan> of(Cluster cluster) {
     List<LocationBan> bans = new ArrayList<>();
-    for (LocationConstraint location : PlaceFacts.locations(cluster)) {
+    for (LocationConstraint location : PlaceFacts.locations(cluster, constraint -> true)) {
       boolean promotedOnly = location.role() == RoleFilter.PROMOTED;
       for (Map.Entry<String, Integer> score : location.scores().entrySet()) {
         if (score.getValue() < 0) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Builds the facts for the placement rules from the configuration and status. */
 final class PlaceFacts {
@@ -79,13 +80,13 @@ final class PlaceFacts {
     return facts;
   }
 
-  /** Returns the configured location constraints, one per referenced resource. */
-  static List<LocationConstraint> locations(Cluster cluster) {
+  /** Returns the selected location constraints, one per referenced resource. */
+  static List<LocationConstraint> locations(Cluster cluster, Predicate<Element> selected) {
     PlaceFacts facts = new PlaceFacts(cluster);
     LocationConstraints reader =
         new LocationConstraints(cluster, new ConstraintIdResolver(cluster), facts);
     for (Element element : Constraints.elements(cluster)) {
-      if (element.is("rsc_location")) {
+      if (element.is("rsc_location") && selected.test(element)) {
         reader.read(element);
       }
     }
