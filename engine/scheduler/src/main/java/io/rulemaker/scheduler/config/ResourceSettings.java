@@ -28,6 +28,8 @@ import java.util.OptionalInt;
 
 /** Derives the settings of a resource from its effective meta-attributes (CF-37 to CF-43). */
 final class ResourceSettings {
+  private static final String DEFAULT_APPLIES = "the default applies";
+
   private final Cluster cluster;
   private final Element definition;
   private final AgentName agent;
@@ -126,7 +128,7 @@ final class ResourceSettings {
     String managed = meta.get("is-managed");
     boolean given = managed != null && !managed.equalsIgnoreCase("default");
     if (given && Booleans.parse(managed).isEmpty()) {
-      invalid("is-managed", "use true or false; the resource is unmanaged until this is fixed");
+      invalid("is-managed", managed, "the resource is unmanaged", "use true or false");
     }
     return policies.answer(
         Phase.OBSERVE,
@@ -207,7 +209,7 @@ final class ResourceSettings {
       return otherwise;
     }
     if (Booleans.parse(text).isEmpty()) {
-      invalid(name, "use true or false");
+      invalid(name, text, "using false", "use true or false"); // CF-4
     }
     return Booleans.isTrue(text);
   }
@@ -226,19 +228,19 @@ final class ResourceSettings {
 
   private long duration(String name, String text) {
     if (text != null && Durations.interval(text).isEmpty()) {
-      invalid(name, text, "use a duration such as 60s");
+      invalid(name, text, DEFAULT_APPLIES, "use a duration such as 60s");
     }
     return Durations.intervalMs(text);
   }
 
   private void invalid(String name, String remedy) {
-    invalid(name, meta.get(name), remedy);
+    invalid(name, meta.get(name), DEFAULT_APPLIES, remedy);
   }
 
   /** Reports an invalid value, unless the resource only inherits the value from its parent. */
-  private void invalid(String name, String value, String remedy) {
+  private void invalid(String name, String value, String effect, String remedy) {
     if (!inherited(name)) {
-      cluster.error(definition, name + " '" + value + "' is invalid; the default applies", remedy);
+      cluster.error(definition, name + " '" + value + "' is invalid; " + effect, remedy);
     }
   }
 

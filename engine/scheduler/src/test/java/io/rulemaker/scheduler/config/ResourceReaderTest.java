@@ -385,4 +385,15 @@ class ResourceReaderTest {
     assertTrue(reports(cluster, "'g' is not a configured fence device"));
     assertEquals(4, cluster.problems.size());
   }
+
+  @Test
+  void reportsThatInvalidBooleanCountsAsFalse() {
+    Cluster cluster =
+        cluster(resources(primitive("a", meta("m", "critical", "typo", "is-managed", "typo"))));
+    assertFalse(cluster.resource("a").config.critical());
+    assertFalse(cluster.resource("a").config.managed());
+    assertTrue(reports(cluster, "critical 'typo' is invalid; using false"));
+    assertTrue(reports(cluster, "is-managed 'typo' is invalid; the resource is unmanaged"));
+    assertFalse(reports(cluster, "the default applies"));
+  }
 }
