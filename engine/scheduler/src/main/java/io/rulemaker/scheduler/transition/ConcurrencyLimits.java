@@ -24,12 +24,12 @@ public final class ConcurrencyLimits {
    *
    * @param batch {@code batch-limit}; 0 or less means no limit
    * @param nodeJobs {@code node-action-limit}; 0 means the default, and a negative value no limit
-   * @param migrations {@code migration-limit}; a negative value means no limit
+   * @param migrations {@code migration-limit}; 0 or less means no limit
    */
   public ConcurrencyLimits(int batch, int nodeJobs, int migrations) {
     this.batch = batch <= 0 ? Integer.MAX_VALUE : batch;
     this.nodeJobs = nodeJobs == 0 ? DEFAULT_NODE_JOBS : nodeJobs < 0 ? Integer.MAX_VALUE : nodeJobs;
-    this.migrations = migrations < 0 ? Integer.MAX_VALUE : migrations;
+    this.migrations = migrations <= 0 ? Integer.MAX_VALUE : migrations;
   }
 
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */

@@ -32,6 +32,16 @@ class TransitionRunTest {
     synapse("start", kind, id, node, priority, inputs);
   }
 
+  private void migration(int id, String source, String target) {
+    String key = "r" + id + "_migrate_to_0";
+    ActionHead head =
+        new ActionHead(id, Kind.RESOURCE, "migrate_to", key, null, source, null, null);
+    TreeMap<String, String> meta =
+        new TreeMap<>(Map.of("migrate_source", source, "migrate_target", target));
+    GraphAction action = new GraphAction(head, null, new TreeMap<>(), meta, 0, List.of(), Map.of());
+    synapses.add(new Synapse(0, action, List.of()));
+  }
+
   private void synapse(String task, Kind kind, int id, String node, int priority, int... inputs) {
     GraphAction action =
         new GraphAction(
@@ -138,6 +148,14 @@ class TransitionRunTest {
     assertEquals(List.of(1, 3), ids(transition.begin()));
     transition.confirm(1);
     assertEquals(List.of(2), ids(transition.begin()));
+  }
+
+  @Test
+  void limitsMigrationsOnlyIfMigrationLimitIsPositive() {
+    migration(1, "n1", "n3");
+    migration(2, "n2", "n3");
+    assertEquals(List.of(1), ids(transition(new ConcurrencyLimits(0, 0, 1)).begin()));
+    assertEquals(List.of(1, 2), ids(transition(new ConcurrencyLimits(0, 0, 0)).begin()));
   }
 
   @Test
