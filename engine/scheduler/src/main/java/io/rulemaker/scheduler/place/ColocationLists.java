@@ -201,23 +201,12 @@ public final class ColocationLists {
       }
     }
 
-    /**
-     * Adds a list of colocations to the result. If the result already has entries, adds the list's
-     * first element once per list entry instead of adding the entries themselves. This deliberate
-     * quirk matches Pacemaker (PL-29). It affects how a group's dependents are weighted against the
-     * dependents of its last member.
-     */
     private void addAll(List<Colocation> list) {
-      if (list.isEmpty()) {
-        return;
-      }
       if (result.isEmpty()) {
         result = list;
         copied = false;
-        return;
-      }
-      for (int i = 0; i < list.size(); i++) {
-        addOne(list.get(0));
+      } else {
+        list.forEach(this::addOne);
       }
     }
 

@@ -116,15 +116,35 @@ class ColocationListsTest {
     assertEquals("g-X #group-members", dependentColocations(run, "m2"));
   }
 
+  /** {@code crm_simulate} 2.1.5 computes the same score. */
   @Test
-  void repeatsFirstInheritedColocationForPacemakerCompatibility() {
+  void countsEachDependentOfGroupAndOfLastMemberOnce() {
+    PlacementRun run =
+        new PlacementRun(2)
+            .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))
+            .colocation("Z", "m2", "INFINITY")
+            .colocation("X", "g", "INFINITY")
+            .colocation("Y", "g", "INFINITY")
+            .location("Z", 1, 1)
+            .location("X", 1, 10)
+            .location("Y", 1, 100)
+            .run();
+    assertEquals("111 0", run.scores("m1"));
+    assertEquals("X-g Y-g Z-m2", primaryColocations(run, "m2"));
+  }
+
+  /** {@code crm_simulate} 2.1.5 does not start the group either. */
+  @Test
+  void enforcesAllGroupColocationsWhenFirstMemberHasItsOwn() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))
-            .colocation("Z", "m2", 1)
-            .colocation("X", "g", 1)
-            .colocation("Y", "g", 1)
+            .colocation("m1", "Z", "INFINITY")
+            .colocation("g", "X", "INFINITY")
+            .colocation("g", "Y", "INFINITY")
+            .location("Y", 1, "-INFINITY")
             .run();
-    assertEquals("X-g X-g Z-m2", primaryColocations(run, "m2"));
+    assertEquals("node1", run.place("X"));
+    assertEquals("", run.place("m1"));
   }
 }
