@@ -280,6 +280,20 @@ class ConfigurationVerifierTest {
   }
 
   @Test
+  void reportsFenceLossPolicyOnlyWithoutFencing() {
+    String ticket = "<rsc_ticket id='t' ticket='T' rsc='a' loss-policy='fence'/>";
+    List<String> found =
+        problems(
+            options("fencing-enabled", "false"),
+            dummy("a"),
+            "<constraints>" + ticket + "</constraints>");
+    assertTrue(
+        found.contains("E <rsc_ticket id=\"t\"> loss-policy 'fence' requires fencing; using stop"),
+        found::toString);
+    assertEquals(List.of(), ofConstraints(ticket));
+  }
+
+  @Test
   void warnsAboutUngrantedTicketOnlyInRunningCluster() {
     String ticket = "<rsc_ticket id='t' ticket='T' rsc='a'/>";
     Element cib = new Element("cib");
