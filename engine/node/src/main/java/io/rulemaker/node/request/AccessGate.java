@@ -67,6 +67,10 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     return (command, callback) -> {
       if (command instanceof Command.OnBehalfOf) {
         callback.accept(denied("a client cannot act as another user"));
+      } else if (command instanceof Command.ChangeConfiguration change
+          && change.undoAfterMs() == Command.ChangeConfiguration.REVERTS_UNCONFIRMED) {
+        // Such a change cancels the pending revert without the permission check of a confirmation.
+        callback.accept(denied("only the node service can revert an unconfirmed change"));
       } else if (AccessControl.isExempt(user)) {
         member.ask(command, callback);
       } else {
@@ -97,7 +101,9 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
           command,
           reply ->
               checkAsync(user, callback, () -> callback.accept(filter(user, userGroups, reply))));
-    } else if (command instanceof Command.GetVersions || command instanceof Command.GetIncidents) {
+    } else if (command instanceof Command.GetVersions
+        || command instanceof Command.GetIncidents
+        || command instanceof Command.GetDiagnostics) {
       member.ask(
           new Command.Query(),
           reply -> checkAsync(user, callback, () -> history(member, command, reply, callback)));
@@ -107,8 +113,8 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
   }
 
   /**
-   * Serves the history only if ACLs are disabled, because old versions may contain data that the
-   * ACLs hide.
+   * Serves the history and diagnostics only if ACLs are disabled, because they may contain data
+   * that the ACLs hide.
    */
   private void history(
       MemberClient member, Command command, Reply current, Consumer<Reply> callback) {
@@ -117,8 +123,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
         && !hasAcls(Cibs.upgraded(state.cib()))) {
       member.ask(command, callback);
     } else {
-      callback.accept(
-          denied("only root can view the history while access control lists are enabled"));
+      callback.accept(denied("only root can read history and diagnostics while ACLs are enabled"));
     }
   }
 

@@ -175,6 +175,29 @@ class AccessGateTest {
   }
 
   @Test
+  void rejectsChangeThatClaimsToRevertAnUnconfirmedChange() throws Exception {
+    Command revert =
+        Command.ChangeConfiguration.of(
+            cib,
+            cib.child("configuration").copy(),
+            "x",
+            "crm",
+            Command.ChangeConfiguration.REVERTS_UNCONFIRMED);
+    assertDenied("only the node service", ask("bob", revert));
+    assertDenied("only the node service", ask("root", revert));
+  }
+
+  /** The node service answers this request itself; the leader would reject a delegated one. */
+  @Test
+  void servesDiagnosticsToOtherUsersOnlyWhileAclsAreDisabled() throws Exception {
+    Command request = new Command.GetDiagnostics("n1", 0, 1, 0);
+    assertDenied("only root", ask("zoe", request));
+    cib = read(CIB.replace("value='true'", "value='false'"));
+    ask("joe", request);
+    assertEquals(List.of(request), forwarded);
+  }
+
+  @Test
   void looksUpSystemGroupsAndReturnsNoneForUnknownUser() {
     assertTrue(AccessGate.systemGroups("root").contains("root"));
     assertEquals(List.of(), AccessGate.systemGroups("nobody-of-that-name"));
