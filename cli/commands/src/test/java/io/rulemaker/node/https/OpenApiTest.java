@@ -89,7 +89,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
       forbidUndocumentedFields(schema);
     }
     for (Map.Entry<String, JsonNode> path : document.get("paths").properties()) {
-      for (Map.Entry<String, JsonNode> method : resolve(path.getValue()).properties()) {
+      for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
         operations.add(
             new Operation(
                 method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue()));
@@ -183,8 +183,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
       }
     }
     Command webhook = new Command.SubmitEvent(new AttributeChanged("n1", "alert-celsius", "41"));
-    assertEquals(
-        List.of(webhook, webhook), cluster.receivedCommands, "the versioned path and its alias");
+    assertEquals(List.of(webhook), cluster.receivedCommands);
   }
 
   @Test

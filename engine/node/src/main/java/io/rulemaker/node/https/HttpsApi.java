@@ -58,12 +58,9 @@ record HttpsApi(
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
     query(router, V1 + "/recipes", VIEWER, http -> recipes());
-    // These paths are served both with and without the version prefix.
-    for (String prefix : List.of(V1, "")) {
-      router.get(prefix + "/status", VIEWER, this::status);
-      query(router, prefix + "/policies", VIEWER, http -> scheduler(http).conclusions());
-      router.post(prefix + "/integrations/{name}", SENDER, this::receiveEvents);
-    }
+    router.get(V1 + "/status", VIEWER, this::status);
+    router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);
+    query(router, V1 + "/policies", VIEWER, http -> scheduler(http).conclusions());
     query(
         router, V1 + "/policies/shadow", OPERATOR, http -> admin(http.user()).policies().shadow());
     router.post(V1 + "/policies/compare", OPERATOR, this::comparePolicies);
@@ -152,7 +149,8 @@ record HttpsApi(
   }
 
   /**
-   * Forwards a command to the member. The body uses the same envelope format as the local socket.
+   * Forwards a command of a remote {@link Admin} to the member, with the same format and the same
+   * checks as on the local socket.
    */
   private void forwardCommand(Exchange http) throws IOException {
     Envelope request = http.readBody(this::parseEnvelope);
