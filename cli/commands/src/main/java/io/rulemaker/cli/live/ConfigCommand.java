@@ -4,7 +4,9 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ElementJson;
 import io.rulemaker.cib.pcs.PcsPrinter;
+import io.rulemaker.cib.pcs.PcsPrinter.Listing;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,16 +43,17 @@ public final class ConfigCommand extends ClusterQueryCommand implements Runnable
 
   @Override
   public void run() {
-
     PcsPrinter printer = new PcsPrinter(Cibs.configuration(session.admin().state().cib()));
-    String text = section == null ? printer.all() : printer.section(section, names, ids);
-    if (text == null) {
+    Listing listing = section == null ? printer.all() : printer.section(section, names, ids);
+    if (listing == null) {
       throw INVALID_ARGUMENT.exception(
           "Unknown section '%s'. See 'rulemaker config --help'.", section);
     }
-    if (text.isEmpty() && !names.isEmpty()) {
+    if (listing.text().isEmpty() && !names.isEmpty()) {
       throw NOT_FOUND.exception("No %s matches %s. See 'rulemaker config'.", section, names);
     }
-    session.output.list(text.stripTrailing().lines().toList());
+    session.output.show(
+        listing.elements().stream().map(ElementJson::new).toList(),
+        listing.text().stripTrailing().lines().toList());
   }
 }

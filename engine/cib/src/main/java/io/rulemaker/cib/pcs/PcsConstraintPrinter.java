@@ -25,9 +25,10 @@ final class PcsConstraintPrinter {
   }
 
   private List<Element> of(String tag, boolean sets) {
-    return constraints.stream()
-        .filter(each -> each.is(tag) && sets == !each.children("resource_set").isEmpty())
-        .toList();
+    return out.select(
+        constraints.stream()
+            .filter(each -> each.is(tag) && sets == !each.children("resource_set").isEmpty())
+            .toList());
   }
 
   /** Prints location constraints grouped by resource, patterns first. */

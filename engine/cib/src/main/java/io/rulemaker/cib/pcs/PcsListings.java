@@ -14,7 +14,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
     if (configuration.childrenOf("alerts").isEmpty()) {
       out.add(0, " No alerts defined");
     }
-    for (Element alert : configuration.childrenOf("alerts")) {
+    for (Element alert : out.select(configuration.childrenOf("alerts"))) {
       out.add(0, " Alert: " + alert.id() + " (path=" + alert.get("path") + ")");
       options(alert, "  ");
       List<Element> recipients = alert.children("recipient");
@@ -46,7 +46,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
     out.space();
     assignees("User: ", "acl_target");
     assignees("Group: ", "acl_group");
-    for (Element role : configuration.childrenOf("acls", "acl_role")) {
+    for (Element role : out.select(configuration.childrenOf("acls", "acl_role"))) {
       out.add(0, "Role: " + role.id());
       if (role.has("description")) {
         out.add(1, "Description: " + role.get("description"));
@@ -70,7 +70,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
   }
 
   private void assignees(String kind, String tag) {
-    for (Element assignee : configuration.childrenOf("acls", tag)) {
+    for (Element assignee : out.select(configuration.childrenOf("acls", tag))) {
       out.add(0, kind + assignee.id());
       out.add(
           1, "Roles: " + String.join(" ", assignee.children().stream().map(Element::id).toList()));
@@ -83,7 +83,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
     if (configuration.childrenOf("tags").isEmpty()) {
       out.add(0, " No tags defined");
     }
-    for (Element tag : configuration.childrenOf("tags")) {
+    for (Element tag : out.select(configuration.childrenOf("tags"))) {
       out.add(0, indent + tag.id());
       tag.children().forEach(reference -> out.add(0, indent + "  " + reference.id()));
     }
@@ -104,6 +104,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
       Map<String, String> pairs = new TreeMap<>();
       owner.children(block).forEach(each -> pairs.putAll(PcsOutputBuilder.pairs(each)));
       if (!pairs.isEmpty() && (names.isEmpty() || names.contains(name))) {
+        out.select(List.of(owner));
         out.add(0, " " + name + ": " + PcsOutputBuilder.formatInline(pairs));
       }
     }
@@ -123,7 +124,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
           configuration.childrenOf("constraints").stream()
               .filter(each -> refersTo(each, resource))
               .toList();
-      found.forEach(constraint -> out.add(1, constraint.id()));
+      out.select(found).forEach(constraint -> out.add(1, constraint.id()));
       if (found.isEmpty()) {
         out.add(1, "No Matches.");
       }

@@ -2,18 +2,27 @@ package io.rulemaker.cib.pcs;
 
 import io.rulemaker.cib.Element;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Builds text in the pcs output format, indented by two spaces per level. */
 final class PcsOutputBuilder {
   private final StringBuilder text = new StringBuilder();
+  private final Set<Element> selected = new LinkedHashSet<>();
   private final boolean showIds;
 
   PcsOutputBuilder(boolean showIds) {
     this.showIds = showIds;
+  }
+
+  /** Records that the text describes the given elements, and returns them. */
+  List<Element> select(List<Element> elements) {
+    selected.addAll(elements);
+    return elements;
   }
 
   void add(int level, String line) {
@@ -87,8 +96,7 @@ final class PcsOutputBuilder {
     return formatInline(pairs);
   }
 
-  @Override
-  public String toString() {
-    return text.toString();
+  PcsPrinter.Listing build() {
+    return new PcsPrinter.Listing(text.toString(), List.copyOf(selected));
   }
 }

@@ -18,16 +18,18 @@ public final class PcsPrinter {
 
   private final Element configuration;
 
+  /** A text in the format of pcs, and the elements of the configuration that it describes. */
+  public record Listing(String text, List<Element> elements) {}
+
   /** Creates a printer for a {@code <configuration>} element. */
   public PcsPrinter(Element configuration) {
     this.configuration = configuration;
   }
 
   /** Returns the whole configuration as {@code pcs config} prints it. */
-  public String all() {
+  public Listing all() {
     PcsOutputBuilder out = new PcsOutputBuilder(true);
-    Map<String, String> options = properties();
-    out.add(0, "Cluster Name: " + options.getOrDefault("cluster-name", ""));
+    out.add(0, "Cluster Name: " + property("cluster-name"));
     String nodes =
         configuration.childrenOf("nodes").stream()
             .map(n -> n.get("uname"))
@@ -59,7 +61,7 @@ public final class PcsPrinter {
     out.space();
     out.add(0, "Tags:");
     listings.tags(1);
-    return out.toString();
+    return new Listing(out.build().text(), List.of(configuration));
   }
 
   /**
@@ -68,9 +70,9 @@ public final class PcsPrinter {
    * @param name the section, such as {@code constraint} or {@code property}
    * @param words the items to show, such as IDs; empty for all
    * @param ids whether constraints are shown with their IDs
-   * @return the text; null if there is no such section
+   * @return the listing; null if there is no such section
    */
-  public String section(String name, List<String> words, boolean ids) {
+  public Listing section(String name, List<String> words, boolean ids) {
     PcsOutputBuilder out = new PcsOutputBuilder(ids);
     PcsConstraintPrinter constraints = new PcsConstraintPrinter(configuration, out);
     PcsListings listings = new PcsListings(configuration, out);
@@ -95,13 +97,13 @@ public final class PcsPrinter {
       case "defaults" -> defaults("rsc_defaults", 0, out);
       case "op-defaults" -> defaults("op_defaults", 0, out);
       case "alert" -> listings.alerts();
-      case "acl" -> listings.permissions("true".equals(properties().get("enable-acl")));
+      case "acl" -> listings.permissions(property("enable-acl").equals("true"));
       case "node-attributes" -> listings.values("node", "instance_attributes", words);
       case "node-utilization" -> listings.values("node", "utilization", words);
       case "utilization" -> listings.values("resource", "utilization", words);
       case "references" -> listings.references(words);
       case "group" -> {
-        for (Element group : configuration.findAll(each -> each.is("group"))) {
+        for (Element group : out.select(configuration.findAll(each -> each.is("group")))) {
           List<String> members = group.children("primitive").stream().map(Element::id).toList();
           out.add(0, group.id() + ": " + String.join(" ", members));
         }
@@ -111,7 +113,7 @@ public final class PcsPrinter {
         return null;
       }
     }
-    return out.toString();
+    return out.build();
   }
 
   private static boolean isDevice(Element resource) {
@@ -130,7 +132,7 @@ public final class PcsPrinter {
     }
     found.sort(Comparator.comparing((Element each) -> ORDER.indexOf(each.name())));
     found.removeIf(each -> found.contains(each.parent()));
-    found.forEach(each -> resource(each, level, out));
+    out.select(found).forEach(each -> resource(each, level, out));
   }
 
   private void resource(Element resource, int level, PcsOutputBuilder out) {
@@ -202,7 +204,7 @@ public final class PcsPrinter {
 
   private void levels(int indent, PcsOutputBuilder out) {
     Map<String, Map<Integer, String>> targets = new LinkedHashMap<>();
-    for (Element level : configuration.childrenOf("fencing-topology")) {
+    for (Element level : out.select(configuration.childrenOf("fencing-topology"))) {
       String target =
           level.has("target-pattern")
               ? "Target (regexp): " + level.get("target-pattern")
@@ -224,7 +226,7 @@ public final class PcsPrinter {
     if (configuration.childrenOf(section).isEmpty()) {
       out.add(level, "No defaults set");
     }
-    for (Element set : configuration.childrenOf(section)) {
+    for (Element set : out.select(configuration.childrenOf(section))) {
       String score = set.has("score") ? " score=" + set.get("score") : "";
       out.add(level, "Meta Attrs: " + set.id() + score);
       out.addPairs(level + 1, PcsOutputBuilder.pairs(set));
@@ -232,18 +234,25 @@ public final class PcsPrinter {
     }
   }
 
-  private Map<String, String> properties() {
-    Map<String, String> properties = new TreeMap<>();
-    configuration
-        .childrenOf("crm_config")
-        .forEach(set -> PcsOutputBuilder.pairs(set).forEach(properties::putIfAbsent));
+  /** Returns the first {@code <nvpair>} of each cluster property, sorted by name. */
+  private Map<String, Element> properties() {
+    Map<String, Element> properties = new TreeMap<>();
+    for (Element set : configuration.childrenOf("crm_config")) {
+      set.children("nvpair").forEach(pair -> properties.putIfAbsent(pair.get("name", ""), pair));
+    }
     return properties;
+  }
+
+  private String property(String name) {
+    Element pair = properties().get(name);
+    return pair == null ? "" : pair.get("value", "");
   }
 
   private void properties(List<String> names, PcsOutputBuilder out) {
     out.add(0, "Cluster Properties:");
-    Map<String, String> shown = properties();
+    Map<String, Element> shown = properties();
     shown.keySet().removeIf(name -> !names.isEmpty() && !names.contains(name));
-    shown.forEach((name, value) -> out.add(0, " " + name + ": " + value));
+    out.select(List.copyOf(shown.values()));
+    shown.forEach((name, pair) -> out.add(0, " " + name + ": " + pair.get("value", "")));
   }
 }

@@ -40,7 +40,7 @@ class PcsConfigParserTest {
   @Test
   void printsSameTextAsPcs() throws IOException, CibException {
     Element cib = CibReader.read(DIRECTORY.resolve("0.11.xml"));
-    String printed = new PcsPrinter(cib.child("configuration")).all();
+    String printed = new PcsPrinter(cib.child("configuration")).all().text();
     String pcs = Files.readString(DIRECTORY.resolve("0.11.txt"));
     assertEquals(
         pcs.substring(pcs.indexOf("Resources:"), pcs.indexOf("\nQuorum:")),
