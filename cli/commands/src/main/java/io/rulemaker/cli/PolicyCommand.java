@@ -174,11 +174,13 @@ final class PolicyCommand {
     }
     Element cib = input.read();
     if (time) {
-      input.output.list(RuleTrace.times(cib, input.policies(), input.now(cib), word));
+      RuleTrace.Timings timings = RuleTrace.times(cib, input.policies(), input.now(cib), word);
+      input.output.show(timings, timings.lines());
     } else if (facts) {
       input.output.list(RuleTrace.facts(cib, input.policies(), input.now(cib), word));
     } else {
-      input.output.list(RuleTrace.of(cib, input.policies(), input.now(cib), word));
+      RuleTrace trace = RuleTrace.of(cib, input.policies(), input.now(cib), word);
+      input.output.show(trace, trace.lines());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
@@ -13,8 +14,10 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.place.UserFacts;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +35,12 @@ final class RuleTrace {
   private static final long WARM_UP_NANOS = 2_000_000_000L;
 
   private final Map<String, String> files = new HashMap<>();
-  private final Map<String, Map<String, Set<String>>> conclusions = new TreeMap<>();
+
+  /** The conclusions, by file and rule. */
+  @JsonProperty private final Map<String, Map<String, Set<String>>> conclusions = new TreeMap<>();
+
+  /** The explanations of the custom rules without a conclusion, by file and rule. */
+  @JsonProperty private final Map<String, Map<String, List<String>>> unmet = new TreeMap<>();
 
   private RuleTrace() {
     BuiltInTexts.all()
@@ -45,19 +53,15 @@ final class RuleTrace {
    * conclusions if {@code word} is null. If a custom rule has no conclusion in the list, explains
    * why.
    */
-  static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
+  static RuleTrace of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     Decision decision =
         new Scheduler(policies.withListener((fact, rule) -> trace.add(fact, rule, word)))
             .schedule(snapshot);
     decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
-    List<String> lines = trace.lines();
-    policies
-        .user()
-        .ifPresent(
-            user -> lines.addAll(trace.explainRulesWithoutConclusion(snapshot, policies, word)));
-    return lines;
+    policies.user().ifPresent(user -> trace.explainMissingConclusions(snapshot, policies, word));
+    return trace;
   }
 
   /** Lists the facts that contain {@code word}, or all facts if it is null, sorted by type. */
@@ -71,7 +75,7 @@ final class RuleTrace {
   }
 
   /** Explains why custom rules reached no conclusion. Skips overrides of built-in rules. */
-  private List<String> explainRulesWithoutConclusion(
+  private void explainMissingConclusions(
       ClusterSnapshot snapshot, PolicySet policies, String word) {
     UserPolicies user = policies.user().orElseThrow();
     List<Derivation> silent =
@@ -82,32 +86,26 @@ final class RuleTrace {
             .sorted(Comparator.comparing(Derivation::policy).thenComparing(user::line))
             .toList();
     if (silent.isEmpty()) {
-      return List.of();
+      return;
     }
-    Set<String> files =
-        silent.stream().map(Derivation::policy).collect(Collectors.toCollection(TreeSet::new));
-    List<String> lines = new ArrayList<>();
+    Set<String> silentFiles = silent.stream().map(Derivation::policy).collect(Collectors.toSet());
     try {
-      UnmetConditions unmet = new UnmetConditions(snapshot, policies, files);
-      for (Derivation rule : silent) {
-        if (files.remove(rule.policy())) {
-          lines.add(rule.policy() + ": rules without a conclusion");
-        }
-        lines.add("  " + rule.rule());
-        unmet.describe(rule.policy(), rule.rule(), word).forEach(line -> lines.add("    " + line));
-      }
+      UnmetConditions conditions = new UnmetConditions(snapshot, policies, silentFiles);
+      silent.forEach(rule -> explain(rule, conditions.describe(rule.policy(), rule.rule(), word)));
     } catch (PolicyException | PolicyFailure e) {
-      silent.forEach(rule -> lines.add(rule + " has no conclusion"));
-      lines.add("Cannot analyze their conditions: " + e.getMessage());
+      silent.forEach(rule -> explain(rule, List.of("cannot be analyzed: " + e.getMessage())));
     }
-    return lines;
+  }
+
+  private void explain(Derivation rule, List<String> reasons) {
+    unmet.computeIfAbsent(rule.policy(), file -> new LinkedHashMap<>()).put(rule.rule(), reasons);
   }
 
   /**
    * Lists the time that each custom rule takes, slowest first, and the total scheduling time.
    * Unless {@code word} is null, lists only rules whose name or file contains it.
    */
-  static List<String> times(Element cib, PolicySet policies, long nowSeconds, String word) {
+  static Timings times(Element cib, PolicySet policies, long nowSeconds, String word) {
     Scheduler scheduler = new Scheduler(policies);
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     long begin = System.nanoTime();
@@ -123,16 +121,24 @@ final class RuleTrace {
               scheduler.schedule(snapshot);
               whole[0] = System.nanoTime() - start;
             });
-    List<String> lines = new ArrayList<>();
-    lines.add("%10s  %s".formatted("ms", "rule: fact combinations evaluated"));
-    for (RuleProfiler.RuleTiming timing : rules) {
-      Derivation rule = new Derivation(timing.file(), timing.rule());
-      if (word == null || rule.toString().contains(word)) {
-        lines.add(time(timing.nanos()) + rule + ": " + timing.steps());
-      }
+    return new Timings(
+        rules.stream().filter(timing -> word == null || name(timing).contains(word)).toList(),
+        whole[0]);
+  }
+
+  /** The time that each custom rule takes, and the time of the whole decision. */
+  record Timings(List<RuleProfiler.RuleTiming> rules, long totalNanos) {
+    List<String> lines() {
+      List<String> lines = new ArrayList<>();
+      lines.add("%10s  %s".formatted("ms", "rule: fact combinations evaluated"));
+      rules.forEach(rule -> lines.add(time(rule.nanos()) + name(rule) + ": " + rule.steps()));
+      lines.add(time(totalNanos) + "total scheduling time");
+      return lines;
     }
-    lines.add(time(whole[0]) + "total scheduling time");
-    return lines;
+  }
+
+  private static String name(RuleProfiler.RuleTiming timing) {
+    return new Derivation(timing.file(), timing.rule()).toString();
   }
 
   private static String time(long nanos) {
@@ -150,20 +156,25 @@ final class RuleTrace {
     }
   }
 
-  private List<String> lines() {
+  List<String> lines() {
     List<String> lines = new ArrayList<>();
-    conclusions.forEach(
-        (file, rules) -> {
-          lines.add(file);
-          rules.forEach(
-              (rule, facts) -> {
-                lines.add("  " + rule);
-                facts.stream().limit(MAX_LISTED).forEach(fact -> lines.add("    " + fact));
-                if (facts.size() > MAX_LISTED) {
-                  lines.add("    and " + (facts.size() - MAX_LISTED) + " more");
-                }
-              });
-        });
+    conclusions.forEach((file, rules) -> print(file, rules, MAX_LISTED, lines));
+    unmet.forEach(
+        (file, rules) ->
+            print(file + ": rules without a conclusion", rules, Integer.MAX_VALUE, lines));
     return lines;
+  }
+
+  private static void print(
+      String heading, Map<String, ? extends Collection<String>> rules, int max, List<String> out) {
+    out.add(heading);
+    rules.forEach(
+        (rule, details) -> {
+          out.add("  " + rule);
+          details.stream().limit(max).forEach(detail -> out.add("    " + detail));
+          if (details.size() > max) {
+            out.add("    and " + (details.size() - max) + " more");
+          }
+        });
   }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.console.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -91,6 +93,23 @@ class PolicyTraceTest {
               for $id=db $node=n1
         """;
     assertTrue(trace.contains(expected), trace);
+  }
+
+  @Test
+  void jsonGroupsConclusionsAndUnmetConditionsByFileAndRule() throws IOException {
+    JsonNode trace = new ObjectMapper().readTree(trace("--json"));
+    String file = directory.resolve("site.drl").toString();
+    String ban = trace.path("conclusions").path(file).at("/avoid lag/0").asText();
+    assertTrue(ban.startsWith("NodeBan[resource=db, node=n2"), trace::toString);
+    String reason = trace.path("unmet").path(file).at("/rack c/0").asText();
+    assertTrue(reason.startsWith("not met, line 20"), trace::toString);
+  }
+
+  @Test
+  void jsonListsTheTimingsOfMatchingRules() throws IOException {
+    JsonNode timings = new ObjectMapper().readTree(trace("--time", "--json", "avoid lag"));
+    assertEquals(List.of("avoid lag"), timings.path("rules").findValuesAsText("rule"));
+    assertTrue(timings.path("totalNanos").isIntegralNumber(), timings::toString);
   }
 
   @Test
