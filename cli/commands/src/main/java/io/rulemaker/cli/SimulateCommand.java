@@ -100,6 +100,7 @@ final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CibException {
     output.rejectXml();
+    output.rejectJsonIf(shown.attributes || shown.failCounts || shown.utilization, "-A, -c and -U");
     if (shown.verbose.length > 1) {
       Program.enableStackTraces();
     }

@@ -142,6 +142,13 @@ public final class Output {
     }
   }
 
+  /** Fails if JSON output is combined with options that add sections to the text only. */
+  public void rejectJsonIf(boolean specified, String options) {
+    if (specified && format() == Format.JSON) {
+      throw INVALID_ARGUMENT.exception("The options %s have no JSON output: omit them.", options);
+    }
+  }
+
   public boolean isText() {
     return format() == Format.TEXT;
   }

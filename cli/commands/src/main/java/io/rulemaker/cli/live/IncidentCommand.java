@@ -26,13 +26,12 @@ public final class IncidentCommand extends ClusterQueryCommand {
   static void list(@Mixin LiveSession session) {
     Reply.Incidents reply = session.admin().history().incidents(null);
     List<Incident> incidents = reply.incidents();
+    warnIfIncomplete(session, reply);
     session.output.show(
         incidents,
         () -> {
           if (incidents.isEmpty()) {
             session.line(noIncidents(reply));
-          } else {
-            warnIfIncomplete(session, reply);
           }
           incidents.forEach(incident -> session.line(incident.id() + "  " + incident.account()));
         },
@@ -61,20 +60,15 @@ public final class IncidentCommand extends ClusterQueryCommand {
       throw NOT_FOUND.exception(noIncidents(reply));
     }
     Incident incident = incidents.get(0);
-    session.output.show(
-        incident,
-        () -> {
-          warnIfIncomplete(session, reply);
-          print(session, incident);
-        },
-        () -> xml(incident));
+    warnIfIncomplete(session, reply);
+    session.output.show(incident, () -> print(session, incident), () -> xml(incident));
   }
 
   /** Warns if this member was down recently and may therefore have missed the latest incident. */
   private static void warnIfIncomplete(LiveSession session, Reply.Incidents reply) {
     boolean upToDate = reply.incidents().stream().anyMatch(each -> each.toMs() >= reply.sinceMs());
-    if (!upToDate) {
-      session.line(
+    if (!upToDate && !reply.incidents().isEmpty()) {
+      session.output.console.error(
           "This member was down until "
               + Instant.ofEpochSecond(reply.sinceMs() / 1000)
               + ". Run 'rulemaker incident show' on another member for newer incidents.");

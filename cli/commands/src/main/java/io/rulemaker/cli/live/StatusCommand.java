@@ -71,6 +71,7 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
 
   @Override
   public Integer call() {
+    session.output.rejectJsonIf(attributes || failCounts || operations, "-A, -f and -o");
     if (simple) {
       StatusView.Summary summary = session.admin().status().summary();
       session.output.show(summary, summary.text());

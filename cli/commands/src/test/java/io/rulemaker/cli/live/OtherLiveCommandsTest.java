@@ -302,12 +302,13 @@ Fencing History:
     cluster.account = new Reply.Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000);
     assertEquals(
         """
-        This member was down until 2026-11-18T11:07:40Z. Run 'rulemaker incident show' on \
-        another member for newer incidents.
         2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip down since 11:06:44Z (no quorum)
           downtime: vip for 5.0 s, n3, still down
         """,
         ok("incident", "show"));
+    assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
+    ok("incident", "list", "--json");
+    assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
     assertTrue(ok("incident", "list").contains("n3 was lost: ONGOING: vip down since "));
   }
 }

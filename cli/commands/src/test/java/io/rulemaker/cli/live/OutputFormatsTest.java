@@ -68,7 +68,7 @@ class OutputFormatsTest extends LiveConnectionTest {
       delimiter = '|',
       textBlock =
           """
-      resource        | [web, db, ms]
+      resource        | [db, web, ms]
       resource vip db | [vip, db]
       group           | [web]
       ticket          | [db-needs-T]
@@ -108,6 +108,8 @@ class OutputFormatsTest extends LiveConnectionTest {
         "resource stop db --output-as=xml",
         "fence node n2 --output-as=xml",
         "quorum --output-as=xml",
+        "status --failcounts --json",
+        "simulate --live --show-utilization --json",
         "configure show group --output-as=xml",
         "config --output-as=xml"
       })
