@@ -11,9 +11,6 @@ import java.util.List;
  * namespaces of an ordinary lab host, so power and network faults work as for any other host.
  */
 public final class Guests {
-  /** The path of the empty block device that each guest has to itself. */
-  public static final String LOCAL_DISK = "/dev/ubdb";
-
   /** Two empty block devices that are attached to all guests. */
   public static final List<String> SHARED_DISKS = List.of("/dev/ubdc", "/dev/ubdd");
 

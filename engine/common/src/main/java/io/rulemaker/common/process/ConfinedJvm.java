@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,7 +49,6 @@ public final class ConfinedJvm {
   private int cpuLimitSeconds;
   private int niceness;
   private long startTimeoutMs = TimeUnit.MINUTES.toMillis(5);
-  private Redirect errors = Redirect.PIPE;
 
   /** Prepares a JVM that exits when its heap of {@code heapMb} megabytes is exhausted. */
   public ConfinedJvm(Class<?> main, int heapMb) {
@@ -102,15 +100,9 @@ public final class ConfinedJvm {
     return this;
   }
 
-  /** Shares this process's standard error. Otherwise the caller must drain the child's. */
-  public ConfinedJvm inheritErrors() {
-    errors = Redirect.INHERIT;
-    return this;
-  }
-
   /**
    * Starts the process and waits until it is confined. If the host lacks a protection, the process
-   * runs without it, and the result reports that.
+   * runs without it, and the result reports that. The caller must drain its standard error.
    *
    * @throws IOException if the JVM cannot be started in time
    */
@@ -190,7 +182,7 @@ public final class ConfinedJvm {
     builder.environment().clear();
     // Without a locale, the JVM cannot open paths that contain non-ASCII characters.
     builder.environment().put("LC_ALL", "C.UTF-8");
-    return builder.redirectError(errors).start();
+    return builder.start();
   }
 
   private static Stream<Path> classPath() {
