@@ -45,6 +45,12 @@ final class CrmShell {
           "options",
           "history");
 
+  /** The name that the {@code cib} commands use for the running cluster. */
+  private static final String LIVE = "live";
+
+  private static final List<String> SHADOW_COMMANDS =
+      List.of("new", "use", "diff", "commit", "reset", "delete");
+
   private static final Pattern WORD =
       Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|([^\\s\"']+)");
 
@@ -57,7 +63,7 @@ final class CrmShell {
   /** The shadow CIB, a named copy of the configuration for experiments; null if there is none. */
   private Draft shadow;
 
-  private String shadowName = "live";
+  private String shadowName;
 
   /** The cluster that commands operate on: the running cluster or the shadow CIB. */
   private LiveConnector live;
@@ -145,7 +151,7 @@ final class CrmShell {
 
   private void prompt() {
     if (interactive) {
-      console.out().print("crm(" + shadowName + ")" + level + "# ");
+      console.out().print("crm(" + activeName() + ")" + level + "# ");
       console.flush();
     }
   }
@@ -182,8 +188,8 @@ final class CrmShell {
     return attempt(() -> draft = new Draft(live.admin(new MemberOptions())));
   }
 
-  private int commit(boolean force) {
-    return attempt(() -> draft.commit(force, ChangeListener.warnings(console::warn)));
+  private int commit(Draft changes, boolean force) {
+    return attempt(() -> changes.commit(force, ChangeListener.warnings(console::warn)));
   }
 
   private int attempt(Runnable attempt) {
@@ -207,7 +213,7 @@ final class CrmShell {
                   + " them with 'refresh'");
           return ExitCodes.USAGE;
         }
-        int code = commit(false); // A script commits its changes when it leaves the level.
+        int code = commit(draft, false); // A script commits its changes when it leaves the level.
         if (code != ExitCodes.OK) {
           return code;
         }
@@ -219,7 +225,7 @@ final class CrmShell {
       return enter(first);
     }
     if (first.equals("cib") && words.size() > 1) {
-      return manageShadow(words.get(1), words.size() > 2 ? words.get(2) : shadowName);
+      return manageShadow(words.get(1), words.subList(2, words.size()));
     }
     if (Set.of("help", "ls", "?").contains(first)) {
       List<String> topic = new ArrayList<>(level.isEmpty() ? List.of() : List.of(level));
@@ -228,7 +234,7 @@ final class CrmShell {
       return run(topic, live);
     }
     if (draft != null && first.equals("commit")) {
-      return commit(words.contains("force") || words.contains("--force"));
+      return commit(draft, words.contains("force") || words.contains("--force"));
     }
     if (draft != null && first.equals("refresh")) {
       return attempt(draft::begin);
@@ -243,37 +249,61 @@ final class CrmShell {
     return run(all, changes == null ? live : member -> changes);
   }
 
+  private String activeName() {
+    return live == running ? LIVE : shadowName;
+  }
+
   /**
-   * Handles {@code cib new|use|commit|reset|diff|delete [NAME]}. Switching away from a shadow CIB
-   * deletes it.
+   * Handles {@code cib COMMAND [NAME]}. The name defaults to the CIB in use. There is at most one
+   * shadow CIB, so {@code new} replaces the previous one.
    */
-  private int manageShadow(String what, String name) {
-    if (what.equals("new")) {
-      shadowName = name.equals("live") ? "copy" : name;
-      live = member -> shadow;
-      int code = attempt(() -> shadow = new Draft(running.admin(new MemberOptions())));
-      return code == ExitCodes.OK ? enter(level) : code;
+  private int manageShadow(String command, List<String> arguments) {
+    if (!SHADOW_COMMANDS.contains(command)) {
+      console.warn("Unknown command 'cib " + command + "': expected one of " + SHADOW_COMMANDS);
+      return ExitCodes.USAGE;
     }
-    if (what.equals("use") || what.equals("delete")) {
-      if (what.equals("delete") || !name.equals(shadowName)) {
-        shadow = null;
-        shadowName = "live";
-        live = running;
-      }
-      return enter(level);
+    if (arguments.size() > 1) {
+      console.warn("Unexpected argument '" + arguments.get(1) + "': expected only a name.");
+      return ExitCodes.USAGE;
     }
-    if (shadow == null) {
-      console.warn("no shadow CIB is active: create one with 'cib new NAME'");
+    String name = arguments.isEmpty() ? activeName() : arguments.get(0);
+    if (command.equals("new")) {
+      return createShadow(name.equals(LIVE) ? "copy" : name);
+    }
+    if (command.equals("use") && name.equals(LIVE)) {
+      return use(running);
+    }
+    if (!name.equals(shadowName)) {
+      console.warn("Shadow CIB '" + name + "' not found. Create one with 'cib new NAME'.");
       return ExitCodes.NO_SUCH_THING;
     }
-    if (what.equals("commit")) {
-      return attempt(() -> shadow.commit(false, ChangeListener.warnings(console::warn)));
+    return switch (command) {
+      case "use" -> use(member -> shadow);
+      case "commit" -> commit(shadow, false);
+      case "reset" -> attempt(shadow::begin);
+      case "delete" -> deleteShadow();
+      default -> attempt(() -> shadow.changes().forEach(console::line));
+    };
+  }
+
+  private int createShadow(String name) {
+    int code = attempt(() -> shadow = new Draft(running.admin(new MemberOptions())));
+    if (code != ExitCodes.OK) {
+      return code;
     }
-    if (what.equals("reset")) {
-      return attempt(shadow::begin);
-    }
-    shadow.changes().forEach(console::line);
-    return ExitCodes.OK;
+    shadowName = name;
+    return use(member -> shadow);
+  }
+
+  private int deleteShadow() {
+    shadow = null;
+    shadowName = null;
+    return use(running);
+  }
+
+  private int use(LiveConnector cluster) {
+    live = cluster;
+    return enter(level);
   }
 
   private int run(List<String> words, LiveConnector source) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests commands in the syntax of crm, pcs and the Pacemaker and Corosync tools. */
@@ -351,6 +352,29 @@ class TypedCommandsTest extends LiveConnectionTest {
     assertTrue(cluster.receivedCommands.isEmpty(), outputText);
     typed("cib new x\nconfigure group g db\ncib commit x\n");
     assertTrue(section("resources").contains("<group id=\"g\">"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "use typo, Shadow CIB 'typo' not found",
+    "delete typo, Shadow CIB 'typo' not found",
+    "commit typo, Shadow CIB 'typo' not found",
+    "comit x, Unknown command 'cib comit'",
+    "use live now, Unexpected argument 'now'"
+  })
+  void mistypedShadowCommandStopsScript(String command, String error) {
+    typed("cib new x\nconfigure group g db\ncib " + command + "\nresource stop web\ncib commit\n");
+    assertEquals(List.of(), cluster.receivedCommands);
+    assertTrue(errors.contains(error), errors);
+  }
+
+  @Test
+  void shadowCibSurvivesSwitchToLiveCluster() {
+    typed(
+        "cib new x\nconfigure group g db\ncib use live\ncib use x\nresource stop g\ncib commit\n");
+    assertEquals(1, cluster.receivedCommands.size(), errors);
+    assertTrue(section("resources").contains("<group id=\"g\">"), errors);
+    assertTrue(section("resources").contains("target-role"), errors);
   }
 
   /** The shell must not report a problem that a later command in the same batch fixes. */
