@@ -11,6 +11,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.PacemakerPrograms;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "0:all decisions match",
       "1:some decisions differ",
       "65:a scheduler input cannot be read",
-      "105:no scheduler input was found, or crm_simulate is not installed"
+      "105:no scheduler input was found, or Pacemaker's crm_simulate is not installed"
     })
 final class CompareCommand implements Callable<Integer> {
   private static final long POLL_INTERVAL_MS = 1_000;
@@ -134,7 +135,7 @@ final class CompareCommand implements Callable<Integer> {
   private static List<String> pacemakerActions(Path file) throws InterruptedException {
     try {
       Process process =
-          new ProcessBuilder("crm_simulate", "--run", "--xml-file", file.toString())
+          new ProcessBuilder(crmSimulate().toString(), "--run", "--xml-file", file.toString())
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -147,8 +148,16 @@ final class CompareCommand implements Callable<Integer> {
               .map(line -> line.substring("  * ".length()).strip())
               .toList();
     } catch (IOException e) {
-      throw NOT_FOUND.exception(
-          e, "Cannot run crm_simulate: install the package pacemaker-cli-utils");
+      throw NOT_FOUND.exception(e, "Cannot run crm_simulate: %s", e.getMessage());
     }
+  }
+
+  private static Path crmSimulate() {
+    return PacemakerPrograms.find("crm_simulate")
+        .orElseThrow(
+            () ->
+                NOT_FOUND.exception(
+                    "Pacemaker's crm_simulate is not on the PATH: install the package"
+                        + " pacemaker-cli-utils. Rulemaker's script of that name cannot be used."));
   }
 }

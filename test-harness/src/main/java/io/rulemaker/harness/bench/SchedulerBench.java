@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cli.live.PacemakerPrograms;
 import io.rulemaker.harness.generate.ScaleClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -115,7 +116,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
       List<String> arguments =
           List.of("-x", cib.toString(), "-Q", "-G", directory.resolve("graph.xml").toString());
       row(size, "rulemaker", simulate, arguments);
-      if (Files.isExecutable(PEER)) {
+      if (PacemakerPrograms.isOriginal(PEER)) {
         row(size, "crm_simulate", List.of(PEER.toString()), arguments);
       }
     }

@@ -3,6 +3,7 @@ package io.rulemaker.harness.differential;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cli.live.PacemakerPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ record PeerScheduler(Path directory) {
   };
 
   static boolean installed() {
-    return Files.isExecutable(PROGRAM);
+    return PacemakerPrograms.isOriginal(PROGRAM);
   }
 
   /**

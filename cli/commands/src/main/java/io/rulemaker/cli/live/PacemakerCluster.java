@@ -10,11 +10,8 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 
 /**
  * The Pacemaker cluster running on this host. It is read-only: Rulemaker can analyze it, but
@@ -22,23 +19,15 @@ import java.util.Arrays;
  */
 public final class PacemakerCluster extends CibBackedCluster {
   private static final Path PROGRAM = Path.of("/usr/sbin/cibadmin");
-  private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
 
   private PacemakerCluster(Element cib) {
     super("the Pacemaker cluster");
     this.cib = cib;
   }
 
-  /**
-   * Returns whether Pacemaker is installed. Only an ELF binary named {@code cibadmin} counts,
-   * because a script of that name may be Rulemaker's compatibility wrapper.
-   */
+  /** Returns whether Pacemaker is installed on this host. */
   public static boolean isInstalled() {
-    try (InputStream program = Files.newInputStream(PROGRAM)) {
-      return Arrays.equals(program.readNBytes(ELF.length), ELF);
-    } catch (IOException e) {
-      return false;
-    }
+    return PacemakerPrograms.isOriginal(PROGRAM);
   }
 
   /**
