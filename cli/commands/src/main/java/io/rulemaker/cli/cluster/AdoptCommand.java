@@ -66,7 +66,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   /**
    * The file next to node.yaml that stores Rulemaker's CIB at the time the cluster is handed back
-   * to Pacemaker.
+   * to Pacemaker. While it exists, a retried switch skips the freeze, because Rulemaker may already
+   * be stopped. Every step that returns control to Rulemaker must therefore delete it.
    */
   private static final String HANDBACK_CIB_FILE = "handed-back.xml";
 
@@ -268,7 +269,7 @@ public final class AdoptCommand implements Callable<Integer> {
     return Cibs.with(frozen, edit.result()).set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
   }
 
-  private void switchOver() throws CommandFailure {
+  private void switchOver() throws CommandFailure, IOException {
     cluster.config();
     maintenance("--update", "true");
     run("crm_resource", "--wait", "--timeout=60s");
@@ -276,6 +277,7 @@ public final class AdoptCommand implements Callable<Integer> {
     if (!Files.exists(saved)) {
       save(saved, running());
     }
+    Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     run("sh", "-c", pacemaker.formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
@@ -283,13 +285,14 @@ public final class AdoptCommand implements Callable<Integer> {
             + " --finish");
   }
 
-  private void finish() {
+  private void finish() throws IOException {
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
     session.apply(Adoption.finish(read(saved), force, TIMEOUT_SECONDS));
+    Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
     line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
   }
 
-  private void switchBack() throws CommandFailure {
+  private void switchBack() throws CommandFailure, IOException {
     Path saved = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(saved)) {
       session.execute(Adoption.freeze(), new ChangeOptions(false, false, true, TIMEOUT_SECONDS, 0));
@@ -297,6 +300,7 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
     run("sh", "-c", pacemaker.formatted("enable --now"));
+    Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed(
         "Switched this host to Pacemaker; resources keep running. After all hosts: cluster adopt"
             + " --back --finish");
@@ -320,7 +324,6 @@ public final class AdoptCommand implements Callable<Integer> {
       maintenance("--update", former);
     }
     Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
-    Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     completed("Pacemaker is in control again.");
   }
 
