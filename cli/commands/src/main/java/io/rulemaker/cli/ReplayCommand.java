@@ -71,7 +71,8 @@ final class ReplayCommand implements Callable<Integer> {
       names = "--html",
       paramLabel = "OUT",
       description =
-          "Write the result, a timeline and the reasons for each decision to this HTML file.")
+          "Write the result, a timeline and the reasons for each decision to this HTML file."
+              + " For a recording, the page shows only the recorded timeline.")
   private Path html;
 
   @Option(
@@ -143,12 +144,11 @@ final class ReplayCommand implements Callable<Integer> {
 
   private boolean replayRecording(Path file, ObjectNode json) {
     try {
-      if (html == null) {
-        return new RecordingPrinter(output, quiet, json).run(file, policies);
+      boolean same = new RecordingPrinter(output, quiet || html != null, json).run(file, policies);
+      if (html != null) {
+        writePage(file.getFileName().toString(), ReplayTimeline.ofRecording(file), null, json);
       }
-      json.put("file", file.toString());
-      writePage(file.getFileName().toString(), ReplayTimeline.ofRecording(file), null, json);
-      return true;
+      return same;
     } catch (RecordingException e) {
       throw INVALID_INPUT.exception(e);
     } catch (IOException e) {

@@ -108,6 +108,18 @@ class ReplayRecordingTest {
   }
 
   @Test
+  void comparesDecisionsWhenWritingHtml() throws Exception {
+    Path policy = Files.writeString(directory.resolve("p.drl"), POLICY);
+    Path page = directory.resolve("page.html");
+    Path junit = directory.resolve("junit.xml");
+    int exitCode = replay("--policies=" + policy, "--html=" + page, "--junit=" + junit);
+    assertTrue(Files.readString(junit).contains("<failure"), Files.readString(junit));
+    assertTrue(out.toString().contains("replayed: Start"), out::toString);
+    assertTrue(Files.readString(page).contains("r.jsonl.gz"));
+    assertEquals(ExitCodes.PROBLEM_FOUND, exitCode);
+  }
+
+  @Test
   void printsDifferencesAsJson() throws Exception {
     Path policy = Files.writeString(directory.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.PROBLEM_FOUND, replay("--json", "--policies", policy.toString()));
