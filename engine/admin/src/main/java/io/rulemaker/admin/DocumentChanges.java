@@ -10,6 +10,7 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.IdPreserver;
 import io.rulemaker.cib.edit.ChangeReverter;
@@ -176,10 +177,11 @@ public final class DocumentChanges {
         });
   }
 
-  /** Replaces objects with their edited crmsh statements. */
+  /** Replaces objects with their edited crmsh statements, unless one of them has changed. */
   public static Change saveEdited(List<Element> originals, ConfigurationSource edited) {
     return Change.edit(
         (edit, state) -> {
+          originals.forEach(original -> requireStillPresent(original, edit.result()));
           originals.forEach(edit::removePrintedOptions);
           edited.applyTo(edit.result());
           return "Edited "
@@ -187,6 +189,17 @@ public final class DocumentChanges {
                   .map(each -> each.get("uname", each.id()))
                   .collect(Collectors.joining(", "));
         });
+  }
+
+  /** Fails unless the configuration contains an identical copy of the object. */
+  private static void requireStillPresent(Element object, Element configuration) {
+    String xml = CibWriter.write(object);
+    if (configuration.descendants(object.name()).stream()
+        .map(CibWriter::write)
+        .noneMatch(xml::equals)) {
+      throw TRY_AGAIN.exception(
+          "Another client has changed '%s' in the meantime.", object.get("uname", object.id()));
+    }
   }
 
   /** Deletes all configuration objects except the nodes. */

@@ -170,12 +170,12 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       description =
           "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text replaces"
               + " the configuration, unless another client has changed it in the meantime. Given"
-              + " IDs, replaces only those objects, without this check.")
+              + " IDs, replaces and checks only those objects.")
   static void edit(
       @Mixin ChangeSession session,
       @Option(
               names = "--xml",
-              description = "Edit XML instead of crmsh syntax. Has no effect if IDs are given.")
+              description = "Edit XML instead of crmsh syntax. Cannot be combined with IDs.")
           boolean xml,
       @Parameters(
               arity = "0..*",
@@ -183,22 +183,25 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               description = "Objects to edit (default: all).")
           List<String> ids) {
     session.output.rejectXml();
-    ConfigurationView view = session.admin().configuration().select(List.of());
     List<String> selected = Arguments.orEmpty(ids);
+    if (xml && !selected.isEmpty()) {
+      throw INVALID_ARGUMENT.exception(
+          "--xml cannot be combined with IDs. Omit the IDs to edit the whole configuration as XML.");
+    }
+    ConfigurationView view = session.admin().configuration().select(List.of());
     List<Element> objects = selected.stream().map(view::find).toList();
-    boolean asXml = xml && selected.isEmpty();
     String text =
-        asXml
+        xml
             ? CibWriter.write(Cibs.configuration(view.cib()))
             : String.join("\n", new ConfigurationView(view.cib(), selected).statements()) + "\n";
-    String suffix = asXml ? ".xml" : ".crmsh";
+    String suffix = xml ? ".xml" : ".crmsh";
     ConfigurationSource edited =
         new ConfigurationSource("the edited text", Editor.edit(text, suffix));
     try {
       if (edited.text().equals(text)) {
         session.apply(context -> context.note("Nothing to change: the text was not edited."));
       } else if (selected.isEmpty()) {
-        session.apply(DocumentChanges.saveEdited(view.cib(), edited, asXml));
+        session.apply(DocumentChanges.saveEdited(view.cib(), edited, xml));
       } else {
         session.apply(DocumentChanges.saveEdited(objects, edited));
       }

@@ -2,15 +2,28 @@ package io.rulemaker.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.ConfigurationView;
+import io.rulemaker.admin.DocumentChanges;
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cli.ChildCommand;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +43,48 @@ class ConfigureCommandTest extends LiveConnectionTest {
     String refusal = refused(ExitCodes.BAD_CONFIGURATION, "configure", "replace", empty);
     assertTrue(refusal.contains("would stop and remove all 3 resources"), refusal);
     ok("configure", "replace", empty, "--force");
+  }
+
+  /** Returns the change that {@code configure edit db} applies if the user adds a parameter. */
+  private Change editOfDb() {
+    Element db = new ConfigurationView(cluster.cib.copy(), List.of()).find("db");
+    return DocumentChanges.saveEdited(
+        List.of(db),
+        new ConfigurationSource("the edited text", "primitive db ocf:heartbeat:Dummy params a=1"));
+  }
+
+  private void apply(Change change) {
+    new Admin(cluster, Caller.local()).apply(change, ChangeOptions.DEFAULT);
+  }
+
+  @Test
+  void editOfObjectFailsIfThatObjectChangedMeanwhile() {
+    Change edit = editOfDb();
+    ok("resource", "stop", "db");
+    AdminException failure = assertThrows(AdminException.class, () -> apply(edit));
+    assertEquals(AdminException.Kind.TRY_AGAIN, failure.kind());
+    assertTrue(ok("configure", "show", "db").contains("target-role=Stopped"), output);
+  }
+
+  @Test
+  void editOfObjectKeepsConcurrentChangesToOtherObjects() {
+    Change edit = editOfDb();
+    ok("resource", "stop", "web");
+    apply(edit);
+    assertTrue(ok("configure", "show", "db").contains("a=1"), output);
+    assertTrue(ok("configure", "show", "web").contains("target-role=Stopped"), output);
+  }
+
+  @Test
+  void editRejectsXmlOptionWithIdsBeforeOpeningEditor() throws IOException {
+    Path opened = directory.resolve("opened");
+    Path editor = ChildCommand.script(directory.resolve("editor"), ": > '" + opened + "'");
+    Map<String, String> environment =
+        Map.of("VISUAL", editor.toString(), "CIB_file", file(FakeCluster.DOCUMENT));
+    ChildCommand edit = ChildCommand.run(environment, "configure", "edit", "db", "--xml");
+    assertFalse(Files.exists(opened), edit.output());
+    assertEquals(ExitCodes.USAGE, edit.exitCode(), edit.output());
+    assertTrue(edit.output().contains("--xml cannot be combined with IDs"), edit.output());
   }
 
   @Test
