@@ -57,6 +57,7 @@ final class CrmShell {
   private final Console console;
   private final LiveConnector running;
   private final boolean interactive;
+  private final boolean alwaysForce;
   private String level = "";
   private Draft draft;
 
@@ -68,11 +69,12 @@ final class CrmShell {
   /** The cluster that commands operate on: the running cluster or the shadow CIB. */
   private LiveConnector live;
 
-  CrmShell(Console console, LiveConnector live, boolean interactive) {
+  CrmShell(Console console, LiveConnector live, boolean interactive, boolean alwaysForce) {
     this.console = console;
     this.running = live;
     this.live = live;
     this.interactive = interactive;
+    this.alwaysForce = alwaysForce;
   }
 
   /**
@@ -98,7 +100,7 @@ final class CrmShell {
         typed.script() == null
             ? new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
             : Files.newBufferedReader(typed.script())) {
-      return new CrmShell(console, live, interactive).run(level, input);
+      return new CrmShell(console, live, interactive, typed.force()).run(level, input);
     } catch (IOException e) {
       console.warn("Cannot read '" + typed.script() + "': " + e.getMessage());
       return ExitCodes.BAD_INPUT;
@@ -189,7 +191,8 @@ final class CrmShell {
   }
 
   private int commit(Draft changes, boolean force) {
-    return attempt(() -> changes.commit(force, ChangeListener.warnings(console::warn)));
+    return attempt(
+        () -> changes.commit(force || alwaysForce, ChangeListener.warnings(console::warn)));
   }
 
   private int attempt(Runnable attempt) {
@@ -308,7 +311,9 @@ final class CrmShell {
 
   private int run(List<String> words, LiveConnector source) {
     try {
-      return Main.execute(CommandTranslator.translate(words, "crm"), console, source, Map.of());
+      List<String> command = CommandTranslator.translate(words, "crm");
+      return Main.execute(
+          alwaysForce ? Main.forced(command, console) : command, console, source, Map.of());
     } catch (UnsupportedCommandException e) {
       console.warn(e.getMessage());
       return ExitCodes.USAGE;

@@ -10,8 +10,10 @@ import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 
 /** The entry point. All commands inherit the help settings that are declared here. */
@@ -82,13 +84,28 @@ public final class Main {
     try {
       TranslatedCommandLine typed = TranslatedCommandLine.of(args);
       LiveConnector source = typed.source(live);
-      return CrmShell.isFor(typed)
-          ? CrmShell.run(typed, console, source)
-          : execute(typed.words(), console, source, extraCommands);
+      if (CrmShell.isFor(typed)) {
+        return CrmShell.run(typed, console, source);
+      }
+      List<String> words = typed.force() ? forced(typed.words(), console) : typed.words();
+      return execute(words, console, source, extraCommands);
     } catch (CommandTranslator.UnsupportedCommandException e) {
       console.warn(e.getMessage());
       return ExitCodes.USAGE;
     }
+  }
+
+  /** Appends {@code --force} if the command has that option and the line does not specify it. */
+  static List<String> forced(List<String> words, Console console) {
+    CommandLine command =
+        commandLine(words.toArray(new String[0]), console, MemberOptions::connect, Map.of());
+    for (int i = 0; i < words.size() && command.getSubcommands().containsKey(words.get(i)); i++) {
+      command = command.getSubcommands().get(words.get(i));
+    }
+    OptionSpec force = command.getCommandSpec().findOption("--force");
+    return force == null || Stream.of(force.names()).anyMatch(words::contains)
+        ? words
+        : Stream.concat(words.stream(), Stream.of("--force")).toList();
   }
 
   /** Executes a command line in Rulemaker's own syntax. */

@@ -20,12 +20,21 @@ import java.util.Set;
  * @param script a file of commands to execute in sequence; null if not specified
  * @param crm whether the line was written for {@code crm}, which reads commands from standard input
  *     if no command is given
+ * @param force whether {@code crm -F} was given, which applies to every command that can be forced
  */
-record TranslatedCommandLine(List<String> words, Path file, Path script, boolean crm) {
+record TranslatedCommandLine(
+    List<String> words, Path file, Path script, boolean crm, boolean force) {
   private static final Set<String> SHELLS = Set.of("crm", "pcs");
 
   private static final Set<String> IGNORED =
-      Set.of("-d", "--debug", "-R", "--regression-tests", "-F", "--display=plain");
+      Set.of("-d", "--debug", "-R", "--regression-tests", "--display=plain");
+
+  /**
+   * The {@code crm resource} commands that accept a final {@code force}. It has no equivalent,
+   * because Rulemaker executes these commands without confirmation.
+   */
+  private static final Set<String> WITH_FORCE_KEYWORD =
+      Set.of("move", "migrate", "ban", "cleanup", "refresh", "reprobe");
 
   /**
    * The crm_mon options in {@link ToolOptions} syntax. Filter and layout options are accepted but
@@ -68,18 +77,21 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
     List<String> words = new ArrayList<>(List.of(args));
     String program = words.isEmpty() ? "" : words.get(0);
     boolean shell = SHELLS.contains(program);
+    boolean crm = program.equals("crm");
     if (program.equals("crm_mon")) {
-      return new TranslatedCommandLine(monitor(words.subList(1, words.size())), null, null, false);
+      return new TranslatedCommandLine(
+          monitor(words.subList(1, words.size())), null, null, false, false);
     }
     if (shell) {
       words.remove(0);
     }
     Path file = null;
     Path script = null;
+    boolean force = false;
     List<String> trailingOptions = new ArrayList<>();
     while (!words.isEmpty() && words.get(0).startsWith("-")) {
       String option = words.get(0);
-      boolean crmFile = program.equals("crm") && (option.equals("-f") || option.equals("--file"));
+      boolean crmFile = crm && (option.equals("-f") || option.equals("--file"));
       if (crmFile && words.size() > 1) {
         // "-" means standard input, which is also the default.
         script = words.get(1).equals("-") ? null : Path.of(words.get(1));
@@ -87,6 +99,9 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       } else if (Set.of("-f", "-c", "--cib").contains(option) && words.size() > 1) {
         file = Path.of(words.get(1));
         words.subList(0, 2).clear();
+      } else if (crm && (option.equals("-F") || option.equals("--force"))) {
+        force = true;
+        words.remove(0);
       } else if (option.equals("-w") || option.equals("--wait") || option.equals("--force")) {
         trailingOptions.add(option.equals("-w") ? "--wait" : option);
         words.remove(0);
@@ -97,6 +112,9 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       } else {
         break; // Stop at the first option that Rulemaker itself handles.
       }
+    }
+    if (crm) {
+      words = withoutForceKeyword(CrmCommandNames.complete("", words));
     }
     words.addAll(trailingOptions);
     if (program.equals("pcs")) {
@@ -115,16 +133,21 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       words.removeIf(word -> word.startsWith("--request-timeout="));
       words.removeIf(
           word -> IGNORED_PCS_OPTIONS.contains(word) || word.equals("--full") && !details);
-    } else if (program.equals("crm") && words.size() > 2) {
-      int last = words.size() - 1;
-      words = words.subList(0, words.get(last).equals("force") ? last : last + 1);
     }
-    boolean crm = program.equals("crm");
-    words = crm ? CrmCommandNames.complete("", words) : words;
     if (!crm || !CrmShell.isLevel(words)) {
       words = CommandTranslator.translate(withTimeout(words), shell ? program : "");
     }
-    return new TranslatedCommandLine(words, file, script, crm);
+    return new TranslatedCommandLine(words, file, script, crm, force);
+  }
+
+  private static List<String> withoutForceKeyword(List<String> words) {
+    int last = words.size() - 1;
+    boolean keyword =
+        last > 1
+            && words.get(0).equals("resource")
+            && WITH_FORCE_KEYWORD.contains(words.get(1))
+            && words.get(last).equals("force");
+    return new ArrayList<>(keyword ? words.subList(0, last) : words);
   }
 
   /** Translates {@code --wait=30} to {@code --wait --timeout=30}. */

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests commands in the syntax of crm, pcs and the Pacemaker and Corosync tools. */
 class TypedCommandsTest extends LiveConnectionTest {
@@ -96,6 +97,27 @@ class TypedCommandsTest extends LiveConnectionTest {
     ok("constraint", "location", "db", "prefers", "n1=60");
     assertTrue(section("constraints").contains("node=\"n1\""));
     assertEquals(2, section("constraints").split("<rsc_location ", -1).length);
+  }
+
+  @Test
+  void crmKeepsTrailingForceThatIsValue() {
+    ok("crm", "resource", "param", "db", "set", "mode", "force");
+    assertEquals("force\n", ok("resource", "param", "db", "mode"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-F", "--force"})
+  void crmForceOptionAppliesToCommandsThatCanBeForced(String force) {
+    assertTrue(ok("crm", force, "configure", "show", "db").startsWith("primitive db"), output);
+    ok("crm", force, "configure", "erase");
+    assertFalse(section("resources").contains("<primitive"));
+  }
+
+  @Test
+  void crmForceOptionAppliesToCommitOfScript(@TempDir Path scripts) throws IOException {
+    String text = "configure\nproperty stonith-enabled=maybe\ncommit\n";
+    ok("crm", "-F", "-f", Files.writeString(scripts.resolve("script"), text).toString());
+    assertTrue(section("crm_config").contains("value=\"maybe\""));
   }
 
   @Test
