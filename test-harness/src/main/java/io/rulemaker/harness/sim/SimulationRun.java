@@ -122,7 +122,8 @@ public final class SimulationRun {
 
   private static SimulationVerdict run(long seed, boolean forceWitness, Consumer<String> trace) {
     SimulationRun run = new SimulationRun(seed, forceWitness, trace);
-    return SimulationVerdict.of(seed, "faults", run.cluster, run::simulate, run::summary);
+    String arguments = forceWitness ? "faults --witness" : "faults";
+    return SimulationVerdict.of(seed, arguments, run.cluster, run::simulate, run::summary);
   }
 
   private void simulate() {

@@ -40,6 +40,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void reproducesWitnessRunWithWitnessOption() {
+    assertEquals("faults --witness", SimulationRun.runWithWitness(1, null).arguments());
+  }
+
+  @Test
   void producesSameTraceForSameSeed() {
     List<String> once = new ArrayList<>();
     List<String> again = new ArrayList<>();
