@@ -3,6 +3,7 @@ package io.rulemaker.harness;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,6 +36,12 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {"0:success", "64:invalid option or argument"})
 final class BenchCommand extends HarnessCommand implements Callable<Integer> {
+  private enum Measurement {
+    PROCESSES,
+    WARM
+  }
+
+  @Mixin private OptionChecks checks;
 
   @Option(
       names = "--runs",
@@ -52,7 +60,7 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
       names = "--only",
       paramLabel = "processes|warm",
       description = "Measure only new processes, or only the warm JVM (default: both).")
-  private String only;
+  private Measurement only;
 
   @Option(
       names = "--policy",
@@ -76,14 +84,15 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure, CibException, IOException, InterruptedException {
+    checks.onlyIf(only != Measurement.PROCESSES, "to the warm JVM", "--policy");
     List<Size> sizes = sizes();
     SchedulerBench bench =
         new SchedulerBench(
             List.of(launcher(), "simulate"), console.out(), runs, Duration.ofSeconds(limitSeconds));
-    if (!"warm".equals(only)) {
+    if (only != Measurement.WARM) {
       bench.processes(sizes, Files.createTempDirectory("rulemaker-bench"));
     }
-    if (!"processes".equals(only)) {
+    if (only != Measurement.PROCESSES) {
       bench.warm(sizes, PolicySet.builtIn());
       List<PolicySource> samples =
           policies.isEmpty() ? List.of(SchedulerBench.sampleUserRules()) : List.of();

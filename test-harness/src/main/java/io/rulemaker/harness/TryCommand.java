@@ -2,6 +2,7 @@ package io.rulemaker.harness;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
@@ -57,6 +58,7 @@ final class TryCommand extends HarnessCommand {
         "105:crm_simulate is not installed"
       })
   int peer(
+      @Mixin OptionChecks checks,
       @Option(
               names = "--first",
               defaultValue = "1",
@@ -91,6 +93,8 @@ final class TryCommand extends HarnessCommand {
               description = "CIB files to use as input instead of randomly generated CIBs.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
+    checks.onlyIf(files != null, "with FILE", "--changed");
+    checks.onlyIf(files == null, "without FILE", "--first", "--count");
     if (!DifferentialRun.isPeerInstalled()) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,

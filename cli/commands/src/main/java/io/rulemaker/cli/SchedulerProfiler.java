@@ -10,7 +10,6 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Output;
-import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -25,9 +24,8 @@ import java.util.stream.Stream;
 record SchedulerProfiler(Output output, Path directory, int repetitions) {
   private record Timing(String file, double cpuSeconds) {}
 
-  void run() throws CibException {
+  void run(Scheduler scheduler) throws CibException {
     List<Timing> timings = new ArrayList<>();
-    Scheduler scheduler = new Scheduler(PolicySet.builtIn()).forSanitizedInput();
     for (Path file : clusters()) {
       if (timings.isEmpty()) {
         output.progress("Timings:");

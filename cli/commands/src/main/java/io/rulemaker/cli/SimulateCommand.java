@@ -18,6 +18,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.LiveConnector;
@@ -88,6 +89,8 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
+  @Mixin private OptionChecks checks;
+
   private final LiveConnector connector;
 
   private List<PolicySource> activePolicies = List.of();
@@ -104,8 +107,13 @@ final class SimulateCommand implements Callable<Integer> {
     if (shown.verbose.length > 1) {
       Program.enableStackTraces();
     }
+    checks.exclusive("--xml-file", "--xml-pipe", "--live");
+    checks.onlyIf(stages.profile != null, "with --profile", "--repeat");
     if (stages.profile != null) {
-      new SchedulerProfiler(output, stages.profile, stages.repeat).run();
+      checks.alone("--profile", "--repeat", "--policy", "--verbose", "--output-as", "--json");
+      Scheduler scheduler = new Scheduler(EffectivePolicies.of(List.of(), input.policies));
+      new SchedulerProfiler(output, stages.profile, stages.repeat)
+          .run(scheduler.forSanitizedInput());
       return ExitCodes.OK;
     }
     if (stages.inPlace && source() == null) {

@@ -271,6 +271,14 @@ Revised Cluster Status:
   }
 
   @Test
+  void profileLoadsGivenPolicies() throws IOException {
+    Path policy = Files.writeString(directory.resolve("broken.drl"), "rule without an end");
+    assertEquals(78, simulate("-P", directory.toString(), "--policy", policy.toString()));
+    assertTrue(errors.contains("broken.drl"), errors);
+    assertEquals("", output);
+  }
+
+  @Test
   void profilePrintsTimingsAsJson() throws IOException {
     assertEquals(0, simulate("-P", directory.toString(), "--json"));
     JsonNode timing = new ObjectMapper().readTree(output).get(0);

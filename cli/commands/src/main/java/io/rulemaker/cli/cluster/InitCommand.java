@@ -1,7 +1,6 @@
 package io.rulemaker.cli.cluster;
 
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.common.command.CommandFailure;
@@ -15,10 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates a cluster with this host as its first member. */
 @Command(
@@ -29,7 +26,6 @@ import picocli.CommandLine.Spec;
 public final class InitCommand extends InvitationCommand {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
 
-  @Spec private CommandSpec spec;
   @Mixin private Output output;
 
   @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the new cluster.")
@@ -67,17 +63,16 @@ public final class InitCommand extends InvitationCommand {
   private String witness;
 
   @Mixin private BrokerOptions brokers;
+  @Mixin private OptionChecks checks;
 
   @Override
   void execute() throws CommandFailure {
     output.rejectXml();
-    for (String option : List.of("--for", "--listen")) {
-      if (!now && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw INVALID_ARGUMENT.exception(
-            "%s requires --now; otherwise pass it to 'rulemaker cluster invite'.", option);
-      }
-    }
-    int port = brokers.bus() instanceof Bus.Kafka ? 0 : AddressArgumentParser.PORT;
+    checks.onlyIf(
+        now, "with --now; otherwise pass it to 'rulemaker cluster invite'", "--for", "--listen");
+    boolean kafka = brokers.bus() instanceof Bus.Kafka;
+    checks.onlyIf(kafka, "with --bootstrap", "--replication", "--bus-property");
+    int port = kafka ? 0 : AddressArgumentParser.PORT;
     Map<String, String> sorted = new TreeMap<>();
     members.forEach(
         (member, typed) ->

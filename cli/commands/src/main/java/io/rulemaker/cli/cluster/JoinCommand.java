@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
@@ -55,6 +56,7 @@ public final class JoinCommand implements Callable<Integer> {
   private static final long CLOCK_SKEW_WARNING_MS = 5_000;
 
   @Mixin private Output output;
+  @Mixin private OptionChecks checks;
   @ParentCommand private ClusterCommand cluster;
 
   @Parameters(
@@ -83,7 +85,7 @@ public final class JoinCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "Name of this node (default: the host name).")
+      description = "With --from, the name of this node (default: the host name).")
   private String node;
 
   @Option(
@@ -91,7 +93,7 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       defaultValue = NodeRole.MEMBER_NAME,
       description =
-          "Role of this node: member (default) or executor. An executor runs resources but has no"
+          "With --from, the role of this node: member (default) or executor. An executor runs resources but has no"
               + " vote, and need not be listed on the other nodes. With a join code, the inviting"
               + " host sets the role.")
   private String role;
@@ -121,6 +123,8 @@ public final class JoinCommand implements Callable<Integer> {
       throw INVALID_ARGUMENT.exception(
           "Specify HOST:PORT and CODE, as printed by 'rulemaker cluster invite'.");
     }
+    checks.onlyIf(
+        from != null, "with --from: a join code determines the name and role", "--node", "--role");
     if (Files.exists(cluster.file())) {
       throw ClusterFiles.exists(cluster.file()); // Fail before the single-use code is redeemed.
     }

@@ -8,6 +8,7 @@ import io.rulemaker.analysis.report.StatusReport;
 import io.rulemaker.analysis.report.StatusXml;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Role;
@@ -29,11 +30,13 @@ public final class ResourceCommand extends ClusterChangeCommand {
   @Command(name = "list", description = "List all resources with their state.")
   static void list(
       @Mixin LiveSession session,
+      @Mixin OptionChecks checks,
       @Option(names = "--ids", description = "Show only the IDs of primitives and their instances.")
           boolean ids,
       @Option(names = "--services", description = "Show only resources that are not fence devices.")
           boolean services,
       @Option(names = "--devices", description = "Show only fence devices.") boolean devices) {
+    checks.exclusive("--ids", "--services", "--devices");
     ClusterQueries.ResourceList all = session.admin().cluster().resources();
     Cluster cluster = all.cluster();
     StatusReport report = new StatusReport(cluster, true, Set.of());
@@ -64,6 +67,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
       })
   static int where(
       @Mixin LiveSession session,
+      @Mixin OptionChecks checks,
       @Parameters(paramLabel = "RESOURCE", description = "ID of the resource.") String id,
       @Option(
               names = "--here",
@@ -78,6 +82,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
               names = "--promoted",
               description = "Consider only the nodes on which the resource is promoted.")
           boolean promoted) {
+    checks.exclusive("--here", "--on");
     if (here || on != null) {
       ClusterQueries.ResourcePresence presence =
           session.admin().cluster().runsOn(id, here ? null : on, promoted);

@@ -10,6 +10,7 @@ import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.ExitCodes;
 import java.util.EnumSet;
 import java.util.Set;
@@ -28,6 +29,7 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
   @Mixin private LiveSession session;
+  @Mixin private OptionChecks checks;
 
   @Option(
       names = {"-w", "--watch"},
@@ -72,6 +74,15 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
   @Override
   public Integer call() {
     session.output.rejectJsonIf(attributes || failCounts || operations, "-A, -f and -o");
+    checks.onlyIf(
+        !simple,
+        "without --simple",
+        "--watch",
+        "--show-attrs",
+        "--failcounts",
+        "--by-node",
+        "--operations",
+        "--notes");
     if (simple) {
       StatusView.Summary summary = session.admin().status().summary();
       session.output.show(summary, summary.text());
