@@ -1,7 +1,9 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
@@ -22,7 +24,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -126,8 +130,9 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       split = ",",
       paramLabel = "NAME",
       description =
-          "In the safety benchmark, inject only these faults, such as kill-leader,partition.")
-  private List<SafetyFault> faults = List.of(SafetyFault.values());
+          "In the safety benchmark, inject only these faults, such as kill-leader,partition"
+              + " (default: all that the stack supports).")
+  private List<SafetyFault> requestedFaults;
 
   @Option(
       names = "--seed",
@@ -145,27 +150,50 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       })
   private Path evidence = DEFAULT_EVIDENCE;
 
+  @Mixin private OptionChecks checks;
+
   LabBenchCommand(Console console) {
     super(console);
   }
 
   @Override
   public Integer call() throws CommandFailure {
+    checks.onlyIf(benchmarks.contains(BenchmarkKind.SAFETY), "to the safety benchmark", "--fault");
+    checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
+    List<SafetyFault> faults = faults();
     requireLab(stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
     boolean passed = true;
     for (BenchmarkKind benchmark : benchmarks) {
-      passed &= run(benchmark, random);
+      passed &= run(benchmark, faults, random);
     }
     return exitCode(passed);
   }
 
-  private boolean run(BenchmarkKind benchmark, Random random) throws CommandFailure {
+  /** Returns the faults to inject, and fails if the stack does not support a requested one. */
+  private List<SafetyFault> faults() throws CommandFailure {
+    ClusterStack stack = stack();
+    if (requestedFaults == null) {
+      return Stream.of(SafetyFault.values()).filter(fault -> fault.isSupportedBy(stack)).toList();
+    }
+    for (SafetyFault fault : requestedFaults) {
+      if (!fault.isSupportedBy(stack)) {
+        throw new CommandFailure(
+            ExitCodes.USAGE,
+            "Stack '%s' does not support fault '%s'. Check --stack and --brokers."
+                .formatted(stackName, fault));
+      }
+    }
+    return requestedFaults;
+  }
+
+  private boolean run(BenchmarkKind benchmark, List<SafetyFault> faults, Random random)
+      throws CommandFailure {
     if (benchmark == BenchmarkKind.SAFETY) {
       int hosts = stackName == Stack.RULEMAKER_WITNESS ? 2 : 3;
-      return safety(WebCluster.hosts(hosts), false, random)
-          & safety(WebCluster.hosts(3, 2), true, random);
+      return safety(WebCluster.hosts(hosts), faults, false, random)
+          & safety(WebCluster.hosts(3, 2), faults, true, random);
     }
     try (WebCluster cluster =
         start(WebCluster.hosts(benchmark == BenchmarkKind.LOAD ? 3 : 2), benchmark)) {
@@ -206,14 +234,11 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
    * Runs the safety benchmark with the executor faults if {@code onExecutors} is true, or with all
    * other faults if it is false. Returns true if no safety violation occurred.
    */
-  private boolean safety(List<LabHost> hosts, boolean onExecutors, Random random)
+  private boolean safety(
+      List<LabHost> hosts, List<SafetyFault> faults, boolean onExecutors, Random random)
       throws CommandFailure {
-    ClusterStack stack = stack();
     List<SafetyFault> suitable =
-        faults.stream()
-            .filter(fault -> fault.needsExecutors() == onExecutors)
-            .filter(fault -> fault.isSupportedBy(stack))
-            .toList();
+        faults.stream().filter(fault -> fault.needsExecutors() == onExecutors).toList();
     if (suitable.isEmpty()) {
       return true;
     }
