@@ -9,7 +9,6 @@ import io.rulemaker.rules.event.ClusterEvent;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Checks that the operands of a comparison have compatible types. */
@@ -61,7 +60,7 @@ record ComparisonChecker(ExpressionChecker expressions, Comparison comparison) {
   static void checkRegularExpression(Expression expression) {
     if (Expressions.literal(expression) instanceof String text) {
       try {
-        Pattern.compile(text);
+        new RegexCheckpoints(text).compile();
       } catch (PatternSyntaxException e) {
         throw mistake(
             expression,

@@ -1,6 +1,7 @@
 package io.rulemaker.rules.sandbox;
 
 import io.rulemaker.rules.check.Messages;
+import io.rulemaker.rules.check.RegexCheckpoints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IllegalFormatException;
@@ -16,11 +17,19 @@ import org.drools.model.operators.MatchesOperator;
 /** Replaces the string methods that depend on the locale or could take unbounded time or memory. */
 public final class SafeStrings {
   private static final int MAX_PATTERN_LENGTH = 1000;
+  private static final long STEPS_PER_PATTERN_CHARACTER = 2;
 
-  /** The maximum number of character reads when a regular expression is applied to a string. */
+  /** The maximum number of reads, and of checkpoints, when a regular expression is applied. */
   private static final int MAX_READS = 200_000;
 
   private static final int READS_PER_STEP = 10;
+
+  /** The length of a regular expression that adds the cost of one read to each of its reads. */
+  private static final int PATTERN_LENGTH_PER_READ = 50;
+
+  /** The repetitions of an anchor that take as long as one checkpoint. */
+  private static final int REPETITIONS_PER_CHECKPOINT = 50;
+
   private static final int COMPARISONS_PER_STEP = 256;
 
   /** The formats whose output is short and has no hash code or time zone in it. */
@@ -111,7 +120,7 @@ public final class SafeStrings {
 
   @Replaces(owner = String.class)
   public static boolean matches(String text, String expression) {
-    return matches(matcher(compile(expression), text));
+    return matches(matcher(expression, text));
   }
 
   @Replaces(owner = Matcher.class)
@@ -131,7 +140,11 @@ public final class SafeStrings {
   @Replaces(owner = String.class)
   public static String[] split(String text, String separator, int limit) {
     try {
-      String[] parts = compile(separator).split(new MeteredText(text), limit);
+      Matcher matcher = matcher(separator, text);
+      while (matcher.find()) {
+        // Pattern.split does not report checkpoints, so measure the same search first.
+      }
+      String[] parts = matcher.pattern().split(text, limit);
       Meter.steps(parts.length);
       return parts;
     } catch (StackOverflowError e) {
@@ -141,7 +154,7 @@ public final class SafeStrings {
 
   @Replaces(owner = String.class)
   public static String replaceAll(String text, String expression, String replacement) {
-    Matcher matcher = matcher(compile(expression), text);
+    Matcher matcher = matcher(expression, text);
     StringBuilder result = new StringBuilder();
     while (matcher.find()) {
       // Each group reference in the replacement can repeat the whole text.
@@ -154,25 +167,36 @@ public final class SafeStrings {
 
   @Replaces(owner = Pattern.class)
   public static Pattern compile(String expression) {
+    matcher(expression, ""); // Reject an invalid expression now rather than on its first use.
+    return Pattern.compile(expression);
+  }
+
+  @Replaces(owner = Pattern.class)
+  public static Matcher matcher(Pattern pattern, CharSequence text) {
+    return matcher(pattern.pattern(), text.toString());
+  }
+
+  private static Matcher matcher(String expression, String text) {
     if (expression.length() > MAX_PATTERN_LENGTH) {
       throw new EvaluationException(
           "regular expression '%s' is too long; split it into several conditions"
               .formatted(Messages.abbreviate(expression)));
     }
-    Meter.steps(expression.length());
+    Meter.steps(STEPS_PER_PATTERN_CHARACTER * expression.length());
     try {
-      return Pattern.compile(expression);
+      RegexCheckpoints checkpoints = new RegexCheckpoints(expression);
+      MeteredText input =
+          new MeteredText(
+              text,
+              1 + expression.length() / PATTERN_LENGTH_PER_READ,
+              1 + checkpoints.largestMinimum() / REPETITIONS_PER_CHECKPOINT);
+      return checkpoints.compile().matcher(input).useTransparentBounds(true);
     } catch (PatternSyntaxException e) {
       throw new EvaluationException(
           "invalid regular expression '%s': %s; correct it"
               .formatted(
                   Messages.abbreviate(expression), e.getDescription().toLowerCase(Locale.ROOT)));
     }
-  }
-
-  @Replaces(owner = Pattern.class)
-  public static Matcher matcher(Pattern pattern, CharSequence text) {
-    return pattern.matcher(new MeteredText(text.toString()));
   }
 
   /** Evaluates an operator of DRL, such as {@code matches}, {@code contains} or {@code in}. */
@@ -196,29 +220,47 @@ public final class SafeStrings {
     return new EvaluationException("a regular expression is too slow; avoid nested repetition");
   }
 
-  /** A string that counts reads, to abort regular expressions that backtrack excessively. */
+  /**
+   * A string that counts reads and {@link RegexCheckpoints checkpoints}, to abort regular
+   * expressions that backtrack excessively.
+   */
   private static final class MeteredText implements CharSequence {
     private final String text;
-    private int reads;
+    private final int readCost;
+    private final int checkpointWeight;
+    private long reads;
+    private long checkpoints;
+    private long unpaidReads;
 
-    MeteredText(String text) {
+    MeteredText(String text, int readCost, int checkpointWeight) {
       this.text = text;
+      this.readCost = readCost;
+      this.checkpointWeight = checkpointWeight;
     }
 
     @Override
     public int length() {
+      checkpoints += checkpointWeight;
+      charge(checkpointWeight);
       return text.length();
     }
 
     @Override
     public char charAt(int index) {
-      if (++reads > MAX_READS) {
+      reads++;
+      charge(1);
+      return text.charAt(index);
+    }
+
+    private void charge(long count) {
+      if (reads > MAX_READS || checkpoints > MAX_READS) {
         throw tooSlow();
       }
-      if (reads % READS_PER_STEP == 0) {
-        Meter.step();
+      unpaidReads += count * readCost;
+      if (unpaidReads >= READS_PER_STEP) {
+        Meter.steps(unpaidReads / READS_PER_STEP);
+        unpaidReads %= READS_PER_STEP;
       }
-      return text.charAt(index);
     }
 
     @Override
