@@ -2,6 +2,7 @@ package io.rulemaker.rules;
 
 import io.rulemaker.rules.compiler.BuiltInSources;
 import io.rulemaker.rules.fact.Subject;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +40,24 @@ final class BuiltInRules {
 
   private record Question(Phase phase, Record shape, Class<?> answer) {}
 
-  /** The conclusions for one query fact, and the rule that derived each conclusion. */
-  record Answers(List<?> facts, List<Derivation> rules) {
+  /**
+   * The conclusions for one query fact, and the rule that derived each conclusion.
+   *
+   * @param declared the facts of declared types that overrides derived on the way, with their rules
+   */
+  record Answers(
+      List<?> facts, List<Derivation> rules, List<Map.Entry<Object, Derivation>> declared) {
     Derivation ruleOf(Object fact) {
       return rules.get(facts.indexOf(fact));
     }
 
     static Answers of(Conclusions conclusions, Class<?> type) {
       List<?> facts = List.copyOf(conclusions.of(type));
-      return new Answers(facts, facts.stream().map(conclusions::derivationOf).toList());
+      List<Map.Entry<Object, Derivation>> declared = new ArrayList<>();
+      conclusions.each((fact, rule) -> declared.add(Map.entry(fact, rule)));
+      declared.removeIf(each -> each.getKey() instanceof Record);
+      return new Answers(
+          facts, facts.stream().map(conclusions::derivationOf).toList(), List.copyOf(declared));
     }
   }
 

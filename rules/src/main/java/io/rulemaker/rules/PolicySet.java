@@ -88,7 +88,7 @@ public final class PolicySet {
     }
     BiConsumer<Object, Derivation> changesOnly =
         (fact, rule) -> {
-          if (builtIn.overrides().has(rule)) {
+          if (fact instanceof Record && builtIn.overrides().has(rule)) {
             listener.accept(fact, rule);
           }
         };
@@ -310,8 +310,9 @@ public final class PolicySet {
   public <T> List<T> ask(Phase phase, Record shape, Class<T> answer) {
     BuiltInRules.Answers answers = builtIn.ask(phase, shape, answer, cancelled);
     List<?> facts = builtIn.isOverridden(phase) ? safest(shape, answers) : answers.facts();
-    for (int i = 0; listener != null && i < facts.size(); i++) {
-      listener.accept(facts.get(i), answers.ruleOf(facts.get(i)));
+    if (listener != null) {
+      facts.forEach(fact -> listener.accept(fact, answers.ruleOf(fact)));
+      answers.declared().forEach(each -> listener.accept(each.getKey(), each.getValue()));
     }
     return (List<T>) facts;
   }

@@ -74,13 +74,12 @@ final class RuleTrace {
         .toList();
   }
 
-  /** Explains why custom rules reached no conclusion. Skips overrides of built-in rules. */
+  /** Explains why custom rules reached no conclusion. */
   private void explainMissingConclusions(
       ClusterSnapshot snapshot, PolicySet policies, String word) {
     UserPolicies user = policies.user().orElseThrow();
     List<Derivation> silent =
         user.rules().stream()
-            .filter(user::isSupplementary)
             .filter(
                 rule -> !conclusions.getOrDefault(rule.policy(), Map.of()).containsKey(rule.rule()))
             .sorted(Comparator.comparing(Derivation::policy).thenComparing(user::line))

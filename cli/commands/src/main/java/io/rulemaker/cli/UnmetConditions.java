@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
@@ -26,8 +27,8 @@ final class UnmetConditions {
 
   private final Map<String, ConditionProbes> probesByFile = new LinkedHashMap<>();
 
-  /** The variable values with which each probe matched, by probe name. */
-  private final Map<String, SortedSet<String>> matches = new HashMap<>();
+  /** The rules that fired. For a probe, the variable values with which it matched. */
+  private final Map<Derivation, SortedSet<String>> matches = new HashMap<>();
 
   /**
    * Adds probes to the given policy files, runs the scheduler, and records the matches.
@@ -47,15 +48,15 @@ final class UnmetConditions {
         sources.add(source);
       }
     }
-    new Scheduler(PolicySet.of(sources))
+    new Scheduler(PolicySet.of(sources).withListener(this::record))
         .schedule(snapshot)
         .cluster()
         .userConclusions
-        .each(
-            (fact, rule) ->
-                matches
-                    .computeIfAbsent(rule.rule(), name -> new TreeSet<>())
-                    .add(ConditionProbes.bindings(fact)));
+        .each(this::record);
+  }
+
+  private void record(Object conclusion, Derivation rule) {
+    matches.computeIfAbsent(rule, key -> new TreeSet<>()).add(ConditionProbes.bindings(conclusion));
   }
 
   /**
@@ -71,7 +72,8 @@ final class UnmetConditions {
       if (!probe.rule().equals(rule)) {
         continue;
       }
-      List<String> all = List.copyOf(matches.getOrDefault(probe.name(), new TreeSet<>()));
+      List<String> all =
+          List.copyOf(matches.getOrDefault(new Derivation(file, probe.name()), new TreeSet<>()));
       List<String> mentioning = all.stream().filter(each -> binds(each, word)).toList();
       follows |= !mentioning.isEmpty();
       List<String> matched = follows ? mentioning : all;
@@ -80,11 +82,14 @@ final class UnmetConditions {
       }
       reached = matched;
     }
+    if (word != null && !follows) {
+      return List.of("no conclusion mentions '" + word + "', and no variable has that value");
+    }
     return List.of(
-        word == null || follows
-            ? "all conditions are met, but the rule is outside its dates, inserts nothing, or"
-                + " repeats the conclusion of another rule"
-            : "no conclusion mentions '" + word + "', and no variable has that value");
+        word != null && matches.containsKey(new Derivation(file, rule))
+            ? "all conditions are met, but no conclusion mentions '" + word + "'"
+            : "all conditions are met, but the rule is outside its dates, inserts nothing, loses a"
+                + " conflict, or repeats the conclusion of another rule");
   }
 
   private static boolean binds(String bindings, String word) {

@@ -24,6 +24,8 @@ class PolicyTraceTest {
       node 1: n1 attributes rack=a lag=3
       node 2: n2 attributes rack=b lag=30
       primitive db ocf:heartbeat:Dummy meta tier=gold
+      primitive web ocf:heartbeat:Dummy
+      order db-first Mandatory: db web
       property stonith-enabled=false
       """;
 
@@ -54,11 +56,62 @@ class PolicyTraceTest {
       end
       """;
 
+  private static final String ORDER_OVERRIDE =
+      """
+      package io.rulemaker.policies.order;
+
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.order.*;
+
+      declare Gold id : String @key end
+
+      rule "gold" when ResourceMeta( $id : resource, name == "tier", value == "gold" )
+      then insertLogical( new Gold( $id ) ); end
+
+      rule "silver is optional"
+      when
+          OrderSetting( kind == "Mandatory" )
+          Subject( $id : resource )
+          ResourceMeta( resource == $id, name == "tier", value == "silver" )
+      then
+          insertLogical( new OrderStrictness( Strictness.OPTIONAL ) );
+      end
+
+      rule "any other ordering is mandatory"
+      when
+          OrderSetting( kind == "Mandatory" )
+          Subject( $id : resource )
+          Gold( id == $id )
+      then
+          insertLogical( new OrderStrictness( Strictness.MANDATORY ) );
+      end
+      """;
+
+  private static final String PLACE_OVERRIDE =
+      """
+      package io.rulemaker.policies.place;
+
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.place.*;
+
+      rule "a resource active in one place prefers to stay there"
+      when
+          ConfiguredResource( $id : id, id == "db" )
+          Running( resource == $id, $node : node )
+      then
+          insertLogical( new Stickiness( $id, $node, 7, "stickiness" ) );
+      end
+      """;
+
   @TempDir Path directory;
 
   private String trace(String... arguments) throws IOException {
+    return traceOf(POLICY, arguments);
+  }
+
+  private String traceOf(String rules, String... arguments) throws IOException {
     Path cluster = Files.writeString(directory.resolve("cluster.crm"), CLUSTER);
-    Path policy = Files.writeString(directory.resolve("site.drl"), POLICY);
+    Path policy = Files.writeString(directory.resolve("site.drl"), rules);
     List<String> command = new ArrayList<>(List.of("policy", "trace", "-x", cluster.toString()));
     command.addAll(List.of("--policy", policy.toString()));
     command.addAll(List.of(arguments));
@@ -110,6 +163,37 @@ class PolicyTraceTest {
     JsonNode timings = new ObjectMapper().readTree(trace("--time", "--json", "avoid lag"));
     assertEquals(List.of("avoid lag"), timings.path("rules").findValuesAsText("rule"));
     assertTrue(timings.path("totalNanos").isIntegralNumber(), timings::toString);
+  }
+
+  @Test
+  void showsUnmetConditionOfOverrideThatAnswersQuestions() throws IOException {
+    String trace = traceOf(ORDER_OVERRIDE);
+    String expected =
+        """
+        site.drl: rules without a conclusion
+          silver is optional
+            not met, line 15: ResourceMeta( resource == $id, name == "tier", value == "silver" )
+              for $id=db
+        """;
+    assertTrue(trace.contains(expected), trace);
+    assertTrue(trace.contains("  gold\n    Gold( id=db )"), trace);
+
+    String aboutDb = traceOf(ORDER_OVERRIDE, "db");
+    assertTrue(
+        aboutDb.contains("mandatory\n    all conditions are met, but no conclusion mentions 'db'"),
+        aboutDb);
+  }
+
+  @Test
+  void showsUnmetConditionOfPlacementOverride() throws IOException {
+    String trace = traceOf(PLACE_OVERRIDE);
+    String expected =
+        """
+          a resource active in one place prefers to stay there
+            not met, line 9: Running( resource == $id, ... )
+              for $id=db
+        """;
+    assertTrue(trace.contains(expected), trace);
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 
 /**
@@ -40,9 +41,12 @@ public final class ConditionProbes {
 
     text = new StringBuilder(source.text());
     text.append("\ndeclare " + TYPE + " id : int @key bindings : String @key end\n");
-    for (RuleDescr rule : PolicyParser.parse(source).descriptor().getRules()) {
-      if (!rule.isQuery()) {
-        new RuleProbes(rule).add();
+    PackageDescr file = PolicyParser.parse(source).descriptor();
+    boolean overrides = Vocabulary.isBuiltInPackage(file.getName());
+    for (RuleDescr rule : file.getRules()) {
+      if (!rule.isQuery() && Declarations.isEnabled(rule)) {
+        String name = overrides ? BuiltInPackage.currentName(rule.getName()) : rule.getName();
+        new RuleProbes(rule, name).add();
       }
     }
   }
@@ -65,11 +69,13 @@ public final class ConditionProbes {
   /** Adds the probes of one rule. */
   private final class RuleProbes {
     private final RuleDescr rule;
+    private final String ruleName;
     private final List<String> variables = new ArrayList<>();
     private int first;
 
-    RuleProbes(RuleDescr rule) {
+    RuleProbes(RuleDescr rule, String ruleName) {
       this.rule = rule;
+      this.ruleName = ruleName;
     }
 
     void add() {
@@ -157,7 +163,7 @@ public final class ConditionProbes {
           .append(
               "then insertLogical( new %s( %s, \"\"%s ) ); end\n"
                   .formatted(TYPE, probes.size(), bindings));
-      probes.add(new Probe(name, rule.getName(), source.token(end - 1).line(), condition));
+      probes.add(new Probe(name, ruleName, source.token(end - 1).line(), condition));
     }
 
     private boolean isQuantifier(int index) {
