@@ -54,6 +54,7 @@ record CallChecker(
         throw mistake(
             call, "'number' expects a string, not a boolean; use the boolean as a condition");
       }
+      Concatenations.rejectAsNumber(arguments.get(0));
       return Type.NUMBER;
     }
     if (names().ownerOfStatic(name) != null) {
@@ -105,6 +106,9 @@ record CallChecker(
       return ConclusionChecker.check(expressions, call, owner, methods(owner), arguments);
     }
     Type result = overloads(owner, typeName + ".");
+    if (result.is(Kind.NUMBER)) {
+      arguments.forEach(Concatenations::rejectAsNumber);
+    }
     if (name.startsWith("parse")
         && result.is(Kind.NUMBER)
         && Expressions.literal(arguments.get(0)) == null

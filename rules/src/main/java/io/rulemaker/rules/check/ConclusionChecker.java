@@ -191,6 +191,9 @@ final class ConclusionChecker {
       throw mistake(
           value, "the %1$s of '%2$s' must not be null; specify the %1$s", name, type.name());
     }
+    if (wanted.is(Kind.NUMBER)) {
+      Concatenations.rejectAsNumber(value);
+    }
     if (!actual.fits(wanted)) {
       throw mistake(
           value,

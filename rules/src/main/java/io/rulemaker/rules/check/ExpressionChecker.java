@@ -324,7 +324,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
     Type left = type(binary.getLeft());
     Type right = type(binary.getRight());
     if (operator.equals("+") && (left.is(Kind.TEXT) || right.is(Kind.TEXT))) {
-      Concatenations.check(rule, binary, left, right);
+      Concatenations.check(this, binary);
       return Type.TEXT;
     }
     if (operator.equals("+") && (left.is(Kind.UNKNOWN) || right.is(Kind.UNKNOWN))) {
@@ -348,6 +348,7 @@ record ExpressionChecker(RuleAnalysis rule, Scope scope) {
 
   private static void requireNumber(Expression operand, Type type, String operator) {
     if (!type.fits(Type.NUMBER)) {
+      Concatenations.rejectAsNumber(operand);
       String remedy =
           type.is(Kind.TEXT)
               ? "convert it with number( " + source(operand) + ", 0 )"
