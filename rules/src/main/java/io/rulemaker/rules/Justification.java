@@ -14,18 +14,21 @@ import java.util.regex.Pattern;
  *     showing only the components that the rule uses and that have a value
  */
 public record Justification(String rule, String file, List<String> facts) {
+  private static final Pattern NON_WORD = Pattern.compile("\\W+");
+
   /** Creates a justification from a rule, its file, and the facts that it matched. */
   static Justification of(String rule, PolicySource source, List<Object> matched) {
     String[] after = source.text().split("rule\\s+\"" + Pattern.quote(rule) + "\"", 2);
     String text = after[after.length - 1].split("(?m)^rule\\b", 2)[0];
+    List<String> words = List.of(NON_WORD.split(text));
     return new Justification(
-        rule, source.file(), matched.stream().map(fact -> shown(fact, text)).distinct().toList());
+        rule, source.file(), matched.stream().map(fact -> shown(fact, words)).distinct().toList());
   }
 
-  private static String shown(Object fact, String text) {
+  private static String shown(Object fact, List<String> words) {
     List<String> parts = new ArrayList<>();
     for (RecordComponent component : fact.getClass().getRecordComponents()) {
-      if (Pattern.compile("\\b" + component.getName() + "\\b").matcher(text).find()) {
+      if (words.contains(component.getName())) {
         try {
           Object value = component.getAccessor().invoke(fact);
           if (Boolean.TRUE.equals(value)) {

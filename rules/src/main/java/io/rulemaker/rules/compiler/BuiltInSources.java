@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -12,13 +13,18 @@ import java.util.stream.Collectors;
 public final class BuiltInSources {
   private static final String DIRECTORY = "/META-INF/policies/";
 
+  private static SortedMap<String, String> all;
+
   private BuiltInSources() {}
 
   /** Returns the text of each file, keyed by a name such as {@code place/stickiness.drl}. */
-  public static SortedMap<String, String> all() {
-    SortedMap<String, String> texts = new TreeMap<>();
-    read(DIRECTORY + "files").lines().forEach(file -> texts.put(file, read(DIRECTORY + file)));
-    return texts;
+  public static synchronized SortedMap<String, String> all() {
+    if (all == null) {
+      SortedMap<String, String> texts = new TreeMap<>();
+      read(DIRECTORY + "files").lines().forEach(file -> texts.put(file, read(DIRECTORY + file)));
+      all = Collections.unmodifiableSortedMap(texts);
+    }
+    return all;
   }
 
   /** Returns the concatenated text of all files in a package; empty if there are none. */
