@@ -64,6 +64,7 @@ final class ReplayedCluster {
   private final Element initial;
   private MemberDocument backup;
   private int decisions;
+  private long events;
   private Runnable afterEachEvent = () -> {};
 
   /** Thrown when the cluster does not converge. The message is a single line for the operator. */
@@ -113,6 +114,7 @@ final class ReplayedCluster {
 
   private boolean next(long endMs) {
     boolean ran = cluster.next(endMs);
+    events += ran ? 1 : 0;
     afterEachEvent.run();
     return ran;
   }
@@ -263,24 +265,30 @@ final class ReplayedCluster {
     int before = decisions;
     long endMs = cluster.time().nowMs() + CONVERGENCE_TIMEOUT_MS;
     long busyMs = cluster.time().nowMs();
+    long polledAfter = -1;
+    boolean idle = false;
     while (cluster.time().nowMs() - busyMs < IDLE_PERIOD_MS) {
       if (cluster.time().nowMs() > endMs) {
         long minutes = CONVERGENCE_TIMEOUT_MS / 60_000;
         throw new NotConvergedException("actions are still pending after " + minutes + " min");
       }
       run(POLL_INTERVAL_MS, before, "in this step");
-      busyMs = isClusterIdle() ? busyMs : cluster.time().nowMs();
+      if (events != polledAfter) {
+        polledAfter = events;
+        idle = isClusterIdle();
+      }
+      busyMs = idle ? busyMs : cluster.time().nowMs();
     }
   }
 
   private boolean isClusterIdle() {
-    if (!cluster.network().isSettled()) {
+    // Wait for running actions even if their leader has failed. Query the members last, because
+    // each of them copies its CIB.
+    if (cluster.all().stream().anyMatch(SimulatedMachine::isBusy)
+        || !cluster.network().isSettled()) {
       return false;
     }
     for (SimulatedMachine machine : cluster.all()) {
-      if (machine.isBusy()) {
-        return false; // Wait for running actions even if their leader has failed.
-      }
       if (machine.votes() && machine.serves() && machine.service().responds()) {
         Reply.State state = machine.state();
         if (!isAwaitingRecovery(state) && (state.leader() == null || !state.settled())) {
