@@ -366,8 +366,11 @@ public final class Replay implements Watcher {
     listener.converged(timeMs(), placements(view));
     for (String violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
-        String expected =
-            ActualState.isSplitBrain(violation) ? "no split brain" : "no safety violation";
+        boolean splitBrain = ActualState.isSplitBrain(violation);
+        if (splitBrain && !CibQueries.fencingEnabled(cluster.cib())) {
+          note("fencing is disabled, so resources start before an unreachable node stops them");
+        }
+        String expected = splitBrain ? "no split brain" : "no safety violation";
         report(number, new Outcome(step.line(), expected, violation, false));
       }
     }

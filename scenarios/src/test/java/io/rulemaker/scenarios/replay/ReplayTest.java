@@ -72,6 +72,7 @@ class ReplayTest {
     ReplayResult result = run("  - node-isolated: n1\n");
     assertEquals(
         "db was started on n2 while it was running on n1", result.failures().get(0).actual());
+    assertTrue(String.join("\n", lines).contains("fencing is disabled, so"), lines::toString);
   }
 
   @Test
