@@ -45,8 +45,8 @@ class DifferentialFindingsTest {
   private static final String BUNDLE =
       """
       <bundle id="bun">
-        <docker image="pcmk:http" replicas="3"/>
-        <network id="net" ip-range-start="192.168.1.131" host-netmask="24"/>
+        <docker image="atlas/tiles:7" replicas="3"/>
+        <network id="net" ip-range-start="203.0.113.20" host-netmask="24"/>
         <primitive id="p" class="ocf" provider="heartbeat" type="Dummy"/>
       </bundle>
       """;
@@ -250,8 +250,8 @@ class DifferentialFindingsTest {
                     running("bun-docker-0", "heartbeat", "docker"),
                     running("bun-0", "pacemaker", "remote"),
                     running("bun-docker-2", "heartbeat", "docker"),
-                    running("bun-ip-192.168.1.133", "heartbeat", "IPaddr2"))));
-    List<String> inputs = inputsOf(decision, "bun-ip-192.168.1.133_stop_0");
+                    running("bun-ip-203.0.113.22", "heartbeat", "IPaddr2"))));
+    List<String> inputs = inputsOf(decision, "bun-ip-203.0.113.22_stop_0");
     assertTrue(inputs.contains("bun-docker-2_stop_0"), inputs.toString());
     assertFalse(inputs.contains("bun-1_start_0"), inputs.toString());
   }

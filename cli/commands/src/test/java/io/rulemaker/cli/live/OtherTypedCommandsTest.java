@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests commands as they appear in manuals and runbooks, in addition to those in
+ * Tests commands in the syntax of other cluster tools, in addition to those in
  * docs/reference/commands.md. Each command is either executed ({@code +}) or rejected with one line
  * that names the command to use instead ({@code !}).
  */

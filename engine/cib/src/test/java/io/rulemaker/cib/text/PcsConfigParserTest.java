@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests parsing the {@code pcs config} output of several pcs versions, and a published script. */
+/** Tests parsing the {@code pcs config} output of several pcs versions, and a shell transcript. */
 class PcsConfigParserTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/pcs");
 

@@ -16,9 +16,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests command output for publicly posted cluster configurations in crmsh syntax. */
-class PublishedClustersTest {
-  /** Two nodes with fencing disabled, as in most published examples. */
+/** Tests how commands read cluster files in crmsh syntax, including legacy properties. */
+class CrmshInputTest {
+  /** Two nodes with fencing disabled. */
   static final String TWO_NODES = "node 1: n1\nnode 2: n2\nproperty stonith-enabled=false\n";
 
   @TempDir Path directory;
@@ -82,7 +82,7 @@ class PublishedClustersTest {
   void legacyStickinessPropertyPreventsFailback() {
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
-    String scenario = "src/test/resources/published/old-stickiness.yaml";
+    String scenario = "src/test/resources/cases/old-stickiness.yaml";
     assertEquals(
         0, Main.run(new String[] {"replay", scenario}, new Console(writer, writer)), out::toString);
   }

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks command output for publicly posted cluster configurations. The cases are in {@code
- * resources/published}.
+ * Checks command output for example cluster configurations. The cases are in {@code
+ * resources/cases}.
  *
  * <pre>
  * === title                        starts a case
@@ -30,13 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
  * - text                           the output must not contain this text
  * </pre>
  */
-class PublishedCasesTest {
-  private static final Path DIRECTORY = Path.of("src/test/resources/published");
+class OutputCasesTest {
+  private static final Path DIRECTORY = Path.of("src/test/resources/cases");
 
   @TempDir Path scratch;
 
   @TestFactory
-  Stream<DynamicTest> producesExpectedOutputForPublishedCases() throws IOException {
+  Stream<DynamicTest> producesExpectedOutputForEachCase() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     try (Stream<Path> files = Files.list(DIRECTORY)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".txt")).sorted().toList()) {
