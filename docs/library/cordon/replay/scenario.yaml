@@ -13,6 +13,7 @@ cluster: |
   location mail-on-n2 mail 10: n2
   location mail-on-n1 mail 20: n1
   location shop-on-n2 shop 10: n2
+  property policy-stop-limit=100%
   rsc_defaults resource-stickiness=100
 policies: [../policy.drl]
 steps:

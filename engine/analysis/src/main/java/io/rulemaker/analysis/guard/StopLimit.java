@@ -80,7 +80,7 @@ final class StopLimit {
         .orElse(DEFAULT_PERCENT);
   }
 
-  /** Returns the services that are stopped and not started again. */
+  /** Returns the services that are stopped and not started again, without fence devices. */
   private static Set<String> stopped(Decision decision) {
     Set<String> stopped = new TreeSet<>();
     Set<String> started = new TreeSet<>();
@@ -97,6 +97,9 @@ final class StopLimit {
           return true;
         });
     stopped.removeAll(started);
+    decision.cluster().primitives().stream()
+        .filter(resource -> resource.config.fenceDevice())
+        .forEach(device -> stopped.remove(device.id));
     return stopped;
   }
 }

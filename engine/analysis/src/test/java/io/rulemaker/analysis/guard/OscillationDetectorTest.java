@@ -30,6 +30,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  * n1.
  */
 class OscillationDetectorTest {
+  private static final String BAN_ALL =
+      """
+      package site;
+      import io.rulemaker.rules.fact.*;
+      import io.rulemaker.rules.place.*;
+      rule "forgot a condition" when ConfiguredResource( $r : id ) ClusterNode( $n : name )
+      then insertLogical( new NodeBan( $r, $n, "no licence" ) ); end
+      """;
+
   private static final String PRIMITIVE =
       "<primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>";
 
@@ -169,16 +178,9 @@ class OscillationDetectorTest {
   @CsvSource({"8, false, true", "8, true, false", "3, false, false"})
   void rejectsPolicyThatStopsMostServicesUnlessLimitIsRaised(
       int services, boolean allowed, boolean refused) throws CibException, PolicyException {
-    String text =
-        """
-        package site;
-        import io.rulemaker.rules.fact.*;
-        import io.rulemaker.rules.place.*;
-        rule "forgot a condition" when ConfiguredResource( $r : id ) ClusterNode( $n : name )
-        then insertLogical( new NodeBan( $r, $n, "no licence" ) ); end
-        """;
     PolicySet policies =
-        PolicySet.builtIn().with(UserPolicies.compile(List.of(new PolicySource("mine.drl", text))));
+        PolicySet.builtIn()
+            .with(UserPolicies.compile(List.of(new PolicySource("mine.drl", BAN_ALL))));
     String option = "<nvpair id=\"p\" name=\"policy-stop-limit\" value=\"100%\"/>";
     ClusterSnapshot snapshot = many(services, allowed ? option : "");
     Executable check =
@@ -191,6 +193,22 @@ class OscillationDetectorTest {
     } else {
       assertDoesNotThrow(check);
     }
+  }
+
+  @Test
+  void stopLimitDoesNotCountFenceDevices() throws CibException, PolicyException {
+    PolicySet policies =
+        PolicySet.builtIn()
+            .with(UserPolicies.compile(List.of(new PolicySource("mine.drl", BAN_ALL))));
+    ClusterSnapshot snapshot = many(8, "");
+    for (Element device : snapshot.cib().findAll(element -> "s0".equals(element.id()))) {
+      device.set("class", "stonith").set("provider", null).set("type", "fence_dummy");
+    }
+    Decision decision = new Scheduler(policies).schedule(snapshot);
+    String message =
+        assertThrows(PolicyFailure.class, () -> OscillationDetector.check(snapshot, decision))
+            .getMessage();
+    assertTrue(message.contains("7 of 7 services would stop"), message);
   }
 
   /** Live migrations do not count toward the stop limit. */
