@@ -89,7 +89,8 @@ final class OperationHistoryWriter {
       case META_DATA -> {}
       default -> {
         int expected = expected(action, result);
-        history.record(action, expected, ending(event.key(), result, nowSeconds));
+        long atSeconds = MigrationOrder.timeOf(cib.status(), event.request(), nowSeconds);
+        history.record(action, expected, ending(event.key(), result, atSeconds));
       }
     }
     cib.statusChanged();

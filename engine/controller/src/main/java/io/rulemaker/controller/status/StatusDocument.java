@@ -160,6 +160,13 @@ public final class StatusDocument {
         .toList();
   }
 
+  /** Returns the operations of a resource on all nodes. The caller must not modify them. */
+  public List<Element> operationsOnAllNodes(String resource) {
+    return status.children("node_state").stream()
+        .flatMap(state -> operations(state, resource).stream())
+        .toList();
+  }
+
   private static Map<String, List<Element>> indexHistories(Element nodeState) {
     Map<String, List<Element>> index = new HashMap<>();
     for (Element history : historiesOf(nodeState)) {

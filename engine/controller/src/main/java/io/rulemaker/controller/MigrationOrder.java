@@ -1,0 +1,48 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.StatusDocument;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the recorded times of a live migration in the order in which its operations ran.
+ *
+ * <p>The scheduler compares a {@code migrate_to} on the source with the operations on the target by
+ * their times in whole seconds (ST-23, ST-37). Unless a stop on the target has a later time, the
+ * resource is still considered active there. That would happen if both ended in the same second, or
+ * if the leader's clock was set back in between.
+ */
+final class MigrationOrder {
+  private MigrationOrder() {}
+
+  /** Returns the time to record for a completed operation, in epoch seconds. */
+  static long timeOf(StatusDocument status, OperationRequest request, long nowSeconds) {
+    if (request.is(Task.START) || request.is(Task.STOP)) {
+      OptionalLong departure =
+          latest(status, request, entry -> isMigrationTo(request.node(), entry));
+      return departure.isPresent() ? Math.max(nowSeconds, departure.getAsLong() + 1) : nowSeconds;
+    }
+    if (request.is(Task.MIGRATE_TO)) {
+      // Earlier operations on the target must not appear to follow this migration.
+      return Math.max(nowSeconds, latest(status, request, entry -> true).orElse(nowSeconds));
+    }
+    return nowSeconds;
+  }
+
+  private static boolean isMigrationTo(String target, Element entry) {
+    return Task.MIGRATE_TO.toString().equals(entry.get("operation"))
+        && target.equalsIgnoreCase(entry.get("migrate_target"));
+  }
+
+  private static OptionalLong latest(
+      StatusDocument status, OperationRequest request, Predicate<Element> selected) {
+    return status.operationsOnAllNodes(request.resource()).stream()
+        .filter(selected)
+        .mapToLong(entry -> Integers.parse(entry.get("last-rc-change")).orElse(0))
+        .max();
+  }
+}
