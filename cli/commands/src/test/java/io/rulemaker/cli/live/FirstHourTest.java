@@ -28,6 +28,11 @@ class FirstHourTest extends LiveConnectionTest {
 
   @TempDir Path directory;
 
+  private static final String LEAVING =
+      "<transient_attributes id=\"2\"><instance_attributes id=\"status-2\"><nvpair id=\"s\""
+          + " name=\"shutdown\" value=\"1795000000\"/></instance_attributes>"
+          + "</transient_attributes>";
+
   private static String running(String id, String agent, int rc) {
     return ("<lrm id=\"1\"><lrm_resources><lrm_resource id=\"ID\" AGENT><lrm_rsc_op"
             + " id=\"ID_last_0\" operation_key=\"ID_OP_0\" operation=\"OP\""
@@ -106,13 +111,18 @@ class FirstHourTest extends LiveConnectionTest {
   }
 
   @Test
-  void statusNamesResourceThatBlocksNodeShutdown() {
-    String leaving =
-        "<transient_attributes id=\"2\"><instance_attributes id=\"status-2\"><nvpair id=\"s\""
-            + " name=\"shutdown\" value=\"1795000000\"/></instance_attributes>"
-            + "</transient_attributes>";
+  void statusWarnsThatUnmanagedResourceDoesNotDelayShutdown() {
     String dummy = "class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"";
-    statusOf(STATE.formatted(1, 1, ""), STATE.formatted(2, 2, running("db", dummy, 1) + leaving));
+    statusOf(STATE.formatted(1, 1, ""), STATE.formatted(2, 2, running("db", dummy, 0) + LEAVING));
+    ok("resource", "unmanage", "db");
+    String status = ok("status");
+    assertTrue(status.contains("n2 is shutting down without stopping db"), status);
+  }
+
+  @Test
+  void statusNamesResourceThatBlocksNodeShutdown() {
+    String dummy = "class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"";
+    statusOf(STATE.formatted(1, 1, ""), STATE.formatted(2, 2, running("db", dummy, 1) + LEAVING));
     String status = ok("status");
     assertTrue(status.contains("Shutdown of n2 is waiting for db"), status);
     assertTrue(status.contains("'rulemaker resource cleanup db n2'"), status);

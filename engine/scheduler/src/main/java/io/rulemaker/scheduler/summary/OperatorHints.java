@@ -32,12 +32,15 @@ public final class OperatorHints {
   }
 
   private static void addBlockerHint(Node node, Primitive resource, List<String> hints) {
-    if (resource.isBlocked() || !resource.isManaged()) {
-      String state = resource.isManaged() ? "blocked" : "unmanaged";
+    if (resource.isBlocked()) {
       hints.add(
-          "Shutdown of %s is waiting for %s, which is %s: ".formatted(node, resource, state)
+          "Shutdown of %s is waiting for %s, which is blocked: ".formatted(node, resource)
               + "stop it manually, then run 'rulemaker resource cleanup %s %s'"
                   .formatted(resource, node));
+    } else if (!resource.isManaged()) {
+      hints.add(
+          "%s is shutting down without stopping %s, which is unmanaged: ".formatted(node, resource)
+              + "before you manage it again, let the node rejoin or stop the resource manually");
     }
   }
 
