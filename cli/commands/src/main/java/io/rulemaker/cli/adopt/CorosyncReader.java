@@ -39,6 +39,7 @@ final class CorosyncReader {
             "%s: nodelist entry %d requires a ring0_addr and a unique name",
             file, nodes.size() + 1);
       }
+      checkName(node, namesById, findings);
       nodes.add(node);
     }
     PreviousClusterSettings cluster =
@@ -50,6 +51,16 @@ final class CorosyncReader {
             null);
     reportRemainingOptions(root, findings);
     return cluster;
+  }
+
+  /** Constraints and fence devices refer to the names in the CIB, so the members must use them. */
+  private static void checkName(Node node, Map<String, String> namesById, Findings findings) {
+    String inCib = namesById.get(Long.toString(node.id()));
+    if (inCib != null && namesById.values().stream().noneMatch(node.name()::equalsIgnoreCase)) {
+      findings.block(
+          "node %d is named '%s', but '%s' in the CIB: use the same name in both"
+              .formatted(node.id(), node.name(), inCib));
+    }
   }
 
   private static Node node(Section entry, Map<String, String> namesById, long defaultVotes) {

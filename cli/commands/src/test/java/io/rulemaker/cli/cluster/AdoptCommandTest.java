@@ -276,6 +276,13 @@ class AdoptCommandTest {
   }
 
   @Test
+  void rejectsMemberWhoseNameDiffersFromTheCib() throws Exception {
+    corosync(3, "", "");
+    nodes = "<node id='1' uname='web.example.com'/>";
+    assertRefused("node 1 is named 'web', but 'web.example.com' in the CIB");
+  }
+
+  @Test
   void rejectsWatchdogFencingWithTwoNodeOption() throws Exception {
     corosync(2, "", "two_node: 1");
     property("stonith-watchdog-timeout", "10s");
