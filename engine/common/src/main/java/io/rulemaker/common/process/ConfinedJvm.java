@@ -39,7 +39,10 @@ public final class ConfinedJvm {
           "-Xlog:disable");
 
   private static final String ARCHIVE_OPTION = "-XX:SharedArchiveFile=";
-  private static final String JIT_OPTION = "-XX:TieredStopAtLevel=";
+
+  /** The prefixes of the tuning options that a child inherits from this JVM. */
+  private static final List<String> INHERITED_OPTIONS =
+      List.of("-XX:TieredStopAtLevel=", "-XX:TrimNativeHeapInterval=");
 
   private final Class<?> main;
   private final int heapMb;
@@ -54,11 +57,11 @@ public final class ConfinedJvm {
   public ConfinedJvm(Class<?> main, int heapMb) {
     this.main = main;
     this.heapMb = heapMb;
-    // Inherit the class data archive, which saves start-up time and memory, and the JIT setting.
+    // Sharing this JVM's class data archive saves start-up time and memory.
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (option.startsWith(ARCHIVE_OPTION)) {
         options(option).readable(Path.of(option.substring(ARCHIVE_OPTION.length())));
-      } else if (option.startsWith(JIT_OPTION)) {
+      } else if (INHERITED_OPTIONS.stream().anyMatch(option::startsWith)) {
         options(option);
       }
     }
