@@ -3,11 +3,16 @@ package io.rulemaker.analysis.verify;
 import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.fence.HostMap;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Checks for fence devices that would report success without isolating their target. */
 final class FenceDeviceCheck {
@@ -16,6 +21,13 @@ final class FenceDeviceCheck {
    * during unfencing.
    */
   private static final Set<String> AGENTS_REQUIRING_UNFENCING = Set.of("fence_scsi", "fence_mpath");
+
+  /** The agents for a management board, which controls a single machine. */
+  private static final Pattern SINGLE_HOST_AGENTS =
+      Pattern.compile("fence_(ipmilan|ipmilanplus|idrac|imm|ilo[2-5]?)");
+
+  /** The devices that have already been reported for using one plug for several nodes. */
+  private final Set<Primitive> withFixedPlug = new HashSet<>();
 
   private final Cluster cluster;
   private final FenceDeviceCoverage coverage;
@@ -34,6 +46,7 @@ final class FenceDeviceCheck {
       checkFixedPlug(device);
     }
     cluster.nodes.stream().filter(node -> !node.isGuest()).forEach(this::checkStoragePaths);
+    checkSharedOutlets();
   }
 
   private void checkUnfencing(Primitive device) {
@@ -63,12 +76,69 @@ final class FenceDeviceCheck {
             .map(node -> node.name)
             .toList();
     if (targets.size() > 1) {
+      withFixedPlug.add(device);
       cluster.warn(
           device.config.definition(),
           "%s '%s' is used for all of the nodes %s, so the wrong machine can be fenced"
               .formatted(name, plug, targets),
           "limit pcmk_host_list to one node, or replace " + name + " with pcmk_host_map");
     }
+  }
+
+  /** Reports an outlet or management board that is configured for more than one node. */
+  private void checkSharedOutlets() {
+    Map<String, String> nodeByOutlet = new HashMap<>();
+    for (Node node : cluster.nodes) {
+      for (Primitive device : coverage.devicesTargeting(node)) {
+        if (node.isGuest() || !DeviceResources.isEnabled(device) || !isUsedFor(device, node)) {
+          continue;
+        }
+        for (String outlet : outlets(device, node)) {
+          String other = nodeByOutlet.putIfAbsent(outlet, node.name);
+          if (other != null && !other.equals(node.name) && !withFixedPlug.contains(device)) {
+            cluster.warn(
+                device.config.definition(),
+                "%s is used for both '%s' and '%s', so the wrong machine can be fenced"
+                    .formatted(outlet, other, node.name),
+                "correct the address, plug or pcmk_host_map of the device");
+          }
+        }
+      }
+    }
+  }
+
+  /** Describes what a device switches to fence a node; empty if the configuration does not say. */
+  private List<String> outlets(Primitive device, Node node) {
+    String agent = device.config.agent().type();
+    String address = firstValue(device, "ip", "ipaddr");
+    if (address.isEmpty()
+        || !agent.startsWith("fence_")
+        || !parameterValue(device, "target").isEmpty()) {
+      return List.of();
+    }
+    String port = parameterValue(device, "ipport");
+    String controller = port.isEmpty() ? address : address + ":" + port;
+    if (SINGLE_HOST_AGENTS.matcher(agent).matches()) {
+      return List.of("the management board at " + controller);
+    }
+    String plug = firstValue(device, "plug", "port");
+    List<String> plugs = plug.isEmpty() ? mappedPlugs(device, node) : List.of(plug.split(","));
+    return plugs.stream().map(each -> "plug '%s' of %s".formatted(each, controller)).toList();
+  }
+
+  private List<String> mappedPlugs(Primitive device, Node node) {
+    try {
+      return HostMap.parse(parameterValue(device, "pcmk_host_map"))
+          .ports()
+          .getOrDefault(node.name, List.of());
+    } catch (IllegalArgumentException e) {
+      return List.of(); // The check of the devices' coverage reports a malformed map.
+    }
+  }
+
+  private String firstValue(Primitive device, String parameter, String alias) {
+    String value = parameterValue(device, parameter);
+    return value.isEmpty() ? parameterValue(device, alias) : value;
   }
 
   private boolean isUsedFor(Primitive device, Node node) {
