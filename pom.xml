@@ -30,6 +30,7 @@
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <jing.version>20241231</jing.version>
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.5.35</logback.version>
     <junit.version>5.14.4</junit.version>
@@ -90,6 +91,18 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.relaxng</groupId>
+        <artifactId>jing</artifactId>
+        <version>${jing.version}</version>
+        <!-- They are needed only for schema languages other than RELAX NG. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
@@ -234,6 +247,11 @@
       <dependency>
         <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-fencing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

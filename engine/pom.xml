@@ -18,6 +18,7 @@
     <module>membership</module>
     <module>analysis</module>
     <module>admin</module>
+    <module>tools</module>
     <module>node</module>
   </modules>
 </project>

@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-admin</artifactId>
     </dependency>
     <dependency>

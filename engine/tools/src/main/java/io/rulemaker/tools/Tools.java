@@ -1,0 +1,45 @@
+package io.rulemaker.tools;
+
+import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.Tool;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Finds and runs a tool by the name of the program that it replaces. */
+public final class Tools {
+  private static final Map<String, Supplier<Tool>> TOOLS = new TreeMap<>();
+
+  static {
+    // The CIB
+
+    // Status and simulation
+
+    // Resources
+
+    // Attributes and tickets
+
+    // Membership and fencing
+  }
+
+  private Tools() {}
+
+  /** Returns the names of all tools in alphabetical order. */
+  public static List<String> names() {
+    return List.copyOf(TOOLS.keySet());
+  }
+
+  /**
+   * Runs a tool and returns its exit code.
+   *
+   * @throws IllegalArgumentException if the tool is not one of {@link #names}
+   */
+  public static int run(Invocation call) {
+    Supplier<Tool> tool = TOOLS.get(call.tool());
+    if (tool == null) {
+      throw new IllegalArgumentException("Unknown tool: " + call.tool());
+    }
+    return tool.get().execute(call).code();
+  }
+}

@@ -1,0 +1,40 @@
+package io.rulemaker.tools.common;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The process that called a tool. A tool may run inside the node service, as root, on behalf of any
+ * user. It must therefore reach files, streams and environment variables only through this
+ * interface, which accesses them with the caller's privileges.
+ */
+public interface CallingProcess {
+
+  /** Returns an environment variable, unless it is unset or empty. */
+  Optional<String> variable(String name);
+
+  /** Reads a file or pipe; a relative path is resolved against the caller's working directory. */
+  byte[] readFile(String path) throws IOException;
+
+  /** Reads standard input to its end. */
+  byte[] readStandardInput() throws IOException;
+
+  /** Creates or overwrites a file in place, so that descriptors that are open on it stay valid. */
+  void writeFile(String path, byte[] content) throws IOException;
+
+  /** Writes to standard output. No line break is added. */
+  void print(String text);
+
+  /** Writes to standard error. No line break is added. */
+  void printError(String text);
+
+  /**
+   * Ensures that the tool runs in a process of the caller's own, where it may start programs, use
+   * the file system directly and compute without limits. Inside the node service, this method does
+   * not return: the call starts over in such a process. Call it before any output, input or change.
+   *
+   * @return the working directory
+   */
+  Path requireOwnProcess();
+}

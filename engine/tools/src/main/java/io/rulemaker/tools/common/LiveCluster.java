@@ -1,0 +1,17 @@
+package io.rulemaker.tools.common;
+
+import io.rulemaker.admin.Admin;
+
+/** Access to the running cluster with the caller's identity. */
+public interface LiveCluster {
+
+  /**
+   * Connects to the cluster. Repeated calls return the same client.
+   *
+   * @throws io.rulemaker.admin.common.AdminException if no member is reachable
+   */
+  Admin admin();
+
+  /** Returns the name of the node on which the tool was called. */
+  String localNode();
+}

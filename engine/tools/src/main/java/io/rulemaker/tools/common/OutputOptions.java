@@ -1,0 +1,46 @@
+package io.rulemaker.tools.common;
+
+import picocli.CommandLine.Option;
+
+/** The options that select the format and destination of a tool's output. */
+public final class OutputOptions {
+  @Option(
+      names = "--output-as",
+      paramLabel = "FORMAT",
+      description = "Print the result as text (default) or xml, or print nothing (none).")
+  private String format = "text";
+
+  @Option(
+      names = "--output-to",
+      paramLabel = "FILE",
+      description = "Write the result to this file instead of standard output.")
+  private String file = "-";
+
+  /** Returns the value of {@code --output-as}. */
+  public String format() {
+    return format;
+  }
+
+  /**
+   * Opens the requested output.
+   *
+   * @throws ToolException if the format is unknown
+   */
+  public ToolOutput open(Invocation call) {
+    return open(
+        call,
+        switch (format) {
+          case "text" -> ToolOutput.Format.TEXT;
+          case "xml" -> ToolOutput.Format.XML;
+          case "none" -> ToolOutput.Format.NONE;
+          default ->
+              throw ExitStatus.ERROR.exception(
+                  "Error creating output format %s: Unknown output format", format);
+        });
+  }
+
+  /** Opens the requested destination in a format that the tool has selected. */
+  public ToolOutput open(Invocation call, ToolOutput.Format selected) {
+    return new ToolOutput(call, selected, file.equals("-") ? null : file);
+  }
+}

@@ -1,0 +1,113 @@
+package io.rulemaker.tools.common;
+
+import io.rulemaker.admin.common.AdminException;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/**
+ * A command-line tool. A subclass declares its options with picocli annotations and implements
+ * {@link #run}. An instance serves one call.
+ */
+public abstract class Tool {
+  /** The release of Pacemaker whose tools are reproduced. Clients such as crmsh parse it. */
+  public static final String PACEMAKER_VERSION = "2.1.5";
+
+  @Option(
+      names = {"-?", "--help", "--help-all"},
+      usageHelp = true,
+      description = "Print this help.")
+  private boolean help;
+
+  @Option(
+      names = {"-$", "--version"},
+      versionHelp = true,
+      description = "Print the version.")
+  private boolean version;
+
+  /** The current call; set before {@link #run}. */
+  protected Invocation call;
+
+  /** The output in the requested format; set before {@link #run}. */
+  protected ToolOutput output;
+
+  /**
+   * Performs the operation that the options describe.
+   *
+   * @throws ToolException or {@link AdminException} to fail with a message
+   */
+  protected abstract ExitStatus run();
+
+  /** Returns the output in the requested format. Tools with {@link OutputOptions} override this. */
+  protected ToolOutput openOutput() {
+    return ToolOutput.text(call);
+  }
+
+  /** Returns the error message as the original tool prints it. */
+  protected String errorText(ToolException failure) {
+    return call.tool() + ": " + failure.getMessage();
+  }
+
+  /** Parses the arguments, runs the tool and reports its failure. */
+  public final ExitStatus execute(Invocation invocation) {
+    call = invocation;
+    output = ToolOutput.text(call);
+    ExitStatus status;
+    try {
+      status = parseAndRun();
+    } catch (ToolException e) {
+      status = report(e);
+    } catch (AdminException e) {
+      ExitStatus equivalent = ExitStatus.of(e.kind().exitCode()).orElse(ExitStatus.ERROR);
+      status = report(equivalent.exception(e.getMessage()));
+    }
+    return output.finish(status);
+  }
+
+  private ExitStatus report(ToolException failure) {
+    output.error(errorText(failure));
+    return failure.status();
+  }
+
+  private ExitStatus parseAndRun() {
+    CommandLine parser = parser();
+    try {
+      parser.parseArgs(call.arguments().toArray(new String[0]));
+    } catch (ParameterException e) {
+      output.error(call.tool() + ": " + describe(e));
+      return ExitStatus.USAGE;
+    }
+    if (help) {
+      call.process().print(parser.getUsageMessage(CommandLine.Help.Ansi.OFF));
+      return ExitStatus.OK;
+    }
+    output = openOutput();
+    if (version) {
+      output.version();
+      return ExitStatus.OK;
+    }
+    return run();
+  }
+
+  /** Returns a parser with the conventions of the original tools. */
+  protected CommandLine parser() {
+    return new CommandLine(this)
+        .setCommandName(call.tool())
+        .setExpandAtFiles(false) // would read files with the privileges of the node service
+        .setOverwrittenOptionsAllowed(true)
+        .setAllowOptionsAsOptionParameters(true);
+  }
+
+  private static String describe(ParameterException e) {
+    if (e instanceof UnmatchedArgumentException unmatched && unmatched.isUnknownOption()) {
+      return "Unknown option " + unmatched.getUnmatched().get(0);
+    }
+    if (e instanceof MissingParameterException missing
+        && missing.getMissing().get(0) instanceof CommandLine.Model.OptionSpec option) {
+      return "Missing argument for " + option.shortestName();
+    }
+    return e.getMessage();
+  }
+}
