@@ -1,0 +1,41 @@
+package io.rulemaker.tools.differential;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What a case printed and left behind.
+ *
+ * @param files the content of each file in the working directory, by name
+ */
+record Outcome(List<Result> results, Map<String, String> files) {
+
+  /** The result of one command. */
+  record Result(int exitCode, String out, String err) {}
+
+  boolean succeeded() {
+    return results.stream().allMatch(result -> result.exitCode() == 0);
+  }
+
+  /** Returns the content of the files, without what depends on the time of the run. */
+  String effect() {
+    return withoutTimes(
+        files.entrySet().stream()
+            .map(file -> "--- " + file.getKey() + "\n" + file.getValue())
+            .collect(Collectors.joining()));
+  }
+
+  /** Returns exit codes, output and effect, without what depends on the time of the run. */
+  String transcript() {
+    return withoutTimes(
+            results.stream()
+                .map(r -> "--- exit %d\n%s--- stderr\n%s".formatted(r.exitCode(), r.out(), r.err()))
+                .collect(Collectors.joining()))
+        + effect();
+  }
+
+  private static String withoutTimes(String text) {
+    return text.replaceAll("cib-last-written=\"[^\"]*\"", "cib-last-written=\"TIME\"");
+  }
+}
