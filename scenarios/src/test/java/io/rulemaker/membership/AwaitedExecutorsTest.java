@@ -116,7 +116,7 @@ class AwaitedExecutorsTest {
     cluster.run(ScriptedCluster.LEASE_MS);
     cluster.heal();
     cluster.until(() -> cluster.machine("x").left != null);
-    assertEquals("unclean: " + MemberOutput.Leave.FENCED, cluster.machine("x").left);
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED.reason(), cluster.machine("x").left);
   }
 
   /** The new leader may detect an executor's failure later than the previous leader did. */

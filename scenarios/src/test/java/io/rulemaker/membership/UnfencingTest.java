@@ -57,7 +57,7 @@ class UnfencingTest {
     cluster.heal();
     cluster.until(() -> cluster.machine("c").left != null || history("c").size() > 2);
     assertEquals(List.of("on done", "reboot done"), history("c"));
-    assertEquals("unclean: " + MemberOutput.Leave.FENCED, cluster.machine("c").left);
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED.reason(), cluster.machine("c").left);
   }
 
   @Test

@@ -119,14 +119,17 @@ public sealed interface MemberOutput {
    * exits.
    *
    * @param clean whether its resources have stopped; if not, the service must exit immediately
+   * @param fenced whether the node was fenced; if so, the service must not restart automatically
    */
-  record Leave(boolean clean, String reason) implements MemberOutput {
-    /** The exit reason of a fenced node. Its service must not be restarted automatically. */
-    public static final String FENCED =
-        "this node was fenced or confirmed to be down, and must stop; reboot it";
+  record Leave(boolean clean, boolean fenced, String reason) implements MemberOutput {
+    /** The exit of a node that has learned that it was fenced. */
+    public static final Leave FENCED =
+        new Leave(
+            false, true, "this node was fenced or confirmed to be down, and must stop; reboot it");
 
-    public boolean fenced() {
-      return reason.equals(FENCED);
+    /** Creates the exit of a node that was not fenced. */
+    public Leave(boolean clean, String reason) {
+      this(clean, false, reason);
     }
   }
 

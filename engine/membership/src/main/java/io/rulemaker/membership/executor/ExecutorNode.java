@@ -207,7 +207,7 @@ public final class ExecutorNode implements Participant {
       handleHeartbeat(sender, heartbeat);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(instance)) {
-        leave(false, MemberOutput.Leave.FENCED);
+        leave(MemberOutput.Leave.FENCED);
       }
     } else if (!sender.equals(leader)) {
       return; // Accept actions and responses only from the leader.
@@ -431,7 +431,11 @@ public final class ExecutorNode implements Participant {
   }
 
   private void leave(boolean clean, String reason) {
+    leave(new MemberOutput.Leave(clean, reason));
+  }
+
+  private void leave(MemberOutput.Leave exit) {
     stopped = true;
-    out.add(new MemberOutput.Leave(clean, reason));
+    out.add(exit);
   }
 }

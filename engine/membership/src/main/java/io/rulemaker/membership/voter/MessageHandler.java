@@ -71,7 +71,7 @@ record MessageHandler(
       role.handleResignation(sender, resignation);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(self.instance())) {
-        stepDown.stop(false, MemberOutput.Leave.FENCED);
+        stepDown.stop(MemberOutput.Leave.FENCED);
       }
     } else if (message instanceof MemberMessage.ForwardResponse response) {
       requests.relay(response.id(), response.reply());

@@ -65,12 +65,16 @@ final class StepDown {
 
   /** Shuts down this member; {@code clean} means that no resources are running on this node. */
   void stop(boolean clean, String reason) {
+    stop(new MemberOutput.Leave(clean, reason));
+  }
+
+  void stop(MemberOutput.Leave exit) {
     if (state.leadership() != null) {
-      state.leadership().announceResignation(reason);
-      endLeadership(reason);
+      state.leadership().announceResignation(exit.reason());
+      endLeadership(exit.reason());
     }
     stopped = true;
-    out.add(new MemberOutput.Leave(clean, reason));
+    out.add(exit);
   }
 
   boolean isStopped() {
