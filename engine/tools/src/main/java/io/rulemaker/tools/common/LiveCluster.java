@@ -14,4 +14,12 @@ public interface LiveCluster {
 
   /** Returns the name of the node on which the tool was called. */
   String localNode();
+
+  /**
+   * Returns the queue for dampened updates. By default, they are sent before the call returns. The
+   * node service shares one queue between all calls, and keeps {@link #admin} usable for it.
+   */
+  default BackgroundUpdates backgroundUpdates() {
+    return new BackgroundUpdates(Runnable::run);
+  }
 }
