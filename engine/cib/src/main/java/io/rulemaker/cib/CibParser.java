@@ -19,6 +19,7 @@ final class CibParser {
   private final StringDeduplicator texts = new StringDeduplicator();
   private int elements;
 
+  /** Creates a parser. Without a root tag, it accepts any document and keeps comments. */
   CibParser(String name, String rootTag) {
     this.rootTag = rootTag;
     this.name = name;
@@ -65,7 +66,7 @@ final class CibParser {
           Element element = element(reader);
           if (root != null) {
             open.add(element);
-          } else if (element.is(rootTag)) {
+          } else if (rootTag == null || element.is(rootTag)) {
             root = element;
           } else {
             throw rejected(
@@ -83,11 +84,16 @@ final class CibParser {
           open.trimChildren();
           open = open.parent();
         }
+        case XMLStreamConstants.COMMENT -> {
+          if (rootTag == null && open != null) {
+            open.add(Element.comment(reader.getText()));
+          }
+        }
         case XMLStreamConstants.DTD ->
             throw rejected(
                 reader, "document type declarations are not allowed; remove <!DOCTYPE …>");
         default -> {
-          // Text, comments and processing instructions are ignored in a CIB.
+          // Text and processing instructions are ignored in a CIB.
         }
       }
     }

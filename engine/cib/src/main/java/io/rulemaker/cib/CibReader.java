@@ -76,6 +76,11 @@ public final class CibReader {
     }
   }
 
+  /** Reads a document with any root element, and keeps the comments inside that element. */
+  public static Element readWithComments(InputStream in, String name) throws CibException {
+    return read(in, name, null);
+  }
+
   public static Element parse(String text, String name) throws CibException {
     return parse(text, name, "cib");
   }

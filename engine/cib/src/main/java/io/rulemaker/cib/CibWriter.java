@@ -28,6 +28,10 @@ public final class CibWriter {
 
   private static void write(Element element, int level, Appendable out) throws IOException {
     out.append("  ".repeat(level));
+    if (element.isComment()) {
+      out.append("<!--").append(element.get("text")).append("-->\n");
+      return;
+    }
     out.append('<').append(element.name());
     for (int i = 0; i < element.attributeCount(); i++) {
       out.append(' ').append(element.attributeName(i)).append("=\"");

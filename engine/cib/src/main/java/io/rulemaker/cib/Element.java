@@ -16,6 +16,7 @@ import java.util.function.Predicate;
  * that of every ancestor.
  */
 public final class Element {
+  private static final String COMMENT = "#comment";
   private static final String[] NONE = {};
 
   private final String name;
@@ -35,6 +36,15 @@ public final class Element {
   Element(String name, String[] attributes) {
     this.name = name;
     this.attributes = attributes;
+  }
+
+  /** Creates a comment. Only {@link CibReader#readWithComments} returns documents with comments. */
+  public static Element comment(String text) {
+    return new Element(COMMENT).set("text", text);
+  }
+
+  public boolean isComment() {
+    return is(COMMENT);
   }
 
   /** Returns the tag name. */

@@ -1,37 +1,53 @@
 package io.rulemaker.tools.common;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.CibBackedCluster;
-import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** A CIB file that stands in for the cluster. */
+/**
+ * A CIB file that stands in for the cluster. Every change is checked against the ACLs of {@code
+ * CIB_user} and against the schema, and advances the version.
+ */
 public final class CibFile extends CibBackedCluster {
   private static final String SHADOW_DIRECTORY = "/var/lib/pacemaker/cib";
 
   private final String path;
   private final CallingProcess process;
+  private final UserView view;
+
+  /** The content of the file, including comments and the parts that the user may not read. */
+  private Element document;
 
   /**
-   * Reads a CIB file.
+   * Opens a CIB file for the user that {@code CIB_user} names.
    *
-   * @throws ToolException if it cannot be read or parsed
+   * @throws ToolException if it cannot be read or is not valid
    */
   public CibFile(String path, CallingProcess process) {
+    this(path, process, process.variable("CIB_user").orElse("root"));
+  }
+
+  /** Opens a CIB file for the given user. */
+  public CibFile(String path, CallingProcess process, String user) {
     super(path);
     this.path = path;
     this.process = process;
-    try {
-      cib = CibReader.read(new ByteArrayInputStream(process.readFile(path)), path);
-    } catch (IOException e) {
-      throw ExitStatus.NOSUCH.exception("Could not connect to the CIB: No such device or address");
-    } catch (CibException e) {
-      throw ExitStatus.CONFIG.exception("Could not connect to the CIB: %s", e.getMessage());
+    this.view = new UserView(user);
+    document =
+        CibXml.read(path, process)
+            .filter(root -> root.is("cib"))
+            .orElseThrow(
+                () ->
+                    ExitStatus.NOSUCH.exception(
+                        "Could not connect to the CIB: No such device or address"));
+    document.getOrCreateChild("status");
+    if (CibSchema.violation(document).isPresent()) {
+      throw ExitStatus.CONFIG.exception("Could not connect to the CIB: " + CibSchema.VIOLATION);
     }
   }
 
@@ -48,17 +64,86 @@ public final class CibFile extends CibBackedCluster {
     return process.variable("CIB_shadow_dir").orElse(SHADOW_DIRECTORY) + "/shadow." + name;
   }
 
+  /** Returns a copy of the part of the CIB that the user may read, including comments. */
+  public Element read() {
+    return view.readable(document);
+  }
+
+  /**
+   * Edits any part of the CIB, including the status. The edit receives a copy of the whole CIB
+   * without comments. The file is written only if something has changed.
+   *
+   * @throws ToolException if the result is not permitted or not valid
+   */
+  public void edit(Consumer<Element> edit) {
+    Element edited = CibXml.withoutComments(document);
+    edit.accept(edited);
+    CibXml.restoreComments(document, edited);
+    replace(edited, true);
+  }
+
+  /** Returns a copy of the whole file, to be changed and passed to {@link #replace}. */
+  public Element document() {
+    return document.copy();
+  }
+
+  /**
+   * Replaces the whole CIB and advances its version, unless nothing has changed.
+   *
+   * @param newEpoch whether a changed configuration increments the epoch
+   */
+  public void replace(Element changed, boolean newEpoch) {
+    if (changed.contentEquals(document)) {
+      return;
+    }
+    view.requirePermitted(document, changed);
+    Element before = document.child("configuration");
+    Element after = changed.child("configuration");
+    CibVersion version = CibVersion.of(changed);
+    if (newEpoch && before != null && after != null && !before.contentEquals(after)) {
+      changed.set("epoch", Long.toString(version.epoch() + 1)).set("num_updates", "0");
+    } else {
+      changed.set("num_updates", Long.toString(version.numUpdates() + 1));
+    }
+    overwrite(changed);
+  }
+
+  /** Replaces the whole CIB with one that already has its final version. */
+  public void overwrite(Element changed) {
+    view.requirePermitted(document, changed);
+    if (CibSchema.violation(changed).isPresent()) {
+      throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
+    }
+    document = changed;
+    store();
+  }
+
+  @Override
+  public Reply ask(Command command) {
+    cib = CibXml.withoutComments(read());
+    if (command instanceof Command.ChangeConfiguration change && change.undoAfterMs() == 0) {
+      Element edited = Cibs.with(cib, change.configuration());
+      view.restoreHidden(CibXml.withoutComments(document), edited);
+      CibXml.restoreComments(document, edited);
+      replace(edited, true);
+      return new Reply.Done("");
+    }
+    return super.ask(command);
+  }
+
   @Override
   public boolean isOnThisMachine() {
     return true;
   }
 
+  /** Returns true, because only the schema restricts what a file may contain. */
+  @Override
+  public boolean isDraft() {
+    return true;
+  }
+
   @Override
   protected void store() {
-    try {
-      process.writeFile(path, CibWriter.write(cib).getBytes(UTF_8));
-    } catch (IOException e) {
-      throw ExitStatus.CANTCREAT.exception("Cannot write '%s': %s", path, e.getMessage());
-    }
+    CibXml.write(document, path, process);
   }
 }

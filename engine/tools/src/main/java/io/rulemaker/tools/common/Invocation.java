@@ -3,6 +3,7 @@ package io.rulemaker.tools.common;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import java.util.List;
+import java.util.Optional;
 
 /** One call of a tool: its command line, its caller and the cluster on which it operates. */
 public final class Invocation {
@@ -11,6 +12,7 @@ public final class Invocation {
   private final CallingProcess process;
   private final LiveCluster live;
   private Admin admin;
+  private CibFile file;
 
   public Invocation(String tool, List<String> arguments, CallingProcess process, LiveCluster live) {
     this.tool = tool;
@@ -45,16 +47,25 @@ public final class Invocation {
   }
 
   /**
+   * Returns the selected CIB file, which {@link #admin} also uses.
+   *
+   * @throws ToolException if the file cannot be read
+   */
+  public Optional<CibFile> file() {
+    if (file == null) {
+      file = CibFile.selectedBy(process).map(path -> new CibFile(path, process)).orElse(null);
+    }
+    return Optional.ofNullable(file);
+  }
+
+  /**
    * Returns the admin API for the selected CIB file, or else for the running cluster.
    *
    * @throws ToolException if the file cannot be read
    */
   public Admin admin() {
     if (admin == null) {
-      admin =
-          CibFile.selectedBy(process)
-              .map(path -> new Admin(new CibFile(path, process), Caller.local()))
-              .orElseGet(live::admin);
+      admin = file().map(cib -> new Admin(cib, Caller.local())).orElseGet(live::admin);
     }
     return admin;
   }

@@ -1,0 +1,48 @@
+package io.rulemaker.tools.common;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.acl.AccessControl;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the ACLs in a CIB file to one user. The running cluster enforces its own ACLs. */
+record UserView(String user) {
+
+  /** Returns a copy of what the user may read. */
+  Element readable(Element cib) {
+    Optional<AccessControl> access = access(cib);
+    return access.isEmpty()
+        ? cib.copy()
+        : access.get().readable(CibXml.withoutComments(cib)).orElseThrow(UserView::denied);
+  }
+
+  /** Adds the parts that the user may not read to an edited copy of the readable part. */
+  void restoreHidden(Element cib, Element edited) {
+    if (access(cib).flatMap(access -> access.restore(cib, edited)).isPresent()) {
+      throw denied();
+    }
+  }
+
+  void requirePermitted(Element before, Element after) {
+    if (access(before)
+        .flatMap(acl -> acl.refused(CibXml.withoutComments(before), CibXml.withoutComments(after)))
+        .isPresent()) {
+      throw denied();
+    }
+  }
+
+  private Optional<AccessControl> access(Element cib) {
+    if (AccessControl.isExempt(user)
+        || !Booleans.parse(Cibs.properties(cib.copy()).get("enable-acl")).orElse(false)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        AccessControl.of(Cibs.upgraded(CibXml.withoutComments(cib)), user, List.of()));
+  }
+
+  private static ToolException denied() {
+    return ExitStatus.INSUFFICIENT_PRIV.exception("Permission denied");
+  }
+}
