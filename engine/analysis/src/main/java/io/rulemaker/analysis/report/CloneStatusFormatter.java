@@ -19,7 +19,7 @@ import java.util.function.BiConsumer;
  * Formats the status of a clone: instances in an unusual state get their own line, and the others
  * are summarized as node lists (SO-17 to SO-19).
  */
-record CloneStatusFormatter(
+public record CloneStatusFormatter(
     MaskedProbes maskedProbes, boolean showPending, BiConsumer<Resource, OutlineWriter> writer) {
 
   /** How an instance is shown. */
@@ -68,7 +68,8 @@ record CloneStatusFormatter(
         + ResourceListFormatter.suffix(flags);
   }
 
-  private static String startedLabel(Clone clone) {
+  /** Returns the label of the instances that are active but not promoted. */
+  public static String startedLabel(Clone clone) {
     if (!clone.config.promotable()) {
       return "Started";
     }
@@ -129,7 +130,7 @@ record CloneStatusFormatter(
     Map<String, List<String>> lists = new TreeMap<>();
     for (Node node : candidates(clone)) {
       if (!occupied.contains(node)) {
-        String masked = maskedText(clone, node);
+        String masked = maskedText(maskedProbes, clone, node);
         String status = masked == null ? plain : "Stopped (" + masked + ")";
         lists.computeIfAbsent(status, s -> new ArrayList<>()).add(node.name);
       }
@@ -138,7 +139,7 @@ record CloneStatusFormatter(
   }
 
   /** Returns the clone's eligible nodes or, if it has none, the nodes where its state is known. */
-  private Collection<Node> candidates(Clone clone) {
+  public static Collection<Node> candidates(Clone clone) {
     List<Node> eligible = clone.eligibleNodes();
     return eligible.isEmpty() ? clone.seen.knownOn : eligible;
   }
@@ -147,14 +148,14 @@ record CloneStatusFormatter(
    * Returns why the clone's probe found that it cannot run on a node, or null if there is no such
    * probe. Always null for a cloned group, because probes are recorded for its members.
    */
-  private String maskedText(Clone clone, Node node) {
+  public static String maskedText(MaskedProbes maskedProbes, Clone clone, Node node) {
     return !clone.instances.isEmpty() && clone.instances.get(0) instanceof Primitive primitive
         ? maskedProbes.text(primitive, node)
         : null;
   }
 
   /** Returns the target role of the clone, falling back to that of its first instance. */
-  private static Role targetRole(Clone clone) {
+  public static Role targetRole(Clone clone) {
     String role = clone.config.meta("target-role");
     if (role == null && !clone.instances.isEmpty()) {
       role = clone.instances.get(0).config.meta("target-role");

@@ -5,7 +5,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Resource;
 
 /** Display names of resources. */
-final class DisplayNames {
+public final class DisplayNames {
   private DisplayNames() {}
 
   /** Returns the id, without the instance number if the resource is part of a clone. */
@@ -19,7 +19,7 @@ final class DisplayNames {
    * Returns the configured id, or the id with its instance number for a resource in a unique clone
    * (SO-11).
    */
-  static String shown(Resource resource) {
+  public static String shown(Resource resource) {
     Clone clone = resource.enclosingClone();
     return clone == null || clone.isUnique()
         ? resource.id

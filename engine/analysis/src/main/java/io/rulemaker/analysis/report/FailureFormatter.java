@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Formats the Migration Summary and Failed Resource Actions sections (SO-46). */
-final class FailureFormatter {
+public final class FailureFormatter {
   private FailureFormatter() {}
 
   private static String time(long epochSeconds) {
@@ -78,7 +78,7 @@ final class FailureFormatter {
   }
 
   /** Returns the failed operations, except for masked probes. */
-  static List<FailedOperationEntry> failures(Cluster cluster) {
+  public static List<FailedOperationEntry> failures(Cluster cluster) {
     return cluster.failedOperations.stream()
         .filter(failed -> !MaskedProbes.isMasked(failed.xml()))
         .toList();

@@ -47,7 +47,7 @@ public enum HealthStatus {
   }
 
   /** Returns the suffix for the node's status line; empty if the node is healthy. */
-  String suffix() {
+  public String suffix() {
     return this == GREEN ? "" : " (health is " + name() + ")";
   }
 }

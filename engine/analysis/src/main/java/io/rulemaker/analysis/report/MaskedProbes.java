@@ -19,13 +19,13 @@ import java.util.Map;
  * example because its agent is not installed there. The status shows such a probe as "Stopped
  * (REASON)" rather than as a failure (SO-14).
  */
-final class MaskedProbes {
+public final class MaskedProbes {
   private static final int INVALID_PARAMETER = 2;
   private static final int STATE_NOT_INSTALLED = 7;
 
   private final Map<String, List<Element>> byResource = new HashMap<>();
 
-  MaskedProbes(Cluster cluster) {
+  public MaskedProbes(Cluster cluster) {
     for (FailedOperationEntry failed : cluster.failedOperations) {
       if (isMasked(failed.xml())) {
         String resource = resourceOf(failed.key());
@@ -35,7 +35,7 @@ final class MaskedProbes {
   }
 
   /** Returns whether a failed operation is a masked probe. */
-  static boolean isMasked(Element entry) {
+  public static boolean isMasked(Element entry) {
     if (!"monitor".equals(entry.get("operation"))
         || Integers.parse(entry.get("interval"), 0) != 0) {
       return false;
@@ -52,7 +52,7 @@ final class MaskedProbes {
    *
    * @param node the node to check; null for any node
    */
-  String text(Primitive resource, Node node) {
+  public String text(Primitive resource, Node node) {
     if (resource.parent instanceof Group && resource.enclosingClone() != null) {
       return null;
     }

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** Formats the attributes of online nodes, omitting the cluster's internal attributes (SO-46). */
-final class NodeAttributeFormatter {
+public final class NodeAttributeFormatter {
   /** The name prefixes of internal attributes. */
   private static final List<String> HIDDEN =
       List.of("fail-count-", "last-failure-", "shutdown", "terminate", "standby", "#");
@@ -55,7 +55,8 @@ final class NodeAttributeFormatter {
     return list;
   }
 
-  private static Map<String, String> shown(Node node) {
+  /** Returns the displayed attributes of a node, sorted by name. */
+  public static Map<String, String> shown(Node node) {
     if (!node.online()) {
       return Map.of();
     }
@@ -64,7 +65,8 @@ final class NodeAttributeFormatter {
     return shown;
   }
 
-  private static String text(String name, String value, Integer expected) {
+  /** Returns the line of an attribute; the expected connectivity may be null. */
+  public static String text(String name, String value, Integer expected) {
     String line = String.format("%-32s\t: %-10s", name, value);
     if (expected == null) {
       return line;
@@ -79,7 +81,7 @@ final class NodeAttributeFormatter {
   }
 
   /** Returns the value that each ping attribute has when all of its target hosts are reachable. */
-  private static Map<String, Integer> expectedConnectivity(Cluster cluster) {
+  public static Map<String, Integer> expectedConnectivity(Cluster cluster) {
     Map<String, Integer> expected = new HashMap<>();
     for (Primitive primitive : cluster.primitives()) {
       String type = primitive.config.agent().type();

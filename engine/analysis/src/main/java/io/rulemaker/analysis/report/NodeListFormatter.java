@@ -27,6 +27,10 @@ public final class NodeListFormatter {
     Label(String text) {
       this.text = text;
     }
+
+    public String text() {
+      return text;
+    }
   }
 
   public static List<String> of(Cluster cluster) {
@@ -54,7 +58,7 @@ public final class NodeListFormatter {
   }
 
   /** Formats names as {@code [ a b c ]}. */
-  static String bracketed(List<String> names) {
+  public static String bracketed(List<String> names) {
     return "[ " + String.join(" ", names) + " ]";
   }
 
@@ -66,7 +70,8 @@ public final class NodeListFormatter {
     return node.remote ? "RemoteNode" : "Node";
   }
 
-  private static boolean hasOwnLine(Node node) {
+  /** Returns whether the node is in a state that is shown on a line of its own. */
+  public static boolean hasOwnLine(Node node) {
     return node.unclean()
         || node.pending()
         || (node.standbyOnFail() && node.online())
@@ -100,7 +105,7 @@ public final class NodeListFormatter {
   }
 
   /** Returns the label under which a node is listed; null for an offline guest, which is hidden. */
-  private static Label label(Node node) {
+  public static Label label(Node node) {
     if (node.isGuest()) {
       return node.online() ? Label.GUEST_ONLINE : null;
     }

@@ -8,15 +8,24 @@ import java.util.function.Consumer;
  */
 public final class OutlineWriter {
   private final Consumer<String> lines;
+  private final boolean plain;
   private int depth;
 
   public OutlineWriter(Consumer<String> lines) {
+    this(lines, false);
+  }
+
+  /** Creates a writer that, if {@code plain} is set, omits titles, item names and indentation. */
+  public OutlineWriter(Consumer<String> lines, boolean plain) {
     this.lines = lines;
+    this.plain = plain;
   }
 
   /** Begins a list with a title. Subsequent items belong to it until {@link #end} is called. */
   public void begin(String title) {
-    lines.accept(indent() + title + ":");
+    if (!plain) {
+      lines.accept(indent() + title + ":");
+    }
     depth++;
   }
 
@@ -37,7 +46,7 @@ public final class OutlineWriter {
   }
 
   public void item(String name, String text) {
-    item(name + ": " + text);
+    item(plain ? text : name + ": " + text);
   }
 
   /** Writes an unindented line. */
@@ -50,6 +59,6 @@ public final class OutlineWriter {
   }
 
   private String indent() {
-    return depth == 0 ? "" : "  ".repeat(depth) + "* ";
+    return plain || depth == 0 ? "" : "  ".repeat(depth) + "* ";
   }
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
-record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
+public record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
 
   /** Returns the status line of a resource using its display name and current node. */
   String of(Primitive resource) {
@@ -24,6 +24,16 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
    * @param node the node to display; null if the resource is on no node or on several
    */
   String of(Primitive resource, String name, Node node) {
+    StringBuilder line = new StringBuilder(withoutFlags(resource, name, node));
+    line.append(ResourceListFormatter.suffix(flags(resource, node)));
+    if (resource.seen.activeOn.size() > 1) {
+      appendNodes(resource, line);
+    }
+    return line.toString();
+  }
+
+  /** Returns the start of a status line: name, agent, state and node, which may be null. */
+  public String withoutFlags(Primitive resource, String name, Node node) {
     Observation seen = resource.seen;
     Role role = displayedRole(resource);
     StringBuilder line = new StringBuilder();
@@ -34,7 +44,7 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
     if (resource.hasFailed()) {
       line.append(role.above(Role.UNPROMOTED) ? " FAILED Promoted" : " FAILED");
     } else {
-      line.append(' ').append(formatStateLabel(resource, role));
+      line.append(' ').append(stateLabel(resource));
     }
     if (node != null) {
       line.append(' ').append(node.name);
@@ -44,10 +54,6 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
       if (masked != null) {
         line.append(" (").append(masked).append(") ");
       }
-    }
-    line.append(ResourceListFormatter.suffix(flags(resource, node)));
-    if (seen.activeOn.size() > 1) {
-      appendNodes(resource, line);
     }
     return line.toString();
   }
@@ -62,14 +68,14 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
   }
 
   /** Returns the current role. A started resource in a promotable clone is shown as unpromoted. */
-  static Role displayedRole(Resource resource) {
+  public static Role displayedRole(Resource resource) {
     return resource.role() == Role.STARTED && resource.top().config.promotable()
         ? Role.UNPROMOTED
         : resource.role();
   }
 
   /** Returns the node to display (SO-13), or null if the resource is on no node or on several. */
-  private static Node displayedNode(Primitive resource) {
+  public static Node displayedNode(Primitive resource) {
     if (resource.seen.activeOn.size() > 1) {
       return null;
     }
@@ -83,7 +89,7 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
   }
 
   /** Returns the label of the pending operation, or the role if no operation is pending (SO-12). */
-  private String formatStateLabel(Primitive resource, Role role) {
+  public String stateLabel(Primitive resource) {
     Task task = showPending ? resource.seen.pendingTask() : null;
     return switch (task == null ? Task.OTHER : task) {
       case START -> "Starting";
@@ -91,11 +97,12 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
       case MIGRATE_TO, MIGRATE_FROM -> "Migrating";
       case PROMOTE -> "Promoting";
       case DEMOTE -> "Demoting";
-      default -> role.text();
+      default -> displayedRole(resource).text();
     };
   }
 
-  private List<String> flags(Primitive resource, Node node) {
+  /** Returns the flags that follow the state, such as "disabled". */
+  public List<String> flags(Primitive resource, Node node) {
     Observation seen = resource.seen;
     List<String> flags = new ArrayList<>(2);
     if (node != null && !node.online() && node.unclean()) {

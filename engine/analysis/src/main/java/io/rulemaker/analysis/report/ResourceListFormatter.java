@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Formats the resource list of the status (SO-10 to SO-20). */
-final class ResourceListFormatter {
+public final class ResourceListFormatter {
   private final Cluster cluster;
   private final PrimitiveStatusFormatter primitiveFormatter;
   private final CloneStatusFormatter cloneFormatter;
@@ -105,7 +105,8 @@ final class ResourceListFormatter {
     return flags;
   }
 
-  static String suffix(List<String> flags) {
+  /** Formats flags in parentheses after a space; empty if there are none. */
+  public static String suffix(List<String> flags) {
     return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
   }
 }
