@@ -28,7 +28,6 @@ import io.rulemaker.cli.live.ResourceRequests;
 import io.rulemaker.cli.live.StatusCommand;
 import io.rulemaker.cli.live.TicketCommand;
 import io.rulemaker.cli.node.NodeServiceCommands;
-import io.rulemaker.cli.node.ToolCommand;
 import io.rulemaker.cli.node.WitnessCommand;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -77,7 +76,6 @@ final class CommandRegistry {
           "witness",
           "completion",
           "make-patch",
-          "tool",
           "warm-up");
 
   private CommandRegistry() {}
@@ -120,7 +118,6 @@ final class CommandRegistry {
       case "resource" -> PcsCommand.addTo(command, factory);
       case "configure" -> DefineCommand.addTo(command, factory);
       // Pass everything after the tool's name to the tool, including options.
-      case "tool" -> command.setStopAtPositional(true);
       default -> {}
     }
     return command;
@@ -165,7 +162,6 @@ final class CommandRegistry {
       case "status" -> List.of(StatusCommand.class);
       case "survive" -> List.of(SurviveCommand.class);
       case "ticket" -> List.of(TicketCommand.class);
-      case "tool" -> List.of(ToolCommand.class);
       case "verify" -> List.of(VerifyCommand.class);
       case "warm-up" -> List.of(WarmUpCommand.class);
       case "witness" -> List.of(WitnessCommand.class);

@@ -6,8 +6,10 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.CommandFactory;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
+import io.rulemaker.cli.node.ToolCommand;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
+import io.rulemaker.tools.common.LocalProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,6 +38,9 @@ public final class Main {
   public static void runAndExit(String[] args, Map<String, Class<?>> extraCommands) {
     Console console = Console.standard();
     ConfinedPolicyCompiler.install(console::warn);
+    if (args.length > 0 && args[0].equals(ToolCommand.NAME)) {
+      System.exit(ToolCommand.run(List.of(args).subList(1, args.length), LocalProcess.current()));
+    }
     System.exit(run(args, console, extraCommands));
   }
 

@@ -27,8 +27,6 @@ class OutputOptionTest {
           List.of("node run", "witness run"),
           "prints a shell script",
           List.of("completion"),
-          "reproduces the output of another program",
-          List.of("tool"),
           "runs during installation and prints nothing",
           List.of("warm-up"));
 

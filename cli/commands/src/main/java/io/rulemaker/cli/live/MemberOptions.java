@@ -59,20 +59,33 @@ public final class MemberOptions {
     if (file != null && socket == null && server == null) {
       return new FileCluster(Path.of(file));
     }
-    String url = orVariable(server, "RULEMAKER_SERVER");
-    if (url != null && socket == null) {
+    boolean noService =
+        url() == null && socketPath().equals(LiveClient.SOCKET) && !Files.exists(LiveClient.SOCKET);
+    return noService && PacemakerCluster.isInstalled()
+        ? PacemakerCluster.read()
+        : connectToMember();
+  }
+
+  /** Like {@link #connect}, but never substitutes a CIB file or a Pacemaker cluster. */
+  public LiveConnection connectToMember() {
+    String url = url();
+    if (url != null) {
       return new RemoteMember(
           url,
           orPathVariable(trust, "RULEMAKER_TRUST"),
           orVariable(user, "RULEMAKER_USER"),
           orPathVariable(tokenFile, "RULEMAKER_TOKEN_FILE"));
     }
-    Path path =
-        Objects.requireNonNullElse(orPathVariable(socket, "RULEMAKER_SOCKET"), LiveClient.SOCKET);
-    boolean noService = path.equals(LiveClient.SOCKET) && !Files.exists(path);
-    return noService && PacemakerCluster.isInstalled()
-        ? PacemakerCluster.read()
-        : new SocketConnection(path);
+    return new SocketConnection(socketPath());
+  }
+
+  private String url() {
+    return socket == null ? orVariable(server, "RULEMAKER_SERVER") : null;
+  }
+
+  private Path socketPath() {
+    return Objects.requireNonNullElse(
+        orPathVariable(socket, "RULEMAKER_SOCKET"), LiveClient.SOCKET);
   }
 
   private static String orVariable(String option, String variable) {

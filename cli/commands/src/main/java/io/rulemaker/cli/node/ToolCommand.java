@@ -3,53 +3,70 @@ package io.rulemaker.cli.node;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.tools.ToolCall;
-import io.rulemaker.node.tools.ToolCommands;
+import io.rulemaker.tools.Tools;
+import io.rulemaker.tools.common.CallingProcess;
+import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.LiveCluster;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Parameters;
 
-/** Runs the tools that agents call, such as {@code crm_attribute}, for operators and scripts. */
-@picocli.CommandLine.Command(
-    name = "tool",
-    hidden = true,
-    description = "Emulate a Pacemaker tool, such as crm_attribute.")
-public final class ToolCommand implements Callable<Integer> {
-  private final Console console;
-  private final LiveConnector source;
+/**
+ * Implements {@code rulemaker tool NAME ARGUMENT...}, which runs a low-level tool such as {@code
+ * cibadmin} in this process. It bypasses the command parser, because each tool has its own.
+ */
+public final class ToolCommand {
+  /** The first word of the command line. */
+  public static final String NAME = "tool";
 
-  @Parameters(
-      arity = "1..*",
-      paramLabel = "WORD",
-      description = "Name of the Pacemaker tool, followed by its arguments.")
-  private List<String> words;
+  private ToolCommand() {}
 
-  public ToolCommand(Console console, LiveConnector source) {
-    this.console = console;
-    this.source = source;
+  /** Runs the tool that the first word names, and returns its exit code. */
+  public static int run(List<String> words, CallingProcess process) {
+    if (words.isEmpty() || !Tools.names().contains(words.get(0))) {
+      process.printError(
+          "rulemaker: Expected the name of a tool: %s.\n"
+              .formatted(String.join(", ", Tools.names())));
+      return ExitCodes.USAGE;
+    }
+    try (LazyCluster cluster = new LazyCluster()) {
+      return Tools.run(
+          new Invocation(words.get(0), words.subList(1, words.size()), process, cluster));
+    }
   }
 
-  @Override
-  public Integer call() throws CommandFailure {
-    ToolCall call = new ToolCall(words.get(0), "", words.subList(1, words.size()));
-    ToolCall.Result result;
-    try (LiveConnection live = source.open(new MemberOptions())) {
-      String node = live.ask(new Command.Query()) instanceof Reply.State state ? state.node() : "";
-      result = new ToolCommands(node, new Admin(live, Caller.local()), Runnable::run).run(call);
+  /** Connects on first use, because many calls do not need a running cluster. */
+  private static final class LazyCluster implements LiveCluster, AutoCloseable {
+    private LiveConnection connection;
+    private Admin admin;
+
+    @Override
+    public Admin admin() {
+      if (admin == null) {
+        admin = new Admin(connection(), Caller.local());
+      }
+      return admin;
     }
-    if (result.exitCode() != ExitCodes.OK) {
-      throw new CommandFailure(result.exitCode(), result.output());
+
+    @Override
+    public String localNode() {
+      return connection().ask(new Command.Query(), Reply.State.class).node();
     }
-    if (!result.output().isEmpty()) {
-      console.line(result.output().stripTrailing());
+
+    private LiveConnection connection() {
+      if (connection == null) {
+        connection = new MemberOptions().connectToMember();
+      }
+      return connection;
     }
-    return ExitCodes.OK;
+
+    @Override
+    public void close() {
+      if (connection != null) {
+        connection.close();
+      }
+    }
   }
 }

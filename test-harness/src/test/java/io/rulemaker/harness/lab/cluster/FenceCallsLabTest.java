@@ -233,7 +233,7 @@ class FenceCallsLabTest {
       lab.write(
           host, "/usr/lib/stonith/plugins/external/recorder", "755", resource("glue_recorder"));
       if (stack instanceof RulemakerStack) {
-        String script = Files.readString(Path.of("../cli/compat/src/main/scripts/known-command"));
+        String script = Files.readString(Path.of("../cli/compat/src/main/scripts/crm_node"));
         lab.write(host, "/usr/sbin/corosync-cmapctl", "755", script);
         lab.write(host, "/usr/sbin/attrd_updater", "755", script);
       }
