@@ -1,10 +1,12 @@
 package io.rulemaker.common.process;
 
+import com.sun.jna.Native;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -171,7 +173,9 @@ public final class ConfinedJvm {
     }
     // Without a library path, JNA runs ldconfig to find one.
     confining.add("-Djna.platform.library.path=/usr/lib");
-    confining.addAll(List.of("-cp", joined(classPath()), Confinement.class.getName()));
+    // Opening every jar on the class path would take a quarter of this JVM's CPU time.
+    String needed = joined(Stream.of(Confinement.class, Native.class).map(ConfinedJvm::location));
+    confining.addAll(List.of("-cp", needed, Confinement.class.getName()));
     Stream.of(heapMb + NON_HEAP_MB, cpuLimitSeconds, niceness)
         .forEach(number -> confining.add(number.toString()));
     confining.add(joined(Stream.concat(classPath(), readable.stream())));
@@ -192,6 +196,11 @@ public final class ConfinedJvm {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> !entry.isEmpty())
         .map(entry -> Path.of(entry).toAbsolutePath());
+  }
+
+  /** Returns the jar or directory from which a class was loaded. */
+  private static Path location(Class<?> type) {
+    return Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString()));
   }
 
   private static String joined(Stream<Path> paths) {
