@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.IllegalFormatException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -35,6 +37,16 @@ public final class SafeStrings {
   /** The formats whose output is short and has no hash code or time zone in it. */
   private static final Pattern FORMAT =
       Pattern.compile("(?:[^%]|%%|%[-+ 0,]?\\d{0,2}(?:\\.\\d{1,2})?[sdfn])*+");
+
+  private static final int MAX_CACHED_PATTERNS = 256;
+
+  /**
+   * Caches compiled regular expressions. A policy is charged for compilation on every use, so that
+   * its limits do not depend on the content of the cache.
+   */
+  private static final Map<String, CompiledRegex> PATTERNS = new ConcurrentHashMap<>();
+
+  private record CompiledRegex(Pattern withCheckpoints, int largestMinimum) {}
 
   private SafeStrings() {}
 
@@ -184,19 +196,32 @@ public final class SafeStrings {
     }
     Meter.steps(STEPS_PER_PATTERN_CHARACTER * expression.length());
     try {
-      RegexCheckpoints checkpoints = new RegexCheckpoints(expression);
+      CompiledRegex regex = compiled(expression);
       MeteredText input =
           new MeteredText(
               text,
               1 + expression.length() / PATTERN_LENGTH_PER_READ,
-              1 + checkpoints.largestMinimum() / REPETITIONS_PER_CHECKPOINT);
-      return checkpoints.compile().matcher(input).useTransparentBounds(true);
+              1 + regex.largestMinimum() / REPETITIONS_PER_CHECKPOINT);
+      return regex.withCheckpoints().matcher(input).useTransparentBounds(true);
     } catch (PatternSyntaxException e) {
       throw new EvaluationException(
           "invalid regular expression '%s': %s; correct it"
               .formatted(
                   Messages.abbreviate(expression), e.getDescription().toLowerCase(Locale.ROOT)));
     }
+  }
+
+  private static CompiledRegex compiled(String expression) {
+    CompiledRegex regex = PATTERNS.get(expression);
+    if (regex == null) {
+      RegexCheckpoints checkpoints = new RegexCheckpoints(expression);
+      regex = new CompiledRegex(checkpoints.compile(), checkpoints.largestMinimum());
+      if (PATTERNS.size() >= MAX_CACHED_PATTERNS) {
+        PATTERNS.clear(); // A policy can build any number of expressions.
+      }
+      PATTERNS.put(expression, regex);
+    }
+    return regex;
   }
 
   /** Evaluates an operator of DRL, such as {@code matches}, {@code contains} or {@code in}. */
