@@ -21,7 +21,8 @@ final class MigrationOrder {
 
   /** Returns the time to record for a completed operation, in epoch seconds. */
   static long timeOf(StatusDocument status, OperationRequest request, long nowSeconds) {
-    if (request.is(Task.START) || request.is(Task.STOP)) {
+    boolean startOrStop = request.is(Task.START) || request.is(Task.STOP);
+    if (startOrStop && status.mayHaveMigrated(request.resource())) {
       OptionalLong departure =
           latest(status, request, entry -> isMigrationTo(request.node(), entry));
       return departure.isPresent() ? Math.max(nowSeconds, departure.getAsLong() + 1) : nowSeconds;

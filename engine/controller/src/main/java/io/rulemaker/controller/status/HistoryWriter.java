@@ -36,6 +36,9 @@ public final class HistoryWriter {
     for (String id : entryIds(operation)) {
       fill(entry(history, id), operation, callId);
     }
+    if (operation.migrationTarget() != null) {
+      document.migrationRecorded(history);
+    }
     return true;
   }
 

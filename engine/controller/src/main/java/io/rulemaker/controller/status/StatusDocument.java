@@ -3,6 +3,7 @@ package io.rulemaker.controller.status;
 import io.rulemaker.cib.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ public final class StatusDocument {
   private final Map<String, String> nodeIdByName = new HashMap<>();
   private final Set<Element> accessed = new LinkedHashSet<>();
   private final Set<String> removed = new LinkedHashSet<>();
+
+  /** The ids of the histories in which a live migration was recorded; null until first needed. */
+  private Set<String> migrated;
 
   /** Opens the status section of a CIB, which is modified in place. */
   public StatusDocument(Element cib) {
@@ -167,6 +171,32 @@ public final class StatusDocument {
         .toList();
   }
 
+  /**
+   * Returns whether a live migration of a resource may be recorded on any node. The result can
+   * remain true after the record is removed.
+   */
+  public boolean mayHaveMigrated(String resource) {
+    if (migrated == null) {
+      migrated = new HashSet<>();
+      status.children("node_state").forEach(this::findMigrations);
+    }
+    return migrated.contains(resource);
+  }
+
+  private void findMigrations(Element nodeState) {
+    for (Element history : historiesOf(nodeState)) {
+      if (history.children().stream().anyMatch(entry -> entry.has("migrate_target"))) {
+        migrationRecorded(history);
+      }
+    }
+  }
+
+  void migrationRecorded(Element history) {
+    if (migrated != null) {
+      migrated.add(history.id());
+    }
+  }
+
   private static Map<String, List<Element>> indexHistories(Element nodeState) {
     Map<String, List<Element>> index = new HashMap<>();
     for (Element history : historiesOf(nodeState)) {
@@ -231,6 +261,7 @@ public final class StatusDocument {
       other.children(tag).forEach(part -> nodeState.add(part.copy()));
     }
     histories.remove(nodeState);
+    findMigrations(nodeState);
   }
 
   /** Returns the value of a transient attribute, or null if it is unset. */
