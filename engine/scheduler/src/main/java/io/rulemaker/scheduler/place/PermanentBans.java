@@ -29,13 +29,21 @@ public final class PermanentBans {
 
   private record Key(String resource, String node) {}
 
-  private final Cluster configured;
+  private final Cluster observed;
   private final Set<String> permanentAttributes = new HashSet<>();
   private final Map<Key, Integer> scores = new HashMap<>();
+  private final Map<Resource, Boolean> constrained = new HashMap<>();
 
-  /** Evaluates the location constraints of a cluster, without modifying the cluster. */
+  /** The cluster without the effects of its status and of custom policies; null until needed. */
+  private Cluster configured;
+
+  /** Creates the bans of a cluster, without modifying the cluster. */
   public PermanentBans(Cluster cluster) {
-    configured = new Cluster(cluster.cib, cluster.now, PolicySet.builtIn());
+    observed = cluster;
+  }
+
+  private void evaluateConstraints() {
+    configured = new Cluster(observed.cib, observed.now, PolicySet.builtIn());
     ConfigurationReader.read(configured);
     configured.nodes.forEach(node -> permanentAttributes.addAll(node.attributes.keySet()));
     permanentAttributes.remove("#is_dc");
@@ -50,12 +58,30 @@ public final class PermanentBans {
 
   /** Returns whether the scores of a resource, its group and its clone total less than 0. */
   public boolean isBanned(Resource resource, String nodeName) {
+    if (!constrained.computeIfAbsent(resource.rootIncludingBundle(), this::mayBeConstrained)) {
+      return false;
+    }
+    if (configured == null) {
+      evaluateConstraints();
+    }
     Node node = configured.nodes.named(nodeName);
     int total = 0;
     for (Resource each = resource; each != null && node != null; each = each.parent) {
       total = Score.add(total, scores.getOrDefault(key(each.id, node.name), 0));
     }
     return total < 0;
+  }
+
+  /** Returns false if every location constraint names a resource outside a top-level resource. */
+  private boolean mayBeConstrained(Resource root) {
+    return Constraints.elements(observed).stream()
+        .filter(constraint -> constraint.is("rsc_location"))
+        .anyMatch(location -> mayReferTo(location.get("rsc"), root));
+  }
+
+  private boolean mayReferTo(String id, Resource root) {
+    Resource named = observed.resource(id);
+    return named == null || observed.isTemplateOrTag(id) || named.rootIncludingBundle() == root;
   }
 
   private void add(LocationConstraint location) {
