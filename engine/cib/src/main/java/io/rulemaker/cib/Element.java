@@ -343,7 +343,12 @@ public final class Element {
 
   /** Returns a copy that has no children and no parent. */
   public Element copyWithoutChildren() {
-    return new Element(name, Arrays.copyOf(attributes, 2 * attributeCount()));
+    return new Element(name, copyOfAttributes());
+  }
+
+  /** Returns a new array of alternating names and values. */
+  String[] copyOfAttributes() {
+    return Arrays.copyOf(attributes, 2 * attributeCount());
   }
 
   /** Returns whether another element has the same content in the same order. */

@@ -17,7 +17,7 @@ class ElementEncoderTest {
   private final ElementEncoder encoder = new ElementEncoder();
   private final ElementDecoder decoder = new ElementDecoder();
 
-  private static Element document(int nodes, int resources) {
+  static Element document(int nodes, int resources) {
     Element cib = new Element("cib").set("epoch", "1");
     for (int n = 0; n < nodes; n++) {
       Element node = cib.add("node_state", "n" + n);
@@ -43,7 +43,7 @@ class ElementEncoderTest {
     }
   }
 
-  private static void change(Element cib, Random random) {
+  static void change(Element cib, Random random) {
     List<Element> all = cib.findAll(any -> true);
     Element target = all.get(random.nextInt(all.size()));
     String attribute = "a" + random.nextInt(3);
