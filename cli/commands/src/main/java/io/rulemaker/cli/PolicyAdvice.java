@@ -28,7 +28,8 @@ record PolicyAdvice(Console console) implements SimulationListener {
         .filter(Problem::isCausedByPolicy)
         .forEach(problem -> console.error(problem.toString()));
     try {
-      OscillationDetector.check(new ClusterSnapshot(cluster.cib, cluster.now), decision);
+      new OscillationDetector(cluster.policies)
+          .check(new ClusterSnapshot(cluster.cib, cluster.now), decision);
     } catch (PolicyFailure e) {
       console.error(e.getMessage());
     }

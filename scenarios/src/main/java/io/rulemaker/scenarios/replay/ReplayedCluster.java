@@ -121,13 +121,15 @@ final class ReplayedCluster {
 
   private Controller.Decider decider(PolicySet policies) {
     SchedulerSession session = new SchedulerSession(new Scheduler(policies));
-    return snapshot -> decide(session, snapshot);
+    OscillationDetector detector = new OscillationDetector(policies);
+    return snapshot -> decide(session, detector, snapshot);
   }
 
-  private Decision decide(SchedulerSession session, ClusterSnapshot snapshot) {
+  private Decision decide(
+      SchedulerSession session, OscillationDetector detector, ClusterSnapshot snapshot) {
     PlacementReasons recording = new PlacementReasons();
     Decision decision = session.decide(session.observe(snapshot, recording), ScoreListener.NONE);
-    OscillationDetector.check(snapshot, decision);
+    detector.check(snapshot, decision);
     reasons.put(decision.graph(), ExplainedEffect.of(decision, new Explainer(decision, recording)));
     return decision;
   }

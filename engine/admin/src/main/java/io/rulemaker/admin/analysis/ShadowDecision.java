@@ -55,7 +55,7 @@ public record ShadowDecision(List<PolicySource> active, byte[] input)
       DecisionDifference difference = DecisionDifference.of(real, shadow.summary().lines());
       difference.onlyThen().forEach(line -> lines.add("- " + line));
       difference.onlyNow().forEach(line -> lines.add("+ " + line));
-      OscillationDetector.check(snapshot, shadow);
+      new OscillationDetector(shadow.cluster().policies).check(snapshot, shadow);
     } catch (PolicyException e) {
       lines.add("would be rejected: " + String.join("; ", e.problems()));
     } catch (PolicyFailure e) {

@@ -50,7 +50,7 @@ record PolicyValidator(Reply.State state, Element changed) implements Analysis<S
     }
     ClusterSnapshot snapshot = new ClusterSnapshot(cib.copy(), Cibs.nowSeconds());
     try {
-      OscillationDetector.check(snapshot, new Scheduler(policies).schedule(snapshot));
+      new OscillationDetector(policies).check(snapshot, new Scheduler(policies).schedule(snapshot));
       return Optional.empty();
     } catch (PolicyFailure e) {
       return Optional.of(e);

@@ -1,10 +1,9 @@
 package io.rulemaker.analysis.guard;
 
 import io.rulemaker.analysis.simulate.Simulation;
-import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.Element;
+import io.rulemaker.cib.WorkingCopy;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
@@ -12,6 +11,7 @@ import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -30,6 +30,9 @@ import java.util.stream.IntStream;
  * Detects custom policies that move services back and forth without any external event. It
  * simulates successive decisions on a copy of the cluster, with the clock stopped, until no service
  * moves. If an earlier placement recurs, the services would move forever.
+ *
+ * <p>A detector keeps its copy and its scheduler session, so that the next check of the same CIB
+ * reads only what has changed. Not thread-safe.
  */
 public final class OscillationDetector {
   /**
@@ -38,7 +41,15 @@ public final class OscillationDetector {
    */
   private static final int MAX_SCHEDULER_RUNS = 8;
 
-  private OscillationDetector() {}
+  private final PolicySet policies;
+  private final SchedulerSession session;
+  private final WorkingCopy cib = new WorkingCopy();
+
+  /** Creates a detector for the decisions that are made with the given policies. */
+  public OscillationDetector(PolicySet policies) {
+    this.policies = policies;
+    this.session = new SchedulerSession(new Scheduler(policies));
+  }
 
   /**
    * Checks a decision before it is executed. The check is expensive only if custom policies are
@@ -47,18 +58,15 @@ public final class OscillationDetector {
    * @param snapshot the input of the decision; it is not modified
    * @throws PolicyFailure if the cluster would never converge; names the rule that moves a service
    */
-  public static void check(ClusterSnapshot snapshot, Decision decision) {
+  public void check(ClusterSnapshot snapshot, Decision decision) {
     Cluster cluster = decision.cluster();
-    PolicySet policies = cluster.policies;
     StopLimit.check(snapshot, decision);
     if (policies.user().isEmpty() || !moves(cluster)) {
       return;
     }
-    List<Map<String, Set<String>>> placements = placements(snapshot, policies);
-    Set<String> oscillating = findOscillating(placements, policies);
-    if (oscillating.isEmpty()
-        || !findOscillating(placements(snapshot, PolicySet.builtIn()), PolicySet.builtIn())
-            .isEmpty()) {
+    List<Map<String, Set<String>>> placements = placements(snapshot, decision);
+    Set<String> oscillating = findOscillating(placements);
+    if (oscillating.isEmpty() || oscillates(snapshot, PolicySet.builtIn())) {
       return; // The cluster converges, or custom policies are not the cause.
     }
     String moved = oscillating.iterator().next();
@@ -69,11 +77,14 @@ public final class OscillationDetector {
         ": %s would move back and forth between %s and %s at every decision"
                 .formatted(moved, places(before.get(moved)), places(last.get(moved)))
             + "; base the rule on configuration or measurements, not on current placement";
-    throw Blame.failure(
-        cluster,
-        oscillating,
-        fewer -> !findOscillating(placements(snapshot, fewer), fewer).isEmpty(),
-        problem);
+    throw Blame.failure(cluster, oscillating, fewer -> oscillates(snapshot, fewer), problem);
+  }
+
+  /** Returns whether the cluster would also oscillate with other policies. */
+  private static boolean oscillates(ClusterSnapshot snapshot, PolicySet policies) {
+    OscillationDetector other = new OscillationDetector(policies);
+    Decision decision = new Scheduler(policies).schedule(snapshot);
+    return !other.findOscillating(other.placements(snapshot, decision)).isEmpty();
   }
 
   /** Returns whether a healthy service on an available node is about to be moved or demoted. */
@@ -91,34 +102,34 @@ public final class OscillationDetector {
   }
 
   /**
-   * Returns the placement of all services before the first simulated decision and after each one.
-   * Returns an empty list if the cluster reaches a state with no pending actions.
+   * Returns the placement of all services before the given decision, after it, and after each
+   * simulated one. Returns an empty list if the cluster reaches a state with no pending actions.
    */
-  private static List<Map<String, Set<String>>> placements(
-      ClusterSnapshot snapshot, PolicySet policies) {
-    List<Map<String, Set<String>>> all = new ArrayList<>();
-    Element cib = snapshot.cib().copy();
+  private List<Map<String, Set<String>>> placements(ClusterSnapshot snapshot, Decision first) {
+    List<Map<String, Set<String>>> all = new ArrayList<>(List.of(placement(first.cluster())));
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
-    Simulation simulation =
-        new Simulation(
-            new Scheduler(policies), request, new SimulationListener() {}, snapshot.now());
+    Simulation simulation = new Simulation(session, request, List.of(), snapshot.now());
     try {
-      Optional<Cluster> cluster = Optional.of(simulation.begin(cib));
-      all.add(placement(cluster.get()));
-      for (int i = 0; i < MAX_SCHEDULER_RUNS && findOscillating(all, policies).isEmpty(); i++) {
-        cluster = simulation.advance(cluster.get());
-        if (cluster.isEmpty()) {
-          return List.of(); // The cluster converges.
-        }
+      Optional<Cluster> cluster = simulation.beginWith(cib.resetTo(snapshot.cib()), first);
+      while (cluster.isPresent()) {
         all.add(placement(cluster.get()));
-        if (all.get(all.size() - 1).equals(all.get(all.size() - 2))) {
-          break;
+        if (isConclusive(all)) {
+          return all;
         }
+        cluster = simulation.advance(cluster.get());
       }
+      return List.of(); // The cluster converges.
     } catch (CibException e) {
       throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
     }
-    return all;
+  }
+
+  /** Returns whether the last run moved nothing, revealed an oscillation, or reached the limit. */
+  private boolean isConclusive(List<Map<String, Set<String>>> placements) {
+    int last = placements.size() - 1;
+    return last == MAX_SCHEDULER_RUNS
+        || placements.get(last).equals(placements.get(last - 1))
+        || !findOscillating(placements).isEmpty();
   }
 
   private static Map<String, Set<String>> placement(Cluster cluster) {
@@ -140,8 +151,7 @@ public final class OscillationDetector {
    * policies may decide differently the second time. A service also oscillates if it moved in at
    * least half of {@link #MAX_SCHEDULER_RUNS} runs.
    */
-  private static Set<String> findOscillating(
-      List<Map<String, Set<String>>> placements, PolicySet policies) {
+  private Set<String> findOscillating(List<Map<String, Set<String>>> placements) {
     int last = placements.size() - 1;
     if (last < 1) {
       return Set.of();

@@ -100,9 +100,7 @@ public final class Simulation {
    * @throws CibException if its schema is unknown or it cannot be upgraded
    */
   public Cluster begin(Element document) throws CibException {
-    cib = document;
-    cib.getOrCreateChild("status");
-    SchemaUpgrade.upgrade(cib, this::error);
+    open(document);
     EffectiveTime time = effectiveTime();
     Cluster cluster = observe(time);
     listeners.forEach(listener -> listener.current(cluster, time));
@@ -119,6 +117,26 @@ public final class Simulation {
   public Cluster begin(Element document, Cluster observed) {
     cib = document;
     return modify(observed);
+  }
+
+  /**
+   * Begins with a decision that was already made, instead of observing the cluster and deciding
+   * again. Call {@link #advance} to continue.
+   *
+   * @param document a copy of the decision's CIB; it is upgraded and modified in place
+   * @param decision a decision with its complete graph; it is not modified
+   * @return the resulting cluster, or empty if there were no actions
+   * @throws CibException if its schema is unknown or it cannot be upgraded
+   */
+  public Optional<Cluster> beginWith(Element document, Decision decision) throws CibException {
+    open(document);
+    return execute(decision);
+  }
+
+  private void open(Element document) throws CibException {
+    cib = document;
+    cib.getOrCreateChild("status");
+    SchemaUpgrade.upgrade(cib, this::error);
   }
 
   private Cluster modify(Cluster cluster) {
@@ -138,7 +156,10 @@ public final class Simulation {
    * @return the resulting cluster, or empty if there were no actions
    */
   public Optional<Cluster> advance(Cluster cluster) {
-    Decision decision = decide(cluster);
+    return execute(decide(cluster));
+  }
+
+  private Optional<Cluster> execute(Decision decision) {
     if (decision.graph().synapses().isEmpty()) {
       return Optional.empty();
     }

@@ -121,7 +121,7 @@ class OscillationDetectorTest {
     ClusterSnapshot snapshot = cluster(resource);
     String before = CibWriter.write(snapshot.cib());
     try {
-      OscillationDetector.check(snapshot, new Scheduler(policies).schedule(snapshot));
+      new OscillationDetector(policies).check(snapshot, new Scheduler(policies).schedule(snapshot));
     } finally {
       assertEquals(before, CibWriter.write(snapshot.cib()), "the check runs on a copy");
     }
@@ -140,6 +140,29 @@ class OscillationDetectorTest {
         failure.getMessage());
   }
 
+  /** The rule starts to repel the service once the CIB, modified in place, has a fourth node. */
+  @Test
+  void reusedDetectorSeesChangesSinceItsLastCheck() throws Exception {
+    String attracts = RULE.formatted("ClusterNode( $node : name, name == \"n2\" )", "1");
+    String repels =
+        RULE.formatted("ClusterNode( name == \"n4\" ) Running( $node : node )", "-5")
+            .replace("moves", "repels");
+    PolicySet policies =
+        PolicySet.of(
+            List.of(new PolicySource("a.drl", attracts), new PolicySource("b.drl", repels)));
+    Scheduler scheduler = new Scheduler(policies);
+    OscillationDetector detector = new OscillationDetector(policies);
+    ClusterSnapshot snapshot = cluster(WEB.formatted(""));
+    detector.check(snapshot, scheduler.schedule(snapshot));
+
+    snapshot.cib().child("configuration").child("nodes").add("node", "4").set("uname", "n4");
+
+    Decision decision = scheduler.schedule(snapshot);
+    assertEquals(
+        "b.drl",
+        assertThrows(PolicyFailure.class, () -> detector.check(snapshot, decision)).file());
+  }
+
   @Test
   void blamesOnlyOscillatingFileWhenSeveralPlaceSameService() throws Exception {
     String harmless = RULE.formatted("ClusterNode( $node : name )", "1").replace("moves", "keeps");
@@ -154,7 +177,9 @@ class OscillationDetectorTest {
     Decision decision = new Scheduler(policies).schedule(snapshot);
     assertEquals(
         "b.drl",
-        assertThrows(PolicyFailure.class, () -> OscillationDetector.check(snapshot, decision))
+        assertThrows(
+                PolicyFailure.class,
+                () -> new OscillationDetector(policies).check(snapshot, decision))
             .file());
   }
 
@@ -184,7 +209,9 @@ class OscillationDetectorTest {
     String option = "<nvpair id=\"p\" name=\"policy-stop-limit\" value=\"100%\"/>";
     ClusterSnapshot snapshot = many(services, allowed ? option : "");
     Executable check =
-        () -> OscillationDetector.check(snapshot, new Scheduler(policies).schedule(snapshot));
+        () ->
+            new OscillationDetector(policies)
+                .check(snapshot, new Scheduler(policies).schedule(snapshot));
     if (refused) {
       String message = assertThrows(PolicyFailure.class, check).getMessage();
       assertTrue(
@@ -206,7 +233,9 @@ class OscillationDetectorTest {
     }
     Decision decision = new Scheduler(policies).schedule(snapshot);
     String message =
-        assertThrows(PolicyFailure.class, () -> OscillationDetector.check(snapshot, decision))
+        assertThrows(
+                PolicyFailure.class,
+                () -> new OscillationDetector(policies).check(snapshot, decision))
             .getMessage();
     assertTrue(message.contains("7 of 7 services would stop"), message);
   }
@@ -228,7 +257,7 @@ class OscillationDetectorTest {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, 1_700_000_000L);
     Decision decision = new Scheduler(policies).schedule(snapshot);
     assertEquals(8, decision.summary().lines().stream().filter(l -> l.contains("Migrate")).count());
-    assertDoesNotThrow(() -> OscillationDetector.check(snapshot, decision));
+    assertDoesNotThrow(() -> new OscillationDetector(policies).check(snapshot, decision));
   }
 
   /**

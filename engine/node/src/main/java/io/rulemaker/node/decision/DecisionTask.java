@@ -64,20 +64,22 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
     private final NodeTimers timers = new NodeTimers(1);
     private List<PolicySource> sources;
     private SchedulerSession session;
+    private OscillationDetector detector;
     private Deadline deadline;
     private boolean roomyHeap;
 
     TransitionPlan decide(DecisionTask task) throws CibException, PolicyException {
       ClusterSnapshot snapshot = new ClusterSnapshot(cib.decode(task.changes), task.now);
-      SchedulerSession current = task.policies.equals(sources) ? session : open(task.policies);
+      if (!task.policies.equals(sources)) {
+        open(task.policies);
+      }
       sources = null; // A session is not reused after a failure.
       deadline = new Deadline(timers, task.cancelAfterMs, () -> {});
       try {
-        Decision decision = current.decide(snapshot);
-        OscillationDetector.check(snapshot, decision);
+        Decision decision = session.decide(snapshot);
+        detector.check(snapshot, decision);
         TransitionPlan plan = TransitionPlan.of(decision);
         adaptHeap(decision.cluster());
-        session = current;
         sources = task.policies;
         return plan;
       } finally {
@@ -99,9 +101,10 @@ record DecisionTask(byte[] changes, long now, List<PolicySource> policies, long 
       }
     }
 
-    private SchedulerSession open(List<PolicySource> policies) throws PolicyException {
-      PolicySet all = PolicySet.of(policies);
-      return new SchedulerSession(new Scheduler(all.withCancellation(() -> deadline.hasExpired())));
+    private void open(List<PolicySource> policies) throws PolicyException {
+      PolicySet all = PolicySet.of(policies).withCancellation(() -> deadline.hasExpired());
+      session = new SchedulerSession(new Scheduler(all));
+      detector = new OscillationDetector(all);
     }
   }
 }

@@ -44,7 +44,7 @@ final class HistoryTable {
     this.agents = new int[entries.length];
     this.idle = new boolean[entries.length];
     this.histories = new RecordedHistory[entries.length];
-    Map<Element, Integer> known = former == null ? Map.of() : former.positions();
+    Map<Element, Integer> known = null; // Only needed if histories were added, removed or moved.
     int count = 0;
     for (Element child : children) {
       if (!child.is("lrm_resource") || child.id() == null) {
@@ -52,8 +52,14 @@ final class HistoryTable {
       }
       entries[count] = child;
       revisions[count] = child.revision();
-      Integer before = known.get(child);
-      if (before != null && former.revisions[before] == child.revision()) {
+      int before = -1;
+      if (former != null && count < former.size && former.entries[count] == child) {
+        before = count;
+      } else if (former != null) {
+        known = known == null ? former.positions() : known;
+        before = known.getOrDefault(child, -1);
+      }
+      if (before >= 0 && former.revisions[before] == child.revision()) {
         copy(count, former, before);
       } else {
         this.names[count] = names.of(child.id());
