@@ -68,6 +68,8 @@ class ArchitectureTest {
           "AgentLog",
           "InputSeries",
           "RecordingWriter",
+          // pcs keeps the CIB file open while a tool changes it, so it cannot be replaced.
+          "LocalProcess",
           // These classes write temporary or generated files.
           "DiskCache",
           "Editor",
