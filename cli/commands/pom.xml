@@ -26,10 +26,6 @@
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-compat</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-fixtures</artifactId>
       <scope>test</scope>
     </dependency>

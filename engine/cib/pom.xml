@@ -9,7 +9,7 @@
   </parent>
   <artifactId>rulemaker-cib</artifactId>
   <name>Rulemaker cib</name>
-  <description>The CIB: its XML model, values and edits, and the crmsh and pcs syntaxes</description>
+  <description>The CIB: its XML model, values and edits, and the crmsh syntax</description>
 
   <dependencies>
     <dependency>

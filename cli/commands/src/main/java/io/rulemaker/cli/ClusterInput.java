@@ -14,6 +14,7 @@ import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.ClusterFile;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.LiveSession;
 import io.rulemaker.controller.report.RuntimeFacts;
@@ -38,7 +39,7 @@ final class ClusterInput {
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
       description =
-          "Read the cluster from this CIB or crmsh file, which may be compressed (default:"
+          "Read the cluster from this CIB, crmsh file or *.pcs script (default:"
               + " standard input).")
   private Path file;
 
@@ -94,7 +95,7 @@ final class ClusterInput {
     Element cib =
         file == null
             ? ClusterReader.read(standardInput(), "standard input", defaultStatus)
-            : ClusterReader.read(file, defaultStatus);
+            : ClusterFile.read(file, defaultStatus);
     activePolicies = ConfiguredPolicies.enabled(cib);
     return cib;
   }

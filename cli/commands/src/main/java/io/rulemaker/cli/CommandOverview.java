@@ -14,7 +14,7 @@ final class CommandOverview {
 
   private static final String TEXT =
       """
-      Usage: rulemaker [--help] [--version] COMMAND
+      Usage: rulemaker [--help] [--version] [-f FILE] COMMAND
       %s
 
       Monitor the cluster:
@@ -24,18 +24,14 @@ final class CommandOverview {
         record           Record events and decisions for replay
         report           Collect diagnostic data from all hosts
       Operate resources and nodes:
-        resource         Create, start, stop, move and clean up resources
+        resource         Start, stop, move and clean up resources
         node             List nodes, set standby or maintenance, run the service
         attribute        Show or set node attributes
         fence            Fence a node, or check fence devices and history
         ticket           Grant and revoke tickets
       Configure the cluster:
-        configure        Show, edit and undo the configuration (crmsh syntax or XML)
-        config           Show the configuration in pcs format
+        configure        Define resources and constraints; show, edit and undo
         property         Show and set cluster properties
-        constraint       Manage location, order, colocation and ticket constraints
-        stonith          Manage fence devices and fencing levels
-        acl, alert, tag  Manage access control lists, alerts and resource tags
         policy           Check, test and load custom policies
         agent, recipe    List installed agents, or apply an application template
         integration      Exchange events with external systems

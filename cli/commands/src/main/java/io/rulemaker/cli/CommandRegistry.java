@@ -4,19 +4,15 @@ import io.rulemaker.cli.cluster.ClusterCommand;
 import io.rulemaker.cli.live.AgentsCommand;
 import io.rulemaker.cli.live.AttributeCommand;
 import io.rulemaker.cli.live.ClusterPolicies;
-import io.rulemaker.cli.live.ConfigCommand;
 import io.rulemaker.cli.live.ConfigureCommand;
 import io.rulemaker.cli.live.ConfigureHistory;
 import io.rulemaker.cli.live.ConfigureIds;
-import io.rulemaker.cli.live.ConfigureObjects;
 import io.rulemaker.cli.live.DefineCommand;
 import io.rulemaker.cli.live.FenceCommand;
 import io.rulemaker.cli.live.IncidentCommand;
 import io.rulemaker.cli.live.IntegrationCommand;
-import io.rulemaker.cli.live.MakePatchCommand;
 import io.rulemaker.cli.live.MemberCommands;
 import io.rulemaker.cli.live.NodeCommand;
-import io.rulemaker.cli.live.PcsCommand;
 import io.rulemaker.cli.live.PropertyCommand;
 import io.rulemaker.cli.live.QuorumCommand;
 import io.rulemaker.cli.live.RecipeCommand;
@@ -49,16 +45,10 @@ final class CommandRegistry {
           "property",
           "attribute",
           "configure",
-          "config",
           "fence",
           "incident",
           "integration",
           "ticket",
-          "constraint",
-          "stonith",
-          "alert",
-          "acl",
-          "tag",
           "agent",
           "recipe",
           "quorum",
@@ -75,7 +65,6 @@ final class CommandRegistry {
           "cluster",
           "witness",
           "completion",
-          "make-patch",
           "warm-up");
 
   private CommandRegistry() {}
@@ -104,9 +93,6 @@ final class CommandRegistry {
 
   private static CommandLine create(String name, IFactory factory) {
     List<Class<?>> classes = classes(name);
-    if (classes.isEmpty()) {
-      return PcsCommand.subject(name, factory);
-    }
     CommandLine command = new CommandLine(classes.get(0), factory);
     for (Class<?> part : classes.subList(1, classes.size())) {
       Collection<CommandLine> subcommands =
@@ -114,11 +100,8 @@ final class CommandRegistry {
       // picocli lists a subcommand once per alias, so remove the duplicates.
       subcommands.stream().distinct().forEach(command::addSubcommand);
     }
-    switch (name) {
-      case "resource" -> PcsCommand.addTo(command, factory);
-      case "configure" -> DefineCommand.addTo(command, factory);
-      // Pass everything after the tool's name to the tool, including options.
-      default -> {}
+    if (name.equals("configure")) {
+      DefineCommand.addTo(command, factory);
     }
     return command;
   }
@@ -126,7 +109,7 @@ final class CommandRegistry {
   /**
    * Returns the class of a command, followed by the classes that add subcommands to it. The
    * subcommand methods of the additional classes must be static, because picocli would otherwise
-   * invoke them on an instance of the first class. Commands in pcs syntax have no class.
+   * invoke them on an instance of the first class.
    */
   private static List<Class<?>> classes(String name) {
     return switch (name) {
@@ -135,19 +118,13 @@ final class CommandRegistry {
       case "cluster" -> List.of(ClusterCommand.class, MemberCommands.class);
       case "compare" -> List.of(CompareCommand.class);
       case "completion" -> List.of(CompletionCommand.class);
-      case "config" -> List.of(ConfigCommand.class);
       case "configure" ->
-          List.of(
-              ConfigureCommand.class,
-              ConfigureIds.class,
-              ConfigureObjects.class,
-              ConfigureHistory.class);
+          List.of(ConfigureCommand.class, ConfigureIds.class, ConfigureHistory.class);
       case "explain" -> List.of(ExplainCommand.class);
       case "explore" -> List.of(ExploreCommand.class);
       case "fence" -> List.of(FenceCommand.class);
       case "incident" -> List.of(IncidentCommand.class);
       case "integration" -> List.of(IntegrationCommand.class);
-      case "make-patch" -> List.of(MakePatchCommand.class);
       case "node" -> List.of(NodeCommand.class, NodeServiceCommands.class);
       case "policy" -> List.of(PolicyCommand.class, ClusterPolicies.class);
       case "property" -> List.of(PropertyCommand.class);
@@ -165,7 +142,7 @@ final class CommandRegistry {
       case "verify" -> List.of(VerifyCommand.class);
       case "warm-up" -> List.of(WarmUpCommand.class);
       case "witness" -> List.of(WitnessCommand.class);
-      default -> List.of();
+      default -> throw new IllegalArgumentException("Unknown command " + name);
     };
   }
 }

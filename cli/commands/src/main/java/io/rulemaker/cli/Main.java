@@ -1,21 +1,21 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.cli.compat.CommandTranslator;
 import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.CommandFactory;
+import io.rulemaker.cli.live.FileCluster;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.cli.node.ToolCommand;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.tools.common.LocalProcess;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 
 /** The entry point. All commands inherit the help settings that are declared here. */
@@ -69,10 +69,7 @@ public final class Main {
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     int exitCode;
     try {
-      exitCode =
-          args.length > 0 && extraCommands.containsKey(args[0])
-              ? execute(List.of(args), console, live, extraCommands)
-              : translateAndExecute(args, console, live, extraCommands);
+      exitCode = execute(args, console, live, extraCommands);
     } catch (OutOfMemoryError e) {
       exitCode = ExitCodes.UNAVAILABLE;
       console.warn(
@@ -83,44 +80,13 @@ public final class Main {
     return exitCode;
   }
 
-  /** Runs a command line, translating it first if it was written for a tool such as crm or pcs. */
-  private static int translateAndExecute(
+  /** Executes a command line. A leading {@code -f FILE} replaces the running cluster. */
+  private static int execute(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
-    try {
-      TranslatedCommandLine typed = TranslatedCommandLine.of(args);
-      LiveConnector source = typed.source(live);
-      if (CrmShell.isFor(typed)) {
-        return CrmShell.run(typed, console, source);
-      }
-      List<String> words = typed.force() ? forced(typed.words(), console) : typed.words();
-      return execute(words, console, source, extraCommands);
-    } catch (CommandTranslator.UnsupportedCommandException e) {
-      console.warn(e.getMessage());
-      return ExitCodes.USAGE;
-    }
-  }
-
-  /** Appends {@code --force} if the command has that option and the line does not specify it. */
-  static List<String> forced(List<String> words, Console console) {
-    CommandLine command =
-        commandLine(words.toArray(new String[0]), console, MemberOptions::connect, Map.of());
-    for (int i = 0; i < words.size() && command.getSubcommands().containsKey(words.get(i)); i++) {
-      command = command.getSubcommands().get(words.get(i));
-    }
-    OptionSpec force = command.getCommandSpec().findOption("--force");
-    return force == null || Stream.of(force.names()).anyMatch(words::contains)
-        ? words
-        : Stream.concat(words.stream(), Stream.of("--force")).toList();
-  }
-
-  /** Executes a command line in Rulemaker's own syntax. */
-  static int execute(
-      List<String> words,
-      Console console,
-      LiveConnector live,
-      Map<String, Class<?>> extraCommands) {
-    String[] args = words.toArray(new String[0]);
-    return commandLine(args, console, live, extraCommands).execute(args);
+    boolean onFile = args.length > 1 && args[0].equals("-f");
+    String[] words = onFile ? Arrays.copyOfRange(args, 2, args.length) : args;
+    LiveConnector source = onFile ? member -> new FileCluster(Path.of(args[1])) : live;
+    return commandLine(words, console, source, extraCommands).execute(words);
   }
 
   /** Returns the model of all commands, from which the man pages are generated. */

@@ -9,10 +9,10 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.ClusterFile;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.BuiltInTexts;
@@ -77,7 +77,7 @@ final class PolicyCommand {
     if (cluster == null) {
       policies.user().ifPresent(user -> user.warnings().forEach(output.console::error));
     } else {
-      Element cib = ClusterReader.read(cluster, Status.NODES_UP);
+      Element cib = ClusterFile.read(cluster, Status.NODES_UP);
       SchemaUpgrade.upgrade(cib, output.console::error);
       Cluster configured =
           new Scheduler(policies).readConfiguration(new ClusterSnapshot(cib, Cibs.nowSeconds()));

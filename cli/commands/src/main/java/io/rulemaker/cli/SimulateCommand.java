@@ -21,6 +21,7 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
+import io.rulemaker.cli.live.ClusterFile;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.command.ExitCodes;
@@ -142,7 +143,7 @@ final class SimulateCommand implements Callable<Integer> {
       Status defaultStatus = Program.isEmulating("crm_simulate") ? Status.NONE : Status.NODES_UP;
       Element cib =
           source != null
-              ? ClusterReader.read(source, defaultStatus)
+              ? ClusterFile.read(source, defaultStatus)
               : ClusterReader.read(System.in, "standard input", defaultStatus);
       activePolicies = ConfiguredPolicies.enabled(cib);
       return cib;

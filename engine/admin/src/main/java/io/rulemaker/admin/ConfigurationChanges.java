@@ -3,8 +3,6 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
-import io.rulemaker.admin.agent.InstalledAgents;
-import io.rulemaker.admin.agent.RecommendedOperations;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.AdminException;
@@ -12,12 +10,9 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
-import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.integration.Integration;
-import io.rulemaker.cib.pcs.PcsChange;
 import io.rulemaker.membership.Command;
 import io.rulemaker.scheduler.model.Resource;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -49,35 +44,6 @@ public final class ConfigurationChanges {
           String id = statement.get(1);
           return "Configured " + statement.get(0) + (id.matches("[\\w.:-]+") ? " " + id : "");
         });
-  }
-
-  /** Applies one command in pcs syntax, such as {@code resource create ...}. */
-  public static Change pcs(List<String> words) {
-    boolean creates = Collections.indexOfSubList(words, List.of("resource", "create")) == 0;
-    return context ->
-        context.edit(
-            (edit, state) -> {
-              String description = PcsChange.apply(edit, words);
-              if (creates
-                  && !words.contains("--no-default-ops")
-                  && context.connection().isOnThisMachine()) {
-                addRecommendedOperations(
-                    edit, new ConfigurationEdit(state.cib()), words.subList(2, words.size()));
-              }
-              return description;
-            });
-  }
-
-  private static void addRecommendedOperations(
-      ConfigurationEdit edit, ConfigurationEdit before, List<String> words) {
-    try (InstalledAgents agents = InstalledAgents.standard()) {
-      words.stream()
-          .filter(word -> before.tree().findResource(word) == null)
-          .map(edit.tree()::findResource)
-          .filter(found -> found != null && found.is("primitive"))
-          .findFirst()
-          .ifPresent(resource -> RecommendedOperations.complete(agents, resource, words));
-    }
   }
 
   /** Adds the configuration of a recipe; parameters without a value get their default. */

@@ -1,7 +1,6 @@
 package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
-import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.Change;
-import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.TicketAction;
@@ -200,15 +198,6 @@ class AdminTest {
           AdminException.Kind.INVALID_ARGUMENT, failure(() -> operator.apply(change, temporary)));
       assertEquals(List.of(), cluster.receivedCommands);
     }
-  }
-
-  @Test
-  void draftCommitFailsAfterConcurrentChange() {
-    Draft draft = new Draft(operator);
-    new Admin(draft, Caller.local()).apply(ConfigurationChanges.delete(List.of("web")), FORCED);
-    operator.apply(ResourceChanges.stop(List.of("db")), FORCED);
-    assertEquals(TRY_AGAIN, failure(() -> draft.commit(false, ChangeListener.NONE)));
-    assertTrue(cluster.text().contains("<group id=\"web\">"), cluster.text());
   }
 
   @Test

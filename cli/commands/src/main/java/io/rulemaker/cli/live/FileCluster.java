@@ -15,7 +15,7 @@ import java.nio.file.Path;
 
 /**
  * A cluster backed by a CIB file, for {@code -f FILE} and the {@code CIB_file} environment
- * variable. Files in crmsh or pcs syntax can also be read, but not changed.
+ * variable. Files in crmsh syntax and pcs scripts can also be read, but not changed.
  */
 public final class FileCluster extends CibBackedCluster {
   private final Path file;
@@ -24,7 +24,7 @@ public final class FileCluster extends CibBackedCluster {
     super(file.toString());
     this.file = file;
     try {
-      this.cib = ClusterReader.read(file, ClusterReader.Status.NONE);
+      this.cib = ClusterFile.read(file, ClusterReader.Status.NONE);
     } catch (CibException e) {
       throw INVALID_INPUT.exception(e);
     }

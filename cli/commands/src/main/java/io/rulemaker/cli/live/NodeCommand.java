@@ -6,9 +6,7 @@ import io.rulemaker.admin.ValueSet;
 import io.rulemaker.analysis.report.NodeListFormatter;
 import io.rulemaker.analysis.report.StatusXml;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
 import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,8 +19,6 @@ public final class NodeCommand extends ClusterChangeCommand {
   @Command(name = "list", description = "List all nodes with their state.")
   static void list(
       @Mixin LiveSession session,
-      @Option(names = "--by-state", description = "Group the nodes by state, as pcs does.")
-          boolean byState,
       @Option(names = "--names", description = "Show only the node names.") boolean names) {
     ClusterQueries.NodeList all = session.admin().cluster().nodes();
     Cluster cluster = all.cluster();
@@ -32,38 +28,10 @@ public final class NodeCommand extends ClusterChangeCommand {
     }
     session.output.show(
         all,
-        () -> {
-          if (byState) {
-            printByState(session, cluster, false);
-            printByState(session, cluster, true);
-          } else {
+        () ->
             cluster.nodes.forEach(
-                node -> session.line(node.name + ": " + NodeListFormatter.state(node)));
-          }
-        },
+                node -> session.line(node.name + ": " + NodeListFormatter.state(node))),
         () -> StatusXml.nodes(cluster));
-  }
-
-  private static void printByState(LiveSession session, Cluster cluster, boolean remote) {
-    session.line(remote ? "Pacemaker Remote Nodes:" : "Pacemaker Nodes:");
-    for (String state :
-        List.of(
-            "Online", "Standby", "Standby with resource(s) running", "Maintenance", "Offline")) {
-      session.line(
-          cluster.nodes.stream()
-              .filter(node -> node.remote == remote && pcsState(node).equals(state))
-              .map(node -> " " + node.name)
-              .collect(Collectors.joining("", " " + state + ":", "")));
-    }
-  }
-
-  private static String pcsState(Node node) {
-    if (!node.online()) {
-      return "Offline";
-    } else if (node.standby()) {
-      return node.active.isEmpty() ? "Standby" : "Standby with resource(s) running";
-    }
-    return node.maintenance() ? "Maintenance" : "Online";
   }
 
   @Command(name = "standby", description = "Put nodes in standby, moving all resources off them.")

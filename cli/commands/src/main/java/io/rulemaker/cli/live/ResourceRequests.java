@@ -136,12 +136,6 @@ public final class ResourceRequests extends ClusterChangeCommand {
         description = "Same as the NODE argument, but can be used without RESOURCE.")
     private String node;
 
-    @Option(
-        names = {"-f", "--force"},
-        hidden = true,
-        description = "Accepted for compatibility with crm and pcs; has no effect.")
-    private boolean force;
-
     private String node() {
       if (positionalNode != null && node != null && !positionalNode.equals(node)) {
         throw INVALID_ARGUMENT.exception(

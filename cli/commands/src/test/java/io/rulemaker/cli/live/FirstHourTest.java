@@ -96,7 +96,7 @@ class FirstHourTest extends LiveConnectionTest {
     cluster.failing.add("fresh_start_0@n1=5");
     cluster.failing.add("fresh_start_0@n2=5");
     cluster.failing.add("fresh_start_0@n3=5");
-    int code = run("resource", "create", "fresh", "ocf:heartbeat:Dummy", "--wait");
+    int code = run("configure", "primitive", "fresh", "ocf:heartbeat:Dummy", "--wait");
     assertEquals(1, code, errors + output);
     assertTrue(errors.contains("fresh"), errors);
   }

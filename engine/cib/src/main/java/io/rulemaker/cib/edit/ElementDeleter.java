@@ -32,7 +32,7 @@ record ElementDeleter(Element configuration, ConfigurationTree tree) {
     Element parent = target.parent();
     if (ConfigurationTree.isResource(parent) && ConfigurationTree.members(target).size() > 1) {
       throw new EditException(
-          "clone '%1$s' cannot hold all members of '%2$s'; run 'rulemaker resource unclone %1$s' first"
+          "clone '%1$s' cannot hold all members of '%2$s'; run 'rulemaker configure delete %1$s' first"
               .formatted(parent.id(), id));
     }
     Set<String> deleted = new HashSet<>(Set.of(id));

@@ -6,7 +6,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
-import io.rulemaker.cib.pcs.PcsConfigParser;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -17,14 +16,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Reads a cluster from any common format: CIB XML, the output of {@code crm configure show} or
- * {@code pcs config}, or a script of crmsh or pcs commands.
+ * Reads a cluster from any common format: CIB XML, the output of {@code crm configure show}, or a
+ * script of crmsh commands.
  */
 public final class ClusterReader {
   /** The maximum number of bytes of whitespace and byte order mark to skip when detecting XML. */
   private static final int MAX_XML_PREFIX_BYTES = 4096;
 
-  /** The maximum size of a crmsh or pcs configuration, in bytes. Larger input is rejected. */
+  /** The maximum size of a crmsh configuration, in bytes. Larger input is rejected. */
   private static final int MAX_TEXT_BYTES = 16 << 20;
 
   /** The cluster status to assume if the input has no status section. */
@@ -51,7 +50,7 @@ public final class ClusterReader {
         throw new CibException(
             "Cannot read '"
                 + name
-                + "': the file is empty; expected a CIB, or a crmsh or pcs configuration");
+                + "': the file is empty; expected a CIB, or a crmsh configuration");
       }
       Element cib =
           isText(plain) ? parseText(text(plain, name), name) : CibReader.read(plain, name);
@@ -104,35 +103,26 @@ public final class ClusterReader {
     return first > ' ' && first != '<';
   }
 
-  /** Returns whether the text is in crmsh or pcs syntax. */
-  private static boolean isSupportedSyntax(String text) {
-    return CrmshLoader.recognizes(text) || PcsConfigParser.recognizes(text);
-  }
-
   private static Element parseText(String written, String name) throws CibException {
     // Some editors add a byte order mark.
     String plain = written.startsWith("\uFEFF") ? written.substring(1) : written;
     String cleaned = PastedTextCleaner.clean(plain);
     String text =
-        isSupportedSyntax(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
+        CrmshLoader.recognizes(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
     Element cib = new Element("cib").set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
     Element configuration = cib.add(new Element("configuration"));
     for (String section : new String[] {"crm_config", "nodes", "resources", "constraints"}) {
       configuration.add(new Element(section));
     }
-    if (!isSupportedSyntax(text)) {
+    if (!CrmshLoader.recognizes(text)) {
       throw new CibException(
           "Cannot read '"
               + name
-              + "': unrecognized format; expected a CIB in XML, or a crmsh or pcs"
-              + " configuration");
+              + "': unrecognized format; expected a CIB in XML, or a crmsh configuration."
+              + " A script of pcs commands must be named *.pcs");
     }
     try {
-      if (PcsConfigParser.recognizes(text)) {
-        configuration.replaceWith(PcsConfigParser.read(cib, text));
-      } else {
-        new CrmshLoader(configuration, false).load(text);
-      }
+      new CrmshLoader(configuration, false).load(text);
     } catch (EditException e) {
       throw new CibException(name + ": " + e.getMessage(), e);
     }

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * here-document delimiters, email quote markers and typographic quotes. Line numbers are preserved.
  */
 final class PastedTextCleaner {
-  private static final String COMMAND = "(?=(?:sudo\\s+)?(?:crm|pcs)\\s)";
+  private static final String COMMAND = "(?=(?:sudo\\s+)?crm\\s)";
 
-  /** Matches a shell prompt that ends in $, %, &gt; or # and precedes a crm or pcs command. */
+  /** Matches a shell prompt that ends in $, %, &gt; or # and precedes a crm command. */
   private static final Pattern PROMPT = Pattern.compile("^[^\"'=\\\\]{0,80}?[$%>#]\\s+" + COMMAND);
 
   /** Matches the root prompt, {@code #}, which can also begin a comment. */
@@ -31,8 +31,7 @@ final class PastedTextCleaner {
       Pattern.compile("^(?=.*\\bcrm\\b).*<<-?\\s*['\"]?(\\w+)['\"]?.*$");
 
   private static final Pattern TRAILING_COMMENT =
-      Pattern.compile(
-          "^(\\s*(?:sudo\\s+)?(?:crm|pcs)\\s(?:[^\"'#]|\"[^\"]*\"|'[^']*'|#\\S)*?)\\s#\\s.*$");
+      Pattern.compile("^(\\s*(?:sudo\\s+)?crm\\s(?:[^\"'#]|\"[^\"]*\"|'[^']*'|#\\S)*?)\\s#\\s.*$");
 
   private PastedTextCleaner() {}
 

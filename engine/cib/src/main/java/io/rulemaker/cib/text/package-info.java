@@ -1,2 +1,2 @@
-/** Reads clusters from CIB XML and from crmsh or pcs configurations. */
+/** Reads clusters from CIB XML and from crmsh configurations. */
 package io.rulemaker.cib.text;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
-import io.rulemaker.cib.pcs.PcsChange;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,13 +36,13 @@ class ClonedGroupTest {
   @Test
   void rejectsDeletingGroupWithSeveralMembers() throws EditException {
     String message = assertThrows(EditException.class, () -> edit.delete("g")).getMessage();
-    assertTrue(message.contains("resource unclone c"), message);
+    assertTrue(message.contains("configure delete c"), message);
     assertEquals(List.of("g"), members(edit.tree().resource("c")));
   }
 
   @Test
   void ungroupedMemberLeavesClone() throws EditException {
-    PcsChange.apply(edit, List.of("resource", "ungroup", "g", "b"));
+    ConfigurationTree.makeStandalone(edit.tree().resource("b"));
     assertOnlyMemberAIsCloned();
     edit.delete("g");
     assertEquals(List.of("a"), members(edit.tree().resource("c")));

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class FenceDeviceCoverage {
   /** The remedy when fencing is enabled but no fence device is configured. */
   public static final String NO_DEVICE_REMEDY =
-      "create a fence device with 'rulemaker stonith create ID AGENT …', or use"
+      "create a fence device with 'rulemaker configure primitive ID stonith:AGENT …', or use"
           + " watchdog fencing (docs/how-to/fencing.md)";
 
   /** Agents that cannot fence a node by themselves, such as those that only detect a crash dump. */

@@ -36,7 +36,15 @@ class BrokenWorkerLabTest {
       for (String other : others) {
         cluster.command(healthy, "node", "standby", other);
       }
-      cluster.command(healthy, "resource", "create", "r", "ocf:pacemaker:Dummy");
+      cluster.command(
+          healthy,
+          "configure",
+          "primitive",
+          "r",
+          "ocf:pacemaker:Dummy",
+          "op",
+          "monitor",
+          "interval=10s");
       cluster.await("r is running", () -> !cluster.nodesOn(healthy, "r").isEmpty());
       assertEquals(Set.of(broken), cluster.nodesOn(healthy, "r"));
       assertTrue(

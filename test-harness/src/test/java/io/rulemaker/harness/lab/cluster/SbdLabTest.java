@@ -195,7 +195,7 @@ class SbdLabTest {
 
   private void load(String host, String configuration) throws LabException {
     lab.write(host, "/tmp/change.crm", "644", configuration);
-    lab.run(host, "rulemaker", "configure", "load", "update", "/tmp/change.crm");
+    lab.run(host, "rulemaker", "configure", "load", "/tmp/change.crm");
   }
 
   private void isolate(String host) throws LabException {

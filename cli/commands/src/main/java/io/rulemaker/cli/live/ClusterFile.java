@@ -1,0 +1,19 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import java.nio.file.Path;
+
+/** Reads a cluster from a file that the user names: a CIB, crmsh statements or a pcs script. */
+public final class ClusterFile {
+  private ClusterFile() {}
+
+  /** Reads the file, and assumes the given status if it has none. */
+  public static Element read(Path file, Status defaultStatus) throws CibException {
+    return file.toString().endsWith(".pcs")
+        ? new PcsScript(file, "pcs").run(defaultStatus)
+        : ClusterReader.read(file, defaultStatus);
+  }
+}

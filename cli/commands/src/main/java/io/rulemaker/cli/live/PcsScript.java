@@ -1,0 +1,156 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.Lexer;
+import io.rulemaker.cib.crmsh.Statement;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Imports a script of pcs commands by running the installed {@code pcs -f} on a temporary CIB. No
+ * shell is involved, and only commands that edit the CIB are run, so that importing a script never
+ * changes this host or a running cluster.
+ */
+final class PcsScript {
+  /** The oldest schema that has the current role names. pcs upgrades the CIB if necessary. */
+  private static final String SCHEMA = "pacemaker-3.7";
+
+  private static final Pattern EDITS_CIB =
+      Pattern.compile(
+          "(crm_attribute|pcs (property|constraint|tag|acl|alert"
+              + "|node (attribute|utilization|(un)?standby|(un)?maintenance)"
+              + "|(resource|stonith) (create|update|delete|remove|meta|op|defaults|level|group"
+              + "|ungroup|(un)?clone|promotable|bundle|enable|disable|(un)?manage|utilization"
+              + "|ban|clear|move-with-constraint)))( .*)?",
+          Pattern.DOTALL);
+
+  /** Matches the commands that prepare hosts or show the status, and so configure nothing. */
+  private static final Pattern SKIPPED =
+      Pattern.compile("pcs (status|host auth|cluster (auth|start|enable))( .*)?");
+
+  /** The keywords that end the node list of {@code pcs cluster setup}. */
+  private static final Set<String> COROSYNC_SECTIONS = Set.of("transport", "totem", "quorum");
+
+  private final Path script;
+  private final String pcs;
+
+  /**
+   * @param pcs the name or path of the pcs program
+   */
+  PcsScript(Path script, String pcs) {
+    this.script = script;
+    this.pcs = pcs;
+  }
+
+  /** Runs the script and returns the resulting CIB. */
+  Element run(Status defaultStatus) throws CibException {
+    List<String> nodes = new ArrayList<>();
+    List<Statement> edits = new ArrayList<>();
+    for (Statement statement : statements()) {
+      List<String> words = statement.words();
+      String command = String.join(" ", words);
+      if (command.startsWith("pcs cluster setup ")) {
+        nodes.addAll(nodesOfSetup(words.subList(3, words.size())));
+      } else if (EDITS_CIB.matcher(command).matches() && !namesFile(words)) {
+        edits.add(statement);
+      } else if (!SKIPPED.matcher(command).matches()) {
+        throw invalid(statement, "expected a pcs command that only edits the CIB, without -f");
+      }
+    }
+    try {
+      Path cib = Files.createTempFile("rulemaker-", ".xml");
+      try {
+        Files.writeString(cib, CibWriter.write(emptyCib(nodes)));
+        edits.forEach(edit -> execute(edit, cib));
+        return ClusterReader.read(cib, defaultStatus);
+      } finally {
+        Files.deleteIfExists(cib);
+      }
+    } catch (IOException e) {
+      throw AdminException.cannotWrite("a temporary CIB", e);
+    }
+  }
+
+  private List<Statement> statements() {
+    try {
+      return Lexer.statements(Files.readString(script));
+    } catch (IOException e) {
+      throw AdminException.cannotRead(script, e);
+    } catch (EditException e) {
+      throw INVALID_INPUT.exception(e, "%s: %s", script, e.getMessage());
+    }
+  }
+
+  private static boolean namesFile(List<String> words) {
+    return words.stream().anyMatch(word -> word.startsWith("-f"));
+  }
+
+  /** Returns the nodes among the arguments of {@code cluster setup}, after the cluster's name. */
+  private static List<String> nodesOfSetup(List<String> arguments) {
+    return arguments.stream()
+        .takeWhile(word -> !COROSYNC_SECTIONS.contains(word))
+        .filter(word -> word.startsWith("--name=") || !word.matches("-.*|.*=.*"))
+        .skip(1)
+        .toList();
+  }
+
+  private static Element emptyCib(List<String> nodes) {
+    Element cib = new Element("cib").set("validate-with", SCHEMA);
+    cib.set("admin_epoch", "0").set("epoch", "1").set("num_updates", "0");
+    Element configuration = cib.add(new Element("configuration"));
+    for (String section : List.of("crm_config", "nodes", "resources", "constraints")) {
+      configuration.add(new Element(section));
+    }
+    for (int i = 0; i < nodes.size(); i++) {
+      Element node = configuration.child("nodes").add(new Element("node"));
+      node.set("id", String.valueOf(i + 1)).set("uname", nodes.get(i));
+    }
+    cib.add(new Element("status"));
+    return cib;
+  }
+
+  private void execute(Statement statement, Path cib) {
+    List<String> words = new ArrayList<>(statement.words());
+    if (statement.verb().equals("pcs")) {
+      words.set(0, pcs);
+      words.addAll(1, List.of("-f", cib.toString()));
+    }
+    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    builder.environment().remove("CIB_shadow");
+    builder.environment().put("CIB_file", cib.toString());
+    try {
+      Process process = builder.start();
+      process.getOutputStream().close();
+      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (process.onExit().join().exitValue() != 0) {
+        throw invalid(statement, statement.verb() + " failed: " + output.strip());
+      }
+    } catch (IOException e) {
+      throw UNAVAILABLE.exception(
+          e,
+          "Cannot import '%s': cannot run %s. Install it and add it to the PATH, or use a CIB or"
+              + " a crmsh configuration.",
+          script,
+          statement.verb());
+    }
+  }
+
+  private AdminException invalid(Statement statement, String problem) {
+    return INVALID_INPUT.exception("%s: line %s: %s", script, statement.line(), problem);
+  }
+}

@@ -1,0 +1,111 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.membership.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests editing a copy of the configuration with {@code -f FILE}, and applying files. */
+class ConfigurationFilesTest extends LiveConnectionTest {
+  private static final String VALID_CIB =
+      """
+<cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
+  <configuration>
+    <crm_config/>
+    <nodes><node id="1" uname="n1"/></nodes>
+    <resources>
+      <primitive id="f" class="stonith" type="fence_dummy"/>
+      <primitive id="a" class="ocf" provider="heartbeat" type="Dummy">
+        <operations><op id="a-m" name="monitor" interval="10s"/></operations>
+      </primitive>
+    </resources>
+    <constraints/>
+  </configuration>
+  <status/>
+</cib>
+""";
+
+  /**
+   * If the {@code --base} file covered more sections than the new file, applying their difference
+   * would delete every object in the extra sections.
+   */
+  @Test
+  void rejectsBaseFileThatCoversDifferentSections(@TempDir Path directory) throws IOException {
+    Path all = Files.writeString(directory.resolve("all"), FakeCluster.DOCUMENT);
+    Path part = Files.writeString(directory.resolve("part"), "<constraints/>");
+    Path text = Files.writeString(directory.resolve("text"), "primitive a Dummy");
+    Path none = Files.writeString(directory.resolve("none"), "<cib><configuration/></cib>");
+    refused(64, "configure", "replace", part.toString(), "--base", all.toString());
+    refused(64, "configure", "replace", text.toString(), "--base", all.toString());
+    refused(64, "configure", "load", "--merge", text.toString());
+    assertTrue(
+        refused(78, "configure", "replace", none.toString(), "--base", all.toString())
+            .contains("remove all"));
+    refused(64, "configure", "replace", part.toString(), "--scope", "resources");
+    assertTrue(cluster.receivedCommands.isEmpty());
+    ok("configure", "replace", part.toString(), "--scope", "constraints");
+    assertFalse(section("constraints").contains("id="));
+    assertTrue(section("resources").contains("vip"));
+  }
+
+  /**
+   * Inline XML may contain passwords, so it must appear neither in the output nor in the history.
+   */
+  @Test
+  void doesNotEchoInlineXml(@TempDir Path directory) throws IOException {
+    ok("configure", "load", "--merge", "<primitive id=\"vip\" description=\"secret\"/>");
+    assertFalse(
+        (output + errors + onlyCommand(Command.ChangeConfiguration.class).what())
+            .contains("secret"));
+    Path file = Files.writeString(directory.resolve("cib.xml"), FakeCluster.DOCUMENT);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
+    ok("-f", file.toString(), "property", "set", "a=b");
+    assertEquals("rw-rw----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+
+  @Test
+  void explainsThatFirstResourceCannotStartWithoutFenceDevice() {
+    cluster.cib = FakeCluster.read(VALID_CIB.replaceAll("<primitive id=\"f\".*", ""));
+    ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
+    assertTrue(section("resources").contains("id=\"web\""));
+    String outputText = ok("explain", "--live", "web");
+    assertTrue(
+        outputText.contains("fencing is enabled but no fence device is configured"), outputText);
+    assertTrue(!outputText.contains("is-managed"), outputText);
+  }
+
+  @Test
+  void offlineEditsAreSentAsSingleChangeThatKeepsConcurrentChanges(@TempDir Path directory) {
+    String base = directory.resolve("base.xml").toString();
+    String file = directory.resolve("cib.xml").toString();
+    ok("configure", "save", "xml", base);
+    ok("configure", "save", "xml", file);
+    ok("-f", file, "configure", "primitive", "a", "ocf:heartbeat:Dummy");
+    ok("-f", file, "configure", "colocation", "a-with-db", "inf:", "a", "db");
+    assertTrue(cluster.receivedCommands.isEmpty(), "the running cluster was changed");
+    assertTrue(ok("-f", file, "status").contains("a\t(ocf:heartbeat:Dummy):\t Stopped"));
+    ok("property", "set", "no-quorum-policy=freeze");
+    ok("configure", "replace", file, "--base", base);
+    assertEquals(2, cluster.receivedCommands.size());
+    assertTrue(section("constraints").contains("a-with-db"));
+    assertTrue(section("crm_config").contains("freeze"));
+  }
+
+  @Test
+  void outdatedCibReplacesNewerChangesUnlessRejected(@TempDir Path directory) throws IOException {
+    String old = Files.writeString(directory.resolve("old.xml"), cluster.text()).toString();
+    ok("property", "set", "batch-limit=3");
+    refused(103, "configure", "replace", old, "--reject-outdated");
+    assertTrue(section("crm_config").contains("batch-limit"));
+    ok("configure", "replace", old);
+    assertFalse(section("crm_config").contains("batch-limit"));
+  }
+}
