@@ -1,5 +1,6 @@
 package io.rulemaker.cli.adopt;
 
+import io.rulemaker.analysis.verify.UnsupportedResources;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
@@ -16,31 +17,18 @@ import java.util.function.Predicate;
 
 /** Finds the resources of a configuration that cannot work under Rulemaker on this host. */
 final class AdoptionBlockers {
-  private static final String DLM = "needs the DLM, which works only with Corosync";
-
   private static final Set<String> SUPPORTED_CLASSES =
       Set.of("ocf", "lsb", "systemd", "service", "stonith");
 
   /** The reason why each unsupported agent type cannot work. */
   private static final Map<String, String> UNSUPPORTED_TYPES =
       Map.of(
-          "controld", DLM,
-          "dlm", DLM,
-          "o2cb", DLM,
-          "clvm", DLM,
-          "lvmlockd", DLM,
           "booth-site", "needs booth, which is not supported: its tickets would not be renewed",
           "remote",
               "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)",
           "fence_watchdog",
               "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
                   + " 'watchdog' in node.yaml");
-
-  /**
-   * The parameter settings, as {@code NAME=VALUE}, that require the distributed lock manager (DLM).
-   */
-  private static final Set<String> DLM_PARAMETERS =
-      Set.of("fstype=gfs2", "vg_access_mode=lvmlockd", "vg_access_mode=clvmd");
 
   private final Findings findings;
 
@@ -56,11 +44,12 @@ final class AdoptionBlockers {
   static void find(Element configuration, Predicate<AgentId> isMissing, Findings findings) {
     AdoptionBlockers blockers = new AdoptionBlockers(findings);
     for (AgentUse use : AgentUse.of(configuration)) {
-      if (!use.template()) {
+      if (!use.template() && !UnsupportedResources.needsDlm(use.agent())) {
         blockers.checkAgent(use.resource() + " (" + use.agent() + ") ", use.agent(), isMissing);
       }
     }
-    configuration.walk(blockers::checkElement);
+    UnsupportedResources.find(configuration).forEach(findings::block);
+    configuration.walk(blockers::checkSecret);
   }
 
   /**
@@ -94,27 +83,11 @@ final class AdoptionBlockers {
     }
   }
 
-  private void checkElement(Element element) {
-    if (element.is("bundle") && element.child("primitive") != null) {
-      findings.block(element.id() + " runs pacemaker_remote in its containers");
-    } else if (element.is("nvpair")) {
-      String name = element.get("name", "");
-      String value = element.get("value", "");
-      if (name.equals("remote-node")) {
-        block(element, "defines a guest node, which requires pacemaker_remote");
-      } else if (value.startsWith("lrm://")) {
-        block(
-            element,
-            "is stored in Pacemaker's secret files: write its value into the configuration");
-      } else if (DLM_PARAMETERS.contains(name + "=" + value)) {
-        block(element, DLM);
-      }
+  private void checkSecret(Element element) {
+    if (element.is("nvpair") && element.get("value", "").startsWith("lrm://")) {
+      findings.block(
+          UnsupportedResources.describe(element)
+              + " is stored in Pacemaker's secret files: write its value into the configuration");
     }
-  }
-
-  private void block(Element pair, String reason) {
-    Element owner = pair.parent().parent();
-    String subject = owner.id() == null ? owner.name() : owner.id();
-    findings.block("'" + pair.get("name") + "' of " + subject + " " + reason);
   }
 }

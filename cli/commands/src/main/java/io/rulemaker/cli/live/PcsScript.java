@@ -30,6 +30,9 @@ final class PcsScript {
   /** The oldest schema that has the current role names. pcs upgrades the CIB if necessary. */
   private static final String SCHEMA = "pacemaker-3.7";
 
+  /** Without a feature set, pcs creates patches in an obsolete format that may fail to apply. */
+  private static final String FEATURE_SET = "3.0.14";
+
   private static final Pattern EDITS_CIB =
       Pattern.compile(
           "(crm_attribute|pcs (property|constraint|tag|acl|alert"
@@ -110,7 +113,8 @@ final class PcsScript {
   }
 
   private static Element emptyCib(List<String> nodes) {
-    Element cib = new Element("cib").set("validate-with", SCHEMA);
+    Element cib =
+        new Element("cib").set("crm_feature_set", FEATURE_SET).set("validate-with", SCHEMA);
     cib.set("admin_epoch", "0").set("epoch", "1").set("num_updates", "0");
     Element configuration = cib.add(new Element("configuration"));
     for (String section : List.of("crm_config", "nodes", "resources", "constraints")) {
@@ -126,15 +130,16 @@ final class PcsScript {
 
   private void execute(Statement statement, Path cib) {
     List<String> words = new ArrayList<>(statement.words());
+    ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
+    builder.environment().keySet().removeAll(List.of("CIB_file", "CIB_shadow"));
     if (statement.verb().equals("pcs")) {
       words.set(0, pcs);
       words.addAll(1, List.of("-f", cib.toString()));
+    } else {
+      builder.environment().put("CIB_file", cib.toString());
     }
-    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
-    builder.environment().remove("CIB_shadow");
-    builder.environment().put("CIB_file", cib.toString());
     try {
-      Process process = builder.start();
+      Process process = builder.command(words).start();
       process.getOutputStream().close();
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.onExit().join().exitValue() != 0) {

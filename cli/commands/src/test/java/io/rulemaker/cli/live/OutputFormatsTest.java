@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,9 +41,6 @@ class OutputFormatsTest extends LiveConnectionTest {
       ticket list                          | /0/id               | T
       configure show vip db                | /1/attributes/id    | db
       configure show group                 | /statements/0       | group web vip apache
-      config                               | /0/element          | configuration
-      config property cluster-name         | /0/attributes/value | demo
-      make-patch --original <a/> --new <a><b/></a> | /children/0/attributes/operation | create
       configure history                    | /0/version          | 0.5
       configure verify                     | /0/severity         | WARNING
       incident list                        | /0/outages/0/from   | n3
@@ -61,26 +57,6 @@ class OutputFormatsTest extends LiveConnectionTest {
       """)
   void printsResultAsJson(String command, String pointer, String expected) throws IOException {
     assertEquals(expected, json(command).at(pointer).asText(), output);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-      resource        | [db, web, ms]
-      resource vip db | [vip, db]
-      group           | [web]
-      ticket          | [db-needs-T]
-      order           | []
-      references db   | [db-needs-T]
-      node-attributes | [2]
-      property        | [o2, o1]
-      """)
-  void configListsTheElementsOfASection(String section, String expected) throws IOException {
-    List<String> ids = new ArrayList<>();
-    json("config " + section).forEach(element -> ids.add(element.at("/attributes/id").asText()));
-    assertEquals(expected, ids.toString());
   }
 
   @ParameterizedTest

@@ -64,14 +64,23 @@ public final class ConfigurationVerifier {
   }
 
   /**
-   * Returns the problems found by {@link #verify}, plus advisory warnings about watchdog fencing
-   * and about leftover constraints from commands such as move or ban.
+   * Returns the problems found by {@link #verify}, plus errors for {@link UnsupportedResources},
+   * and advisory warnings about watchdog fencing and about leftover constraints from commands such
+   * as move or ban.
    */
   public static List<Problem> review(Element cib) {
     List<Problem> problems = new ArrayList<>(verify(cib));
     Element configuration = cib.child("configuration");
     if (configuration == null) {
       return problems;
+    }
+    for (String message : UnsupportedResources.find(configuration)) {
+      problems.add(
+          new Problem(
+              Problem.Severity.ERROR,
+              null,
+              message,
+              "Rulemaker cannot run it; see docs/reference/support.md"));
     }
     if (new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
       problems.add(PAUSED_WATCHDOG);
