@@ -32,6 +32,10 @@
     <dependency>
       <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-admin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-tools</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -7,12 +7,10 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.report.StatusReport.Section;
-import io.rulemaker.analysis.simulate.Injections;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
 import io.rulemaker.analysis.simulate.SimulationRequest;
-import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
@@ -24,12 +22,15 @@ import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.ClusterFile;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
+import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.tools.simulate.OutputFiles;
+import io.rulemaker.tools.simulate.SimulateOptions;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -72,7 +73,7 @@ final class SimulateCommand implements Callable<Integer> {
   private boolean version;
 
   @ArgGroup(validate = false, heading = "%nInput:%n")
-  private SimulateOptions.Input input = new SimulateOptions.Input();
+  private SimulateInput input = new SimulateInput();
 
   @ArgGroup(validate = false, heading = "%nOperations (default: show the status):%n")
   private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
@@ -122,7 +123,7 @@ final class SimulateCommand implements Callable<Integer> {
           "--in-place requires an input file; specify it with --xml-file");
     }
     Element cib = read();
-    OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0);
+    OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, OutputFile::write);
     try {
       Simulation.Result result = simulate(cib, outputs);
       outputs.finished(result.cib(), stages.inPlace ? source() : null);
@@ -184,34 +185,10 @@ final class SimulateCommand implements Callable<Integer> {
       throws CibException {
     Scheduler scheduler =
         new Scheduler(EffectivePolicies.of(activePolicies, input.policies)).forSanitizedInput();
+    SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, input.time);
     List<SimulationListener> listeners = List.of(new PolicyAdvice(console), outputs, listener);
-    return new Simulation(new SchedulerSession(scheduler), request(), listeners, Cibs.nowSeconds())
+    return new Simulation(new SchedulerSession(scheduler), request, listeners, Cibs.nowSeconds())
         .run(cib);
-  }
-
-  private SimulationRequest request() {
-    Injections injections =
-        new Injections(
-            changes.quorum,
-            changes.watchdog,
-            changes.nodesUp,
-            changes.nodesDown,
-            changes.nodesFailed,
-            changes.ticketsGranted,
-            changes.ticketsRevoked,
-            changes.ticketsStandby,
-            changes.ticketsActivated,
-            changes.operations);
-    return new SimulationRequest(stage(), input.time, injections, changes.failures);
-  }
-
-  private Stage stage() {
-    if (stages.simulate || stages.inPlace || !changes.failures.isEmpty()) {
-      return Stage.SIMULATE;
-    }
-    boolean schedule =
-        stages.run || shown.scores || shown.utilization || files.graph != null || files.dot != null;
-    return schedule ? Stage.SCHEDULE : Stage.STATUS;
   }
 
   private Set<Section> sections() {

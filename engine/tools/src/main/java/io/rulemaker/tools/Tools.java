@@ -2,6 +2,8 @@ package io.rulemaker.tools;
 
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.monitor.CrmMon;
+import io.rulemaker.tools.simulate.CrmSimulate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +17,8 @@ public final class Tools {
     // The CIB
 
     // Status and simulation
+    TOOLS.put("crm_mon", CrmMon::new);
+    TOOLS.put("crm_simulate", CrmSimulate::new);
 
     // Resources
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /**
  * Tracks masked probes: failed probes that only indicate that a resource cannot run on a node, for
@@ -24,8 +25,15 @@ public final class MaskedProbes {
   private static final int STATE_NOT_INSTALLED = 7;
 
   private final Map<String, List<Element>> byResource = new HashMap<>();
+  private final IntFunction<String> exitText;
 
-  public MaskedProbes(Cluster cluster) {
+  MaskedProbes(Cluster cluster) {
+    this(cluster, ExitText::of);
+  }
+
+  /** Finds the masked probes; the function returns the display text of an exit code. */
+  public MaskedProbes(Cluster cluster, IntFunction<String> exitText) {
+    this.exitText = exitText;
     for (FailedOperationEntry failed : cluster.failedOperations) {
       if (isMasked(failed.xml())) {
         String resource = resourceOf(failed.key());
@@ -59,7 +67,7 @@ public final class MaskedProbes {
     for (Element entry : byResource.getOrDefault(DisplayNames.base(resource), List.of())) {
       String where = entry.get("on_node");
       if (where != null && (node == null || where.equalsIgnoreCase(node.name))) {
-        return ExitText.of(Integers.parse(entry.get("rc-code"), -1));
+        return exitText.apply(Integers.parse(entry.get("rc-code"), -1));
       }
     }
     return null;

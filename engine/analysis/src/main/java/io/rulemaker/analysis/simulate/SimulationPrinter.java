@@ -16,6 +16,7 @@ public class SimulationPrinter implements SimulationListener {
   private final Consumer<String> standardOut;
   private final Consumer<String> standardError;
   private final Options options;
+  private final boolean plain;
 
   /**
    * Output options.
@@ -30,19 +31,28 @@ public class SimulationPrinter implements SimulationListener {
 
   public SimulationPrinter(
       Consumer<String> standardOut, Consumer<String> standardError, Options options) {
+    this(standardOut, standardError, options, false);
+  }
+
+  /** Creates a printer that, if {@code plain} is set, omits titles and indentation. */
+  protected SimulationPrinter(
+      Consumer<String> standardOut,
+      Consumer<String> standardError,
+      Options options,
+      boolean plain) {
+    this.plain = plain;
     this.standardOut = standardOut;
     this.standardError = standardError;
     this.options = options;
-    this.out = new OutlineWriter(options.quiet() ? line -> {} : standardOut);
+    this.out = new OutlineWriter(options.quiet() ? line -> {} : standardOut, plain);
   }
 
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
     writeTime(time);
-    StatusReport report = new StatusReport(cluster, true, options.sections());
-    report.writeHeader(out);
+    writeHeader(cluster, out);
     out.begin("Current cluster status");
-    report.write(out);
+    writeStatus(cluster, true, out);
     out.end();
   }
 
@@ -69,12 +79,27 @@ public class SimulationPrinter implements SimulationListener {
       return ScoreListener.NONE;
     }
     if (options.scores() && options.quiet()) {
-      return new ScoreFormatter(options.scores(), options.utilization(), standardOut);
+      return scores(standardOut);
     }
-    OutlineWriter list = new OutlineWriter(standardOut);
+    OutlineWriter list = new OutlineWriter(standardOut, plain);
     out.spacer();
     list.begin(scoresTitle());
-    return new ScoreFormatter(options.scores(), options.utilization(), list::item);
+    return scores(list::item);
+  }
+
+  /** Writes the notices that precede the current status. */
+  protected void writeHeader(Cluster cluster, OutlineWriter writer) {
+    new StatusReport(cluster, true, options.sections()).writeHeader(writer);
+  }
+
+  /** Writes the current or the revised status. */
+  protected void writeStatus(Cluster cluster, boolean showPending, OutlineWriter writer) {
+    new StatusReport(cluster, showPending, options.sections()).write(writer);
+  }
+
+  /** Returns the listener that formats scores as lines. */
+  protected ScoreListener scores(Consumer<String> lines) {
+    return new ScoreFormatter(options.scores(), options.utilization(), lines);
   }
 
   private String scoresTitle() {
@@ -118,7 +143,7 @@ public class SimulationPrinter implements SimulationListener {
     writeTime(time);
     out.spacer();
     out.begin("Revised Cluster Status");
-    new StatusReport(cluster, false, options.sections()).write(out);
+    writeStatus(cluster, false, out);
     out.end();
   }
 

@@ -29,13 +29,16 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
    * @param reason the reason for fencing
    */
   public record Fencing(String action, Node node, String reason) {
+    /** Returns the name of the node and, for a guest, of the resource that runs it. */
+    public String target() {
+      return node.isGuest()
+          ? node.name + " (resource: " + node.connection().launcher().id + ")"
+          : node.name;
+    }
+
     @Override
     public String toString() {
-      String name =
-          node.isGuest()
-              ? node.name + " (resource: " + node.connection().launcher().id + ")"
-              : node.name;
-      return "Fence (" + action + ") " + name + " '" + reason + "'";
+      return "Fence (" + action + ") " + target() + " '" + reason + "'";
     }
   }
 

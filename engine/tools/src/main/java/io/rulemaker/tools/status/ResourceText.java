@@ -25,7 +25,7 @@ public final class ResourceText {
   private final PrimitiveStatusFormatter formatter;
 
   public ResourceText(View view) {
-    this(view, new MaskedProbes(view.cluster()));
+    this(view, new MaskedProbes(view.cluster(), ResultText::ofExitCode));
   }
 
   private ResourceText(View view, MaskedProbes maskedProbes) {

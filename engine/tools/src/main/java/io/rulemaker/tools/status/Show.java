@@ -10,8 +10,10 @@ public enum Show {
   BRIEF,
   /** Active resources below their nodes. */
   BY_NODE,
-  /** Node ids, clone instances and the raw results of failed actions. */
+  /** Node ids and clone instances. */
   DETAIL,
+  /** The recorded fields of failed actions instead of a sentence. */
+  FAILURE_FIELDS,
   /** The resources that bundles and guest nodes create implicitly. */
   IMPLICIT,
   /** Descriptions of primitives instead of their nodes. */

@@ -1,46 +1,35 @@
-package io.rulemaker.cli;
+package io.rulemaker.tools.simulate;
 
+import io.rulemaker.analysis.simulate.Injections;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options of {@code simulate} (SO-38), grouped by topic. */
-final class SimulateOptions {
+/** The options that {@code crm_simulate} and {@code rulemaker simulate} share (SO-38). */
+public final class SimulateOptions {
   private SimulateOptions() {}
 
-  static final class Input {
-    @Option(
-        names = {"-x", "--xml-file"},
-        paramLabel = "FILE",
-        description = "Read the cluster from this CIB or crmsh file, which may be compressed.")
-    Path file;
-
-    @Option(
-        names = {"-p", "--xml-pipe"},
-        description = "Read the CIB from standard input (the default).")
-    boolean pipe;
-
-    @Option(
-        names = {"-L", "--live-check", "--live"},
-        description =
-            "Read the CIB from the running cluster, or from the file in $CIB_file if that is set.")
-    boolean live;
-
-    @Option(
-        names = {"-t", "--set-datetime"},
-        paramLabel = "DATETIME",
-        description = "Simulate at this ISO 8601 time (default: the time in the CIB, or now).")
-    String time;
-
-    @Option(
-        names = "--policy",
-        paramLabel = "FILE|DIRECTORY",
-        description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
-    List<Path> policies = new ArrayList<>();
+  /** Returns the simulation that the options describe; the time may be null. */
+  public static SimulationRequest request(
+      StageOptions stages, DisplayOptions shown, Changes changes, Files files, String time) {
+    Stage stage = Stage.STATUS;
+    if (stages.simulate || stages.inPlace || !changes.failures.isEmpty()) {
+      stage = Stage.SIMULATE;
+    } else if (stages.run
+        || shown.scores
+        || shown.utilization
+        || files.graph != null
+        || files.dot != null) {
+      stage = Stage.SCHEDULE;
+    }
+    return new SimulationRequest(stage, time, changes.injections(), changes.failures);
   }
 
-  static final class StageOptions {
+  /** Options that select how far the simulation runs. */
+  public static final class StageOptions {
     @Option(
         names = {"-R", "--run"},
         description = "Run the scheduler and show the planned actions.")
@@ -54,42 +43,43 @@ final class SimulateOptions {
     @Option(
         names = {"-X", "--in-place"},
         description = "Like --simulate, but also write the result back to the input file.")
-    boolean inPlace;
+    public boolean inPlace;
 
     @Option(
         names = {"-P", "--profile"},
         paramLabel = "DIR",
         description = "Measure the scheduling time for each *.xml file in a directory.")
-    Path profile;
+    public Path profile;
 
     @Option(
         names = {"-N", "--repeat"},
         paramLabel = "COUNT",
         defaultValue = "1",
         description = "With --profile, schedule each file this many times (default: 1).")
-    int repeat;
+    public int repeat;
   }
 
-  static final class DisplayOptions {
+  /** Options that select what is printed. */
+  public static final class DisplayOptions {
     @Option(
         names = {"-s", "--show-scores"},
         description = "Show the placement score of each resource on each node.")
-    boolean scores;
+    public boolean scores;
 
     @Option(
         names = {"-U", "--show-utilization"},
         description = "Show node capacities and resource utilization.")
-    boolean utilization;
+    public boolean utilization;
 
     @Option(
         names = {"-A", "--show-attrs"},
         description = "Show node attributes.")
-    boolean attributes;
+    public boolean attributes;
 
     @Option(
         names = {"-c", "--show-failcounts"},
         description = "Show fail counts and failed actions.")
-    boolean failCounts;
+    public boolean failCounts;
 
     @Option(
         names = {"-j", "--pending"},
@@ -100,18 +90,18 @@ final class SimulateOptions {
     @Option(
         names = {"-Q", "--quiet"},
         description = "Show only the output of --show-scores and --show-utilization.")
-    boolean quiet;
+    public boolean quiet;
 
     @Option(
         names = {"-V", "--verbose"},
         description =
             "With --save-dotfile, include action IDs. Specify twice to also print stack traces of"
                 + " errors.")
-    boolean[] verbose = {};
+    public boolean[] verbose = {};
   }
 
   /** Options that inject changes before scheduling and failures during the transition. */
-  static final class Changes {
+  public static final class Changes {
     @Option(
         names = {"-q", "--quorum"},
         paramLabel = "BOOL",
@@ -183,9 +173,24 @@ final class SimulateOptions {
         paramLabel = "TICKET",
         description = "Simulate taking this ticket out of standby.")
     List<String> ticketsActivated = new ArrayList<>();
+
+    private Injections injections() {
+      return new Injections(
+          quorum,
+          watchdog,
+          nodesUp,
+          nodesDown,
+          nodesFailed,
+          ticketsGranted,
+          ticketsRevoked,
+          ticketsStandby,
+          ticketsActivated,
+          operations);
+    }
   }
 
-  static final class Files {
+  /** Options that name the files to save. */
+  public static final class Files {
     @Option(
         names = {"-I", "--save-input"},
         paramLabel = "FILE",

@@ -1,10 +1,9 @@
-package io.rulemaker.cli;
+package io.rulemaker.tools.simulate;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.common.OutputFile;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.graph.DotWriter;
 import io.rulemaker.scheduler.transition.GraphXml;
@@ -16,7 +15,13 @@ import java.nio.file.Path;
  *
  * @param verbose whether to include action IDs in the dot file
  */
-record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements SimulationListener {
+public record OutputFiles(SimulateOptions.Files wanted, boolean verbose, Writer writer)
+    implements SimulationListener {
+  /** Writes a file with the caller's privileges. */
+  public interface Writer {
+    void write(Path file, String text) throws IOException;
+  }
+
   @Override
   public void input(Element cib) {
     write(wanted.savedInput, cib);
@@ -33,20 +38,20 @@ record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements Sim
   }
 
   /** Writes the CIB that results from the simulation to the requested files. */
-  void finished(Element cib, Path inPlace) {
+  public void finished(Element cib, Path inPlace) {
     write(wanted.savedOutput, cib);
     write(inPlace, cib);
   }
 
-  private static void write(Path file, Element content) {
+  private void write(Path file, Element content) {
     if (file != null) {
       write(file, CibWriter.write(content));
     }
   }
 
-  private static void write(Path file, String text) {
+  private void write(Path file, String text) {
     try {
-      OutputFile.write(file, text);
+      writer.write(file, text);
     } catch (IOException e) {
       throw AdminException.cannotWrite(file, e);
     }

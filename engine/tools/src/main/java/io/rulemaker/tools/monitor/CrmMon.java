@@ -1,0 +1,199 @@
+package io.rulemaker.tools.monitor;
+
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.place.Constraints;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.FencingSection;
+import io.rulemaker.tools.status.Page;
+import io.rulemaker.tools.status.ResourceSection;
+import io.rulemaker.tools.status.Section;
+import io.rulemaker.tools.status.Selection;
+import io.rulemaker.tools.status.StatusSections;
+import io.rulemaker.tools.status.SummarySection;
+import io.rulemaker.tools.status.Times;
+import io.rulemaker.tools.status.View;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Displays the cluster status, once or repeatedly. */
+@Command(description = "Display the status of the cluster.")
+public final class CrmMon extends Tool {
+  private static final String CLEAR_SCREEN = "\033[H\033[2J";
+
+  @Mixin private OutputOptions outputOptions = new OutputOptions();
+  @Mixin private DisplayOptions display = new DisplayOptions();
+
+  @Option(
+      names = {"-1", "--one-shot"},
+      description = "Display the status once and exit.")
+  private boolean once;
+
+  @Option(
+      names = {"-i", "--interval"},
+      paramLabel = "DURATION",
+      description = "Refresh the display at this interval (default: 5 seconds).")
+  private String interval = "5";
+
+  @Option(
+      names = {"-s", "--simple-status"},
+      description = "Print one line for a monitoring system.")
+  private boolean simple;
+
+  @Option(
+      names = {"-X", "--as-xml"},
+      description = "Print XML in the older format.")
+  private boolean legacyXml;
+
+  @Option(
+      names = {"-N", "--disable-ncurses"},
+      description = "Same as --output-as=text.")
+  private boolean plainText;
+
+  @Option(names = "--text-fancy", description = "Print titles and bullets, which is the default.")
+  private boolean fancy;
+
+  @Option(
+      names = {"-Q", "--quiet"},
+      description = "Omit the times from the summary.")
+  private boolean quiet;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Accepted; there is no debug output.")
+  private boolean verbose;
+
+  @Option(
+      names = {"-d", "--daemonize", "-W", "--watch-fencing", "-w", "--web-cgi", "--html-cgi"},
+      hidden = true)
+  private boolean unsupportedFlag;
+
+  @Option(
+      names = {
+        "-p",
+        "--pid-file",
+        "-E",
+        "--external-agent",
+        "-e",
+        "--external-recipient",
+        "-h",
+        "--as-html",
+        "--html-stylesheet",
+        "--html-title"
+      },
+      hidden = true)
+  private String unsupportedValue;
+
+  @Override
+  protected CommandLine parser() {
+    return super.parser().setAllowOptionsAsOptionParameters(false); // -L and -m may have no value
+  }
+
+  @Override
+  protected ToolOutput openOutput() {
+    if (unsupportedFlag || unsupportedValue != null || outputOptions.format().equals("html")) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "HTML output, daemon mode and external agents are not supported;"
+              + " use the web console and alerts instead");
+    }
+    return legacyXml || simple || outputOptions.format().equals("console")
+        ? outputOptions.open(call, ToolOutput.Format.TEXT)
+        : outputOptions.open(call);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    long intervalMs = Durations.timeout(interval).orElse(-1);
+    if (intervalMs < 0) {
+      throw ExitStatus.USAGE.exception("Invalid value for -i: %s", interval);
+    }
+    Set<Section> sections = display.sections(isXml());
+    if (quiet) {
+      sections.remove(Section.TIMES);
+    }
+    if (simple) {
+      SimpleStatus.print(call.admin().status().cluster(), output);
+    } else if (isInteractive()) {
+      watch(sections, intervalMs == 0 ? 5000 : intervalMs);
+    } else {
+      show(sections);
+    }
+    return ExitStatus.OK;
+  }
+
+  private boolean isXml() {
+    return legacyXml || output.isXml();
+  }
+
+  private boolean isInteractive() {
+    boolean redirected =
+        call.arguments().stream().anyMatch(word -> word.matches("--output-(?!as=console).*"));
+    return !(once || plainText || legacyXml || redirected || call.isOnFile());
+  }
+
+  /** Redraws the status until the process is ended. */
+  private void watch(Set<Section> sections, long intervalMs) {
+    call.process().requireOwnProcess();
+    try {
+      while (true) {
+        output.print(CLEAR_SCREEN);
+        show(sections);
+        Thread.sleep(intervalMs);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void show(Set<Section> sections) {
+    StatusView status = call.admin().status();
+    StringBuilder text = new StringBuilder();
+    XmlNode xml =
+        legacyXml ? new XmlNode("crm_mon").set("version", PACEMAKER_VERSION) : output.xml();
+    Times times = Times.of(call.process());
+    if (!call.isOnFile()) {
+      String now = times.iso(status.cluster().now);
+      text.append("Status of pacemakerd: 'Pacemaker is running' (last updated " + now + ")\n");
+      xml.add("pacemakerd")
+          .set("sys_from", "pacemakerd")
+          .set("state", "running")
+          .set("last_updated", now);
+    }
+    OutlineWriter writer = new OutlineWriter(line -> text.append(line).append('\n'));
+    write(status, sections, new Page(writer, xml, times));
+    output.print(legacyXml ? xml.toString() : text.toString());
+  }
+
+  private void write(StatusView status, Set<Section> sections, Page page) {
+    Cluster cluster = status.cluster();
+    if (sections.contains(Section.BANS) || sections.contains(Section.TICKETS)) {
+      Constraints.read(cluster);
+    }
+    Selection selection = Selection.of(cluster, display.node, display.resource);
+    View view = new View(cluster, selection, display.options(isXml()));
+    FencingSection fencing =
+        new FencingSection(
+            view, page, status.state().fencings(), display.showsFullFenceHistory(isXml()));
+    new SummarySection(view, page, sections).write();
+    StatusSections.write(view, page, sections);
+    if (sections.contains(Section.FENCING_FAILED)) {
+      fencing.writeFailed();
+    }
+    if (sections.contains(Section.TICKETS)) {
+      new ResourceSection(view, page).writeTickets();
+    }
+    if (sections.contains(Section.BANS)) {
+      new ResourceSection(view, page).writeBans(display.banPrefix());
+    }
+    fencing.write(sections);
+  }
+}

@@ -1,0 +1,220 @@
+package io.rulemaker.tools.monitor;
+
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.status.Section;
+import io.rulemaker.tools.status.Show;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The options that select what {@code crm_mon} displays. Sections apply from left to right. */
+final class DisplayOptions {
+  private static final Set<Section> SUMMARY =
+      EnumSet.of(Section.STACK, Section.DC, Section.TIMES, Section.COUNTS, Section.MAINT_MODE);
+  private static final Set<Section> FENCING =
+      EnumSet.range(Section.FENCING_FAILED, Section.FENCING_SUCCEEDED);
+  private static final String NAMES =
+      "all, attributes, bans[:PREFIX], counts, dc, default, failcounts, failures, fencing,"
+          + " fencing-failed, fencing-pending, fencing-succeeded, maint-mode, nodes, none,"
+          + " operations, options, resources, stack, summary, tickets, times";
+
+  private record Step(boolean include, String name) {}
+
+  private final List<Step> steps = new ArrayList<>();
+  private final Set<Show> options = EnumSet.of(Show.PENDING);
+  private String fenceHistory = "1";
+
+  @Option(names = "--node", paramLabel = "NODE|TAG", description = "Show only these nodes.")
+  String node;
+
+  @Option(names = "--resource", paramLabel = "ID|TAG", description = "Show only these resources.")
+  String resource;
+
+  @Option(
+      names = {"-I", "--include"},
+      paramLabel = "SECTIONS",
+      description = "Add sections, separated by commas: " + NAMES + ".")
+  void include(String names) {
+    Stream.of(names.split(",")).forEach(name -> steps.add(new Step(true, name)));
+  }
+
+  @Option(
+      names = {"-U", "--exclude"},
+      paramLabel = "SECTIONS",
+      description = "Omit sections.")
+  void exclude(String names) {
+    Stream.of(names.split(",")).forEach(name -> steps.add(new Step(false, name)));
+  }
+
+  @Option(
+      names = {"-n", "--group-by-node"},
+      description = "List active resources below their nodes.")
+  void byNode(boolean given) {
+    options.add(Show.BY_NODE);
+  }
+
+  @Option(
+      names = {"-r", "--inactive"},
+      description = "Also list inactive resources.")
+  void inactive(boolean given) {
+    options.add(Show.INACTIVE);
+  }
+
+  @Option(
+      names = {"-R", "--show-detail"},
+      description = "Show node ids, clone instances and implicit resources.")
+  void detail(boolean given) {
+    options.addAll(List.of(Show.DETAIL, Show.FAILURE_FIELDS, Show.IMPLICIT));
+  }
+
+  @Option(
+      names = {"-b", "--brief"},
+      description = "Count primitives by agent.")
+  void brief(boolean given) {
+    options.add(Show.BRIEF);
+  }
+
+  @Option(
+      names = {"-j", "--pending"},
+      hidden = true)
+  void pending(boolean given) {
+    options.add(Show.PENDING);
+  }
+
+  @Option(
+      names = {"-t", "--timing-details"},
+      description = "Show recorded operations with their times.")
+  void timing(boolean given) {
+    options.add(Show.TIMING);
+    operations(given);
+  }
+
+  @Option(
+      names = {"-o", "--operations"},
+      description = "Show recorded operations.")
+  void operations(boolean given) {
+    include("failcounts,operations");
+  }
+
+  @Option(
+      names = {"-f", "--failcounts"},
+      description = "Show fail counts.")
+  void failCounts(boolean given) {
+    include("failcounts");
+  }
+
+  @Option(
+      names = {"-c", "--tickets"},
+      description = "Show tickets.")
+  void tickets(boolean given) {
+    include("tickets");
+  }
+
+  @Option(
+      names = {"-A", "--show-node-attributes"},
+      description = "Show node attributes.")
+  void attributes(boolean given) {
+    include("attributes");
+  }
+
+  @Option(
+      names = {"-D", "--hide-headers"},
+      description = "Omit the summary.")
+  void hideHeaders(boolean given) {
+    exclude("summary");
+  }
+
+  @Option(
+      names = {"-L", "--neg-locations"},
+      arity = "0..1",
+      paramLabel = "PREFIX",
+      description = "Show negative location constraints, or those whose id has this prefix.")
+  void bans(String prefix) {
+    steps.add(new Step(true, "bans:" + prefix));
+  }
+
+  @Option(
+      names = {"-m", "--fence-history"},
+      arity = "0..1",
+      fallbackValue = "2",
+      paramLabel = "LEVEL",
+      description =
+          "Show no fencing (0), failed and pending operations (1), also successful ones (2), or also repeated ones (3).")
+  void fenceHistory(String level) {
+    fenceHistory = level;
+    exclude("fencing");
+    if (!level.equals("0")) {
+      include(level.equals("1") ? "fencing-failed,fencing-pending" : "fencing");
+    }
+  }
+
+  boolean showsFullFenceHistory(boolean xml) {
+    return xml || fenceHistory.equals("3");
+  }
+
+  Set<Show> options(boolean xml) {
+    Set<Show> all = EnumSet.copyOf(options);
+    if (xml) {
+      all.addAll(List.of(Show.INACTIVE, Show.TIMING));
+    }
+    return all;
+  }
+
+  /** Returns the prefix that the last request for bans gave. */
+  String banPrefix() {
+    return steps.stream()
+        .filter(step -> step.include() && step.name().startsWith("bans"))
+        .map(step -> step.name().replaceFirst("bans:?", ""))
+        .reduce("", (earlier, later) -> later);
+  }
+
+  Set<Section> sections(boolean xml) {
+    if (!fenceHistory.matches("[0-3]")) {
+      throw ExitStatus.USAGE.exception("Fence history must be 0-3");
+    }
+    Set<Section> sections = defaults(xml);
+    for (Step step : steps) {
+      if (step.name().equals("none")) {
+        sections = step.include() ? EnumSet.noneOf(Section.class) : EnumSet.allOf(Section.class);
+      } else if (step.include() && step.name().equals("default")) {
+        sections.addAll(defaults(xml));
+      } else if (step.include()) {
+        sections.addAll(named(step));
+      } else {
+        sections.removeAll(named(step));
+      }
+    }
+    return sections;
+  }
+
+  private static Set<Section> defaults(boolean xml) {
+    if (xml) {
+      return EnumSet.allOf(Section.class);
+    }
+    Set<Section> sections = EnumSet.of(Section.NODES, Section.RESOURCES, Section.FAILURES);
+    sections.addAll(SUMMARY);
+    sections.addAll(List.of(Section.FENCING_FAILED, Section.FENCING_PENDING));
+    return sections;
+  }
+
+  private static Set<Section> named(Step step) {
+    String name = step.name().startsWith("bans:") ? "bans" : step.name();
+    return switch (name) {
+      case "all" -> EnumSet.allOf(Section.class);
+      case "summary" -> SUMMARY;
+      case "fencing" -> FENCING;
+      default ->
+          Stream.of(Section.values())
+              .filter(section -> section.name().replace('_', '-').equalsIgnoreCase(name))
+              .map(Set::of)
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      ExitStatus.USAGE.exception(
+                          "--%s options: %s", step.include() ? "include" : "exclude", NAMES));
+    };
+  }
+}

@@ -1,0 +1,2 @@
+/** {@code crm_mon}, which displays the cluster status. */
+package io.rulemaker.tools.monitor;

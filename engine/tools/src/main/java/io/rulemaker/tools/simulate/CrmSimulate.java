@@ -1,0 +1,145 @@
+package io.rulemaker.tools.simulate;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.tools.common.CallingProcess;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.status.Times;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Shows how a cluster responds to its state and to hypothetical events. */
+@Command(description = "Show the actions that the cluster would take, and their result.")
+public final class CrmSimulate extends Tool {
+  @Mixin private OutputOptions outputOptions = new OutputOptions();
+  @Mixin private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
+  @Mixin private SimulateOptions.DisplayOptions shown = new SimulateOptions.DisplayOptions();
+  @Mixin private SimulateOptions.Changes changes = new SimulateOptions.Changes();
+  @Mixin private SimulateOptions.Files files = new SimulateOptions.Files();
+
+  @Option(names = "-h", usageHelp = true, hidden = true)
+  private boolean shortHelp;
+
+  @Option(names = "--text-fancy", description = "Print titles and bullets even with scores.")
+  private boolean fancy;
+
+  @Option(
+      names = {"-t", "--set-datetime"},
+      paramLabel = "DATETIME",
+      description = "Simulate at this ISO 8601 time.")
+  private String time;
+
+  /** The input file; null for standard input or the cluster. The last source option applies. */
+  private String file;
+
+  private boolean live;
+
+  @Option(
+      names = {"-x", "--xml-file"},
+      paramLabel = "FILE",
+      description = "Read the CIB from a file.")
+  void readFile(String path) {
+    file = path.equals("-") ? null : path;
+    live = false;
+  }
+
+  @Option(
+      names = {"-p", "--xml-pipe"},
+      description = "Read the CIB from standard input.")
+  void readPipe(boolean given) {
+    readFile("-");
+  }
+
+  @Option(
+      names = {"-L", "--live-check"},
+      description = "Read the CIB from the cluster.")
+  void readCluster(boolean given) {
+    file = null;
+    live = true;
+  }
+
+  @Override
+  protected ToolOutput openOutput() {
+    return outputOptions.open(call);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    call.process().requireOwnProcess();
+    if (stages.profile != null || stages.repeat != 1) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "--profile and --repeat are not supported; use 'rulemaker simulate --profile'");
+    }
+    if (stages.inPlace && file == null) {
+      throw ExitStatus.USAGE.exception("--in-place requires --xml-file");
+    }
+    if (live && !call.isOnFile()) {
+      Reply.State state = call.admin().state();
+      return simulate(state.cib(), state.policies());
+    }
+    Element cib = live ? call.admin().state().cib() : read();
+    return simulate(cib, ConfiguredPolicies.enabled(cib));
+  }
+
+  private Element read() {
+    String name = Objects.requireNonNullElse(file, "standard input");
+    try {
+      CallingProcess process = call.process();
+      byte[] content = file == null ? process.readStandardInput() : process.readFile(file);
+      return CibReader.read(CibReader.decompressed(new ByteArrayInputStream(content)), name);
+    } catch (IOException e) {
+      throw ExitStatus.NOINPUT.exception("Could not read %s", name);
+    } catch (CibException e) {
+      throw ExitStatus.DATAERR.exception(e.getMessage());
+    }
+  }
+
+  private ExitStatus simulate(Element cib, List<PolicySource> policies) {
+    Scheduler scheduler = new Scheduler(EffectivePolicies.of(policies)).forSanitizedInput();
+    SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, time);
+    OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, this::write);
+    Times times = Times.of(call.process());
+    SimulationListener report =
+        output.isXml()
+            ? new SimulationXml(output, shown, request.injections(), times)
+            : new SimulationText(output, shown, fancy, times);
+    try {
+      Simulation.Result result =
+          new Simulation(
+                  new SchedulerSession(scheduler),
+                  request,
+                  List.of(outputs, report),
+                  Cibs.nowSeconds())
+              .run(cib);
+      outputs.finished(result.cib(), stages.inPlace ? Path.of(file) : null);
+      return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;
+    } catch (CibException e) {
+      throw ExitStatus.CONFIG.exception(e.getMessage());
+    }
+  }
+
+  private void write(Path path, String text) throws IOException {
+    call.process().writeFile(path.toString(), text.getBytes(StandardCharsets.UTF_8));
+  }
+}

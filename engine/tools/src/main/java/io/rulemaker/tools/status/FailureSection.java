@@ -1,0 +1,116 @@
+package io.rulemaker.tools.status;
+
+import io.rulemaker.analysis.report.FailureFormatter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Writes the failed resource actions. */
+public record FailureSection(View view, Page page) {
+  private static final Pattern KEY = Pattern.compile("(.+?)_(migrate_to|migrate_from|[^_]*)_\\d+");
+
+  public void write() {
+    List<FailedOperationEntry> failures =
+        FailureFormatter.failures(view.cluster()).stream().filter(this::isSelected).toList();
+    if (!failures.isEmpty()) {
+      page.list(
+          "Failed Resource Actions",
+          failures.stream()
+              .map(view.shows(Show.FAILURE_FIELDS) ? this::fields : this::sentence)
+              .toList());
+      XmlNode list = page.xml.add("failures");
+      failures.forEach(failure -> addXml(failure, list.add("failure")));
+    }
+  }
+
+  private boolean isSelected(FailedOperationEntry failure) {
+    Set<String> resources = view.selection().resources();
+    return view.selection().hasNode(failure.node())
+        && (resources == null || resources.contains(resource(failure)));
+  }
+
+  private static String resource(FailedOperationEntry failure) {
+    Matcher key = KEY.matcher(failure.key());
+    return key.matches() ? key.group(1) : "unknown resource";
+  }
+
+  private static int state(Element entry) {
+    return Integers.parse(entry.get("op-status"), 0);
+  }
+
+  private String sentence(FailedOperationEntry failure) {
+    Element entry = failure.xml();
+    long interval = Integers.parse(entry.get("interval")).orElse(0);
+    String reason = entry.get("exit-reason", "");
+    StringBuilder line = new StringBuilder(resource(failure)).append(' ');
+    if (interval > 0) {
+      line.append(ResultText.ofDuration(interval)).append("-interval ");
+    }
+    line.append(HistorySection.task(entry)).append(" on ").append(failure.node());
+    if (state(entry) == 0) {
+      line.append(" returned '%s'".formatted(result(entry)));
+      line.append(reason.isEmpty() ? "" : " (" + reason + ")");
+    } else {
+      line.append(" could not be executed (").append(ResultText.ofState(state(entry)));
+      line.append(reason.isEmpty() ? ")" : ": " + reason + ")");
+    }
+    if (entry.has("last-rc-change")) {
+      line.append(" at ").append(page.times.calendar(Times.read(entry, "last-rc-change")));
+    }
+    long took = Integers.parse(entry.get("exec-time")).orElse(0);
+    return line + (took > 0 ? " after " + ResultText.ofDuration(took) : "");
+  }
+
+  private static String result(Element entry) {
+    return ResultText.ofExitCode(HistorySection.exitCode(entry));
+  }
+
+  private String fields(FailedOperationEntry failure) {
+    Element entry = failure.xml();
+    StringBuilder line =
+        new StringBuilder(
+            "%s on %s '%s' (%d): call=%s, status='%s'"
+                .formatted(
+                    failure.key(),
+                    failure.node(),
+                    result(entry),
+                    HistorySection.exitCode(entry),
+                    entry.get("call-id", "unknown"),
+                    ResultText.ofState(state(entry))));
+    if (!entry.get("exit-reason", "").isEmpty()) {
+      line.append(", exitreason='").append(entry.get("exit-reason")).append('\'');
+    }
+    if (entry.has("last-rc-change")) {
+      String time = page.times.calendar(Times.read(entry, "last-rc-change"));
+      line.append(", last-rc-change='").append(time).append('\'');
+    }
+    if (entry.has("queue-time")) {
+      line.append(", queued=").append(entry.get("queue-time")).append("ms");
+    }
+    return line + (entry.has("exec-time") ? ", exec=" + entry.get("exec-time") + "ms" : "");
+  }
+
+  private void addXml(FailedOperationEntry failure, XmlNode xml) {
+    Element entry = failure.xml();
+    xml.set(entry.has("operation_key") ? "op_key" : "id", failure.key())
+        .set("node", failure.node())
+        .set("exitstatus", result(entry))
+        .set("exitreason", entry.get("exit-reason", "none"))
+        .set("exitcode", HistorySection.exitCode(entry))
+        .set("call", entry.get("call-id"))
+        .set("status", ResultText.ofState(state(entry)));
+    long changed = Times.read(entry, "last-rc-change");
+    if (changed > 0) {
+      xml.set("last-rc-change", page.times.iso(changed))
+          .set("queued", entry.get("queue-time"))
+          .set("exec", entry.get("exec-time"))
+          .set("interval", entry.get("interval", "0"))
+          .set("task", entry.get("operation"));
+    }
+  }
+}

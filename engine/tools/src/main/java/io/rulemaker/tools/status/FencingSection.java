@@ -1,0 +1,105 @@
+package io.rulemaker.tools.status;
+
+import io.rulemaker.membership.Reply;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Writes the fencing history.
+ *
+ * @param history the operations, oldest first
+ * @param full whether to list repeated operations, rather than only the latest of each kind
+ */
+public record FencingSection(View view, Page page, List<Reply.Fencing> history, boolean full) {
+  private static final String CLIENT = "rulemaker";
+
+  /** Writes the failed operations as text. */
+  public void writeFailed() {
+    list("Failed Fencing Actions", Set.of(Section.FENCING_FAILED));
+  }
+
+  /** Writes the other operations as text, and all selected operations as XML. */
+  public void write(Set<Section> sections) {
+    Set<Section> others = EnumSet.of(Section.FENCING_PENDING, Section.FENCING_SUCCEEDED);
+    others.retainAll(sections);
+    boolean succeeded = others.contains(Section.FENCING_SUCCEEDED);
+    list(succeeded ? "Fencing History" : "Pending Fencing Actions", others);
+    List<Reply.Fencing> events = events(sections);
+    if (!events.isEmpty()) {
+      XmlNode list = page.xml.add("fence_history");
+      events.forEach(event -> addXml(event, list.add("fence_event")));
+    }
+  }
+
+  private void list(String title, Set<Section> sections) {
+    page.list(title, events(sections).stream().map(this::line).toList());
+  }
+
+  /** Returns the selected operations, newest first. */
+  private List<Reply.Fencing> events(Set<Section> sections) {
+    List<Reply.Fencing> events = new ArrayList<>();
+    Set<List<?>> kinds = new HashSet<>();
+    for (int i = history.size() - 1; i >= 0; i--) {
+      Reply.Fencing event = history.get(i);
+      boolean latest = kinds.add(List.of(event.target(), event.action(), section(event)));
+      if ((full || latest)
+          && sections.contains(section(event))
+          && view.selection().hasNode(event.target())) {
+        events.add(event);
+      }
+    }
+    return events;
+  }
+
+  private static Section section(Reply.Fencing event) {
+    return switch (event.outcome()) {
+      case "pending" -> Section.FENCING_PENDING;
+      case "failed" -> Section.FENCING_FAILED;
+      default -> Section.FENCING_SUCCEEDED;
+    };
+  }
+
+  private String line(Reply.Fencing event) {
+    String action =
+        switch (event.action()) {
+          case "on" -> "unfencing";
+          case "off" -> "turning off";
+          default -> event.action();
+        };
+    String operation = action + " of " + event.target();
+    String source = ": client=" + CLIENT + ", origin=" + event.origin();
+    return switch (section(event)) {
+      case FENCING_PENDING -> operation + " pending" + source;
+      case FENCING_FAILED -> operation + " failed" + reason(event) + source + time(event, "failed");
+      default -> operation + " successful" + source + time(event, "successful");
+    };
+  }
+
+  private static String reason(Reply.Fencing event) {
+    return event.detail().isEmpty() ? "" : " (" + event.detail() + ")";
+  }
+
+  private String time(Reply.Fencing event, String outcome) {
+    return ", %s='%s'"
+        .formatted(full ? "completed" : "last-" + outcome, page.times.iso(event.atMs() / 1000));
+  }
+
+  private void addXml(Reply.Fencing event, XmlNode xml) {
+    Section section = section(event);
+    xml.set("action", event.action())
+        .set("target", event.target())
+        .set("client", CLIENT)
+        .set("origin", event.origin())
+        .set("status", section == Section.FENCING_SUCCEEDED ? "success" : event.outcome());
+    if (section == Section.FENCING_FAILED && !event.detail().isEmpty()) {
+      xml.set("exit-reason", event.detail());
+    }
+    if (section != Section.FENCING_PENDING) {
+      xml.set("completed", page.times.iso(event.atMs() / 1000));
+    }
+  }
+}

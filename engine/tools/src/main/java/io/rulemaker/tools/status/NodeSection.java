@@ -1,0 +1,150 @@
+package io.rulemaker.tools.status;
+
+import io.rulemaker.analysis.report.HealthStatus;
+import io.rulemaker.analysis.report.NodeAttributeFormatter;
+import io.rulemaker.analysis.report.NodeListFormatter;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Writes the node list and the node attributes. */
+public record NodeSection(View view, Page page) {
+
+  public void write() {
+    XmlNode xml = page.xml.add("nodes");
+    if (view.nodes().isEmpty()) {
+      return;
+    }
+    page.begin("Node List");
+    ResourceText resources = new ResourceText(view.with(Show.WITHOUT_NODE));
+    Map<NodeListFormatter.Label, List<String>> lists = new EnumMap<>(NodeListFormatter.Label.class);
+    for (Node node : view.nodes()) {
+      addXml(node, xml);
+      NodeListFormatter.Label label = NodeListFormatter.label(node);
+      if (view.shows(Show.BY_NODE)) {
+        writeWithResources(node, resources);
+      } else if (view.shows(Show.DETAIL)
+          || NodeListFormatter.hasOwnLine(node)
+          || health(node) != HealthStatus.GREEN) {
+        page.text.item(line(node));
+      } else if (label != null) {
+        lists.computeIfAbsent(label, key -> new ArrayList<>()).add(name(view, node));
+      }
+    }
+    lists.forEach(
+        (label, names) -> page.text.item(label.text(), NodeListFormatter.bracketed(names)));
+    page.text.end();
+  }
+
+  private void writeWithResources(Node node, ResourceText resources) {
+    List<Primitive> active = view.resourcesOn(node);
+    if (view.shows(Show.BRIEF) && active.isEmpty()) {
+      return;
+    }
+    page.text.begin(line(node));
+    page.text.begin("Resources");
+    if (view.shows(Show.BRIEF)) {
+      new AgentCounts(view.with(Show.WITHOUT_NODE)).write(active, page.text);
+    } else {
+      active.forEach(resource -> resources.write(resource, page.text));
+    }
+    page.text.end();
+    page.text.end();
+  }
+
+  private HealthStatus health(Node node) {
+    return HealthStatus.of(view.cluster(), node);
+  }
+
+  private String line(Node node) {
+    String featureSet = view.shows(Show.DETAIL) ? featureSet(node) : null;
+    return "%s %s: %s%s%s"
+        .formatted(
+            NodeListFormatter.kind(node),
+            name(view, node),
+            NodeListFormatter.state(node),
+            health(node).suffix(),
+            featureSet == null ? "" : ", feature set " + featureSet);
+  }
+
+  /** Returns the name of a node; in a detailed view also its host and id. */
+  static String name(View view, Node node) {
+    if (!view.shows(Show.DETAIL)) {
+      return node.name;
+    }
+    String name = node.name;
+    if (node.isGuest()) {
+      Node host = node.connection().launcher().currentNode();
+      name += "@" + (host == null ? "" : host.name);
+    }
+    return node.id.equals(node.name) ? name : name + " (" + node.id + ")";
+  }
+
+  /** Returns the feature set of an online member, or null for any other node. */
+  static String featureSet(Node node) {
+    return node.online() && !node.remote
+        ? node.attributes.getOrDefault("#feature-set", "<3.15.1")
+        : null;
+  }
+
+  private void addXml(Node node, XmlNode list) {
+    XmlNode xml =
+        list.add("node")
+            .set("name", node.name)
+            .set("id", node.id)
+            .set("online", node.online())
+            .set("standby", node.standby())
+            .set("standby_onfail", node.standbyOnFail())
+            .set("maintenance", node.maintenance())
+            .set("pending", node.pending())
+            .set("unclean", node.unclean())
+            .set("health", health(node).name().toLowerCase(Locale.ROOT))
+            .set("feature_set", featureSet(node))
+            .set("shutdown", node.shuttingDown())
+            .set("expected_up", node.expectedUp())
+            .set("is_dc", node == view.cluster().dc())
+            .set("resources_running", node.active.size())
+            .set("type", node.remote ? "remote" : "member")
+            .set("id_as_resource", node.isGuest() ? node.connection().launcher().id : null);
+    if (view.shows(Show.BY_NODE)) {
+      view.resourcesOn(node).forEach(resource -> new ResourceXml(view).add(resource, xml));
+    }
+  }
+
+  public void writeAttributes() {
+    List<Node> nodes =
+        view.nodes().stream()
+            .filter(node -> !NodeAttributeFormatter.shown(node).isEmpty())
+            .toList();
+    if (nodes.isEmpty()) {
+      return;
+    }
+    Map<String, Integer> expected = NodeAttributeFormatter.expectedConnectivity(view.cluster());
+    page.begin("Node Attributes");
+    XmlNode list = page.xml.add("node_attributes");
+    for (Node node : nodes) {
+      page.text.begin("Node: " + name(view, node));
+      XmlNode xml = list.add("node").set("name", node.name);
+      NodeAttributeFormatter.shown(node)
+          .forEach(
+              (name, value) -> {
+                Integer full = runsPing(node) ? expected.get(name) : null;
+                page.text.item(NodeAttributeFormatter.text(name, value, full));
+                xml.add("attribute").set("name", name).set("value", value).set("expected", full);
+              });
+      page.text.end();
+    }
+    page.text.end();
+  }
+
+  private static boolean runsPing(Node node) {
+    return node.active.stream()
+        .map(resource -> resource.config.agent().type())
+        .anyMatch(type -> "ping".equals(type) || "pingd".equals(type));
+  }
+}

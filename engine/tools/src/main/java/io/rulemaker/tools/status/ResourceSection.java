@@ -1,0 +1,108 @@
+package io.rulemaker.tools.status;
+
+import io.rulemaker.cib.value.HashOrder;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Ticket;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Writes the resource list, and the tickets and bans that restrict the resources. */
+public record ResourceSection(View view, Page page) {
+
+  public void write() {
+    boolean byNode = view.shows(Show.BY_NODE);
+    boolean inactive = view.shows(Show.INACTIVE);
+    if (byNode && !inactive) {
+      return;
+    }
+    new ResourceXml(view).addAll(page.xml.add("resources"));
+    page.begin(
+        byNode ? "Inactive Resources" : inactive ? "Full List of Resources" : "Active Resources");
+    if (!new ResourceText(view).writeAll(page.text)) {
+      page.text.item(
+          byNode ? "No inactive resources" : inactive ? "No resources" : "No active resources");
+    }
+    page.text.end();
+  }
+
+  public void writeTickets() {
+    Cluster cluster = view.cluster();
+    if (cluster.tickets.isEmpty()) {
+      return;
+    }
+    page.begin("Tickets");
+    XmlNode list = page.xml.add("tickets");
+    for (String id : HashOrder.of(cluster.tickets.keySet())) {
+      Ticket ticket = cluster.tickets.get(id);
+      String status = ticket.granted() ? "granted" : "revoked";
+      String granted = lastGranted(id);
+      page.text.item(
+          id,
+          status
+              + (ticket.standby() ? " [standby]" : "")
+              + (granted == null ? "" : " last-granted=\"" + granted + "\""));
+      list.add("ticket")
+          .set("id", id)
+          .set("status", status)
+          .set("standby", ticket.standby())
+          .set("last-granted", granted);
+    }
+    page.text.end();
+  }
+
+  private String lastGranted(String ticket) {
+    return view.cluster().cib.childrenOf("status", "tickets").stream()
+        .map(tickets -> tickets.child("ticket_state", "id", ticket))
+        .filter(state -> state != null && state.has("last-granted"))
+        .map(state -> page.times.calendar(Times.read(state, "last-granted")))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Writes the negative location constraints whose id has a prefix; they must have been read. */
+  public void writeBans(String prefix) {
+    Set<String> configured = new HashSet<>();
+    view.cluster().document.section("constraints").walk(element -> configured.add(element.id()));
+    List<String> lines = new ArrayList<>();
+    XmlNode list = new XmlNode("bans");
+    List<LocationPreference> locations = view.cluster().locations;
+    for (int i = locations.size() - 1; i >= 0; i--) {
+      LocationPreference ban = locations.get(i);
+      if (configured.contains(ban.id())
+          && ban.id().startsWith(prefix)
+          && (view.selection().names(ban.resource())
+              || view.selection().names(ban.resource().top()))) {
+        view.cluster().nodes.hashed().stream()
+            .filter(node -> ban.scores().getOrDefault(node, 0) < 0)
+            .forEach(node -> lines.add(ban(ban, node, list)));
+      }
+    }
+    if (!lines.isEmpty()) {
+      page.list("Negative Location Constraints", lines);
+      page.xml.add(list);
+    }
+  }
+
+  private String ban(LocationPreference ban, Node node, XmlNode list) {
+    boolean promotedOnly = ban.role() == Role.PROMOTED;
+    list.add("ban")
+        .set("id", ban.id())
+        .set("resource", ban.resource().id)
+        .set("node", node.name)
+        .set("weight", ban.scores().get(node))
+        .set("promoted-only", promotedOnly)
+        .set("master_only", promotedOnly);
+    return "%s\tprevents %s from running %son %s"
+        .formatted(
+            ban.id(),
+            ban.resource().id,
+            promotedOnly ? "as Promoted " : "",
+            NodeSection.name(view, node));
+  }
+}

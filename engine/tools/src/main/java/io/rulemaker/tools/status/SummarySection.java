@@ -1,0 +1,170 @@
+package io.rulemaker.tools.status;
+
+import io.rulemaker.analysis.report.InstanceCounts;
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.ResourceListFormatter;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+
+/** Writes the cluster summary, and the banner that shows that resources are not managed. */
+public record SummarySection(View view, Page page, Set<Section> sections) {
+  private static final Set<Section> PARTS = EnumSet.range(Section.STACK, Section.OPTIONS);
+
+  public void write() {
+    if (PARTS.stream().anyMatch(sections::contains)) {
+      page.begin("Cluster Summary");
+      XmlNode xml = page.xml.add("summary");
+      PARTS.stream().filter(sections::contains).forEach(part -> write(part, xml));
+      page.text.end();
+    }
+    if (sections.contains(Section.MAINT_MODE) && writeBanner(view.cluster(), page.text)) {
+      page.markWritten();
+    }
+  }
+
+  /** Writes the banner if the cluster does not manage resources, and returns whether it did. */
+  public static boolean writeBanner(Cluster cluster, OutlineWriter out) {
+    boolean maintenance = cluster.options().maintenanceMode;
+    if (!maintenance && !cluster.options().stopAllResources) {
+      return false;
+    }
+    out.spacer();
+    out.note(" ".repeat(maintenance ? 14 : 4) + "*** Resource management is DISABLED ***");
+    out.note(
+        maintenance
+            ? "  The cluster will not attempt to start, stop or recover services"
+            : "  The cluster will keep all resources stopped");
+    return true;
+  }
+
+  private void write(Section part, XmlNode xml) {
+    switch (part) {
+      case STACK -> {
+        String stack = property("cluster-infrastructure", "unknown");
+        page.text.item("Stack", stack);
+        xml.add("stack").set("type", stack);
+      }
+      case DC -> writeDc(xml.add("current_dc"));
+      case TIMES -> writeTimes(xml);
+      case COUNTS -> writeCounts(xml);
+      default -> writeOptions(xml.add("cluster_options"));
+    }
+  }
+
+  private String property(String name, String absent) {
+    return view.cluster().options().texts.getOrDefault(name, absent);
+  }
+
+  private void writeDc(XmlNode xml) {
+    Cluster cluster = view.cluster();
+    Node dc = cluster.dc();
+    xml.set("present", dc != null);
+    if (dc == null) {
+      page.text.item("Current DC", "NONE");
+      return;
+    }
+    boolean quorate = Booleans.isTrue(cluster.cib.get("have-quorum"));
+    boolean mixed =
+        cluster.nodes.stream()
+                .map(NodeSection::featureSet)
+                .filter(Objects::nonNull)
+                .distinct()
+                .count()
+            > 1;
+    page.text.item(
+        "Current DC",
+        "%s (version %s) - %spartition %s quorum"
+            .formatted(
+                NodeSection.name(view, dc),
+                property("dc-version", "unknown"),
+                mixed ? "MIXED-VERSION " : "",
+                quorate ? "with" : "WITHOUT"));
+    xml.set("version", property("dc-version", ""))
+        .set("name", dc.name)
+        .set("id", dc.id)
+        .set("with_quorum", quorate)
+        .set("mixed_version", mixed);
+  }
+
+  private void writeTimes(XmlNode xml) {
+    Element cib = view.cluster().cib;
+    String now = page.times.calendar(view.cluster().now);
+    page.text.item("Last updated", now);
+    xml.add("last_update").set("time", now);
+    String written = cib.get(CibVersion.WRITTEN, "");
+    XmlNode change = xml.add("last_change").set("time", written);
+    StringBuilder line = new StringBuilder(" " + written);
+    for (List<String> part :
+        List.of(List.of("user", "by"), List.of("client", "via"), List.of("origin", "on"))) {
+      String value = cib.get("update-" + part.get(0));
+      change.set(part.get(0), Objects.toString(value, ""));
+      if (value != null) {
+        line.append(' ').append(part.get(1)).append(' ').append(value);
+      }
+    }
+    page.text.item("Last change", line.toString());
+  }
+
+  private void writeCounts(XmlNode xml) {
+    int nodes = view.cluster().nodes.size();
+    InstanceCounts counts = InstanceCounts.of(view.cluster());
+    List<String> flags = new ArrayList<>();
+    if (counts.disabled() > 0) {
+      flags.add(counts.disabled() + " DISABLED");
+    }
+    if (counts.blocked() > 0) {
+      flags.add(counts.blocked() + " BLOCKED from further action due to failure");
+    }
+    page.text.item(count(nodes, "node") + " configured");
+    page.text.item(
+        count(counts.total(), "resource instance")
+            + " configured"
+            + ResourceListFormatter.suffix(flags));
+    xml.add("nodes_configured").set("number", nodes);
+    xml.add("resources_configured")
+        .set("number", counts.total())
+        .set("disabled", counts.disabled())
+        .set("blocked", counts.blocked());
+  }
+
+  /** Returns a number followed by a noun in the singular or plural. */
+  public static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  private void writeOptions(XmlNode xml) {
+    Options options = view.cluster().options();
+    Options.QuorumPolicy policy = view.cluster().noQuorumPolicy();
+    page.text.item("STONITH of failed nodes " + (options.fencingEnabled ? "enabled" : "disabled"));
+    page.text.item("Cluster is " + (options.symmetric ? "symmetric" : "asymmetric"));
+    page.text.item(
+        "No quorum policy: "
+            + switch (policy) {
+              case STOP -> "Stop ALL resources";
+              case FREEZE -> "Freeze resources";
+              case IGNORE -> "Ignore";
+              case DEMOTE -> "Demote promotable resources and stop all other resources";
+              case FENCE -> "Suicide";
+            });
+    boolean fences = policy == Options.QuorumPolicy.FENCE;
+    xml.set("stonith-enabled", options.fencingEnabled)
+        .set("symmetric-cluster", options.symmetric)
+        .set("no-quorum-policy", fences ? "suicide" : policy.name().toLowerCase(Locale.ROOT))
+        .set("maintenance-mode", options.maintenanceMode)
+        .set("stop-all-resources", options.stopAllResources)
+        .set("stonith-timeout-ms", Durations.intervalMs(options.fencingTimeout))
+        .set("priority-fencing-delay-ms", options.priorityFencingDelayMs);
+  }
+}
