@@ -42,17 +42,23 @@ public final class SchemaUpgrade {
     }
     int series = series(schema);
     Element configuration = cib.child("configuration");
-    if (series < 2) {
-      AclUpgrade.apply(configuration);
-    }
-    if (series < 3) {
-      new UpgradeToSeries3(configuration).apply();
-    }
+    upgradeToSeries3(cib);
     if (series < 4) {
       new UpgradeToSeries4(configuration).apply();
     }
     new LegacyDefaultsUpgrade(configuration).apply();
     cib.set("validate-with", LATEST_SCHEMA);
+  }
+
+  /** Rewrites the syntax that the 3.x schemas no longer allow. Does not change the schema name. */
+  public static void upgradeToSeries3(Element cib) throws CibException {
+    int series = series(cib.get("validate-with"));
+    if (series < 2) {
+      AclUpgrade.apply(cib.child("configuration"));
+    }
+    if (series < 3) {
+      new UpgradeToSeries3(cib.child("configuration")).apply();
+    }
   }
 
   /** Returns the major version of a schema name, or 1 if the CIB specifies no schema. */

@@ -1,5 +1,11 @@
 package io.rulemaker.tools;
 
+import io.rulemaker.tools.cib.Cibadmin;
+import io.rulemaker.tools.cib.CrmDiff;
+import io.rulemaker.tools.cib.CrmError;
+import io.rulemaker.tools.cib.CrmRule;
+import io.rulemaker.tools.cib.CrmShadow;
+import io.rulemaker.tools.cib.CrmVerify;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.monitor.CrmMon;
@@ -15,6 +21,12 @@ public final class Tools {
 
   static {
     // The CIB
+    TOOLS.put("cibadmin", Cibadmin::new);
+    TOOLS.put("crm_diff", CrmDiff::new);
+    TOOLS.put("crm_error", CrmError::new);
+    TOOLS.put("crm_rule", CrmRule::new);
+    TOOLS.put("crm_shadow", CrmShadow::new);
+    TOOLS.put("crm_verify", CrmVerify::new);
 
     // Status and simulation
     TOOLS.put("crm_mon", CrmMon::new);

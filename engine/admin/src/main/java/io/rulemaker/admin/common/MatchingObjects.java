@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
+import org.w3c.dom.Attr;
+import org.w3c.dom.Comment;
 import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
@@ -26,6 +29,25 @@ public final class MatchingObjects {
 
   /** Returns the elements at or below the root that match an XPath, in document order. */
   public static List<Element> find(Element root, String path) throws EditException {
+    return find(root, path, node -> node);
+  }
+
+  /** Like {@link #find}, but a matching attribute selects its element, and "/" the root. */
+  public static List<Element> findOwners(Element root, String path) throws EditException {
+    return find(
+            root,
+            path,
+            node ->
+                node instanceof Attr attribute
+                    ? attribute.getOwnerElement()
+                    : node instanceof Document document ? document.getDocumentElement() : node)
+        .stream()
+        .distinct()
+        .toList();
+  }
+
+  private static List<Element> find(Element root, String path, UnaryOperator<Node> selected)
+      throws EditException {
     try {
       Document document =
           DocumentBuilderFactory.newDefaultInstance()
@@ -38,7 +60,7 @@ public final class MatchingObjects {
                   .evaluate(path, document, XPathConstants.NODESET);
       List<Element> elements = new ArrayList<>();
       for (int i = 0; i < found.getLength(); i++) {
-        if (found.item(i) instanceof org.w3c.dom.Element element) {
+        if (selected.apply(found.item(i)) instanceof org.w3c.dom.Element element) {
           elements.add(counterpart(root, element));
         }
       }
@@ -57,7 +79,7 @@ public final class MatchingObjects {
     }
     int position = 0;
     for (Node n = element.getPreviousSibling(); n != null; n = n.getPreviousSibling()) {
-      position += n instanceof org.w3c.dom.Element ? 1 : 0;
+      position += n instanceof org.w3c.dom.Element || n instanceof Comment ? 1 : 0;
     }
     return counterpart(root, parent).children().get(position);
   }

@@ -240,13 +240,27 @@ public final class AccessControl {
 
   /** Returns whether the user may change an element of a CIB. */
   public boolean mayWrite(Element cib, Element element) {
+    return permission(cib, element).mayWrite();
+  }
+
+  /** Returns whether the user may read an element of a CIB. */
+  public boolean mayRead(Element cib, Element element) {
+    return permission(cib, element).mayRead();
+  }
+
+  /** Returns whether an XPath expression is cheap enough to evaluate in the node service. */
+  public static boolean hasLinearCost(String xpath) {
+    return AclDocument.hasLinearCost(xpath);
+  }
+
+  private Kind permission(Element cib, Element element) {
     Map<Element, Kind> granted = granted(cib);
     for (Element ancestor = element; ancestor != null; ancestor = ancestor.parent()) {
       Kind kind = granted.get(ancestor);
       if (kind != null) {
-        return kind.mayWrite();
+        return kind;
       }
     }
-    return false;
+    return Kind.DENY;
   }
 }

@@ -105,17 +105,29 @@ public final class CibFile extends CibBackedCluster {
     } else {
       changed.set("num_updates", Long.toString(version.numUpdates() + 1));
     }
-    overwrite(changed);
+    validateAndStore(changed);
   }
 
   /** Replaces the whole CIB with one that already has its final version. */
   public void overwrite(Element changed) {
     view.requirePermitted(document, changed);
+    validateAndStore(changed);
+  }
+
+  private void validateAndStore(Element changed) {
     if (CibSchema.violation(changed).isPresent()) {
+      printNumbered(changed);
       throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
     }
     document = changed;
     store();
+  }
+
+  private void printNumbered(Element rejected) {
+    String[] lines = CibXml.text(view.readable(rejected)).split("\n", -1);
+    for (int i = 0; i < lines.length; i++) {
+      process.printError("%4d %s\n".formatted(i + 1, lines[i]));
+    }
   }
 
   @Override

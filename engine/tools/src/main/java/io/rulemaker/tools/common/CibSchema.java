@@ -36,6 +36,23 @@ public final class CibSchema {
   /** The error message for a CIB that is not valid. */
   public static final String VIOLATION = "Update does not conform to the configured schema";
 
+  /** The sections of a configuration in Pacemaker's schema. */
+  public static final Set<String> SECTIONS =
+      Set.of(
+          "crm_config",
+          "nodes",
+          "resources",
+          "constraints",
+          "rsc_defaults",
+          "op_defaults",
+          "acls",
+          "fencing-topology",
+          "tags",
+          "alerts");
+
+  /** The sections that only Rulemaker has. */
+  public static final Set<String> EXTENSIONS = Set.of("policies", "integrations");
+
   private static final Path DIRECTORY = Path.of("/usr/share/pacemaker");
   private static final String NAMES = "pacemaker-(1\\.[023]|[23]\\.(\\d|10)|4\\.0|next)";
   private static final Set<String> REFERRING_TAGS = Set.of("resource_ref", "obj_ref", "role");
@@ -95,7 +112,11 @@ public final class CibSchema {
   private static Optional<String> invalidId(Element configuration) {
     Set<String> ids = new HashSet<>();
     Set<String> references = new HashSet<>();
-    for (Element element : configuration.findAll(any -> true)) {
+    for (Element element :
+        configuration.children().stream()
+            .filter(section -> !EXTENSIONS.contains(section.name()))
+            .flatMap(section -> section.findAll(any -> true).stream())
+            .toList()) {
       String id = element.id();
       if (id != null && REFERRING_TAGS.contains(element.name())) {
         references.add(id);

@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads the XML that tools exchange, which may have any root element and may contain comments. */
 public final class CibXml {
+  private static final Pattern COMMENT_OR_APOSTROPHE = Pattern.compile("(?s)<!--.*?-->|'");
+
   private CibXml() {}
 
   /** Parses a document, or returns empty if it is malformed. */
@@ -37,10 +40,20 @@ public final class CibXml {
     }
   }
 
+  /** Returns a document as text. Like Pacemaker, escapes apostrophes outside comments. */
+  public static String text(Element document) {
+    String text = CibWriter.write(document);
+    return text.indexOf('\'') < 0
+        ? text
+        : COMMENT_OR_APOSTROPHE
+            .matcher(text)
+            .replaceAll(match -> match.group().equals("'") ? "&apos;" : "$0");
+  }
+
   /** Writes a document to a file. */
   public static void write(Element document, String path, CallingProcess process) {
     try {
-      process.writeFile(path, CibWriter.write(document).getBytes(StandardCharsets.UTF_8));
+      process.writeFile(path, text(document).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw ExitStatus.CANTCREAT.exception("Cannot write '%s': %s", path, e.getMessage());
     }
@@ -67,13 +80,18 @@ public final class CibXml {
     }
   }
 
-  /** Returns the first child of a parent that corresponds to an element, or null. */
-  public static Element counterpart(Element element, Element parent) {
+  private static Element counterpart(Element element, Element parent) {
     return parent.children().stream()
-        .filter(child -> child.is(element.name()) && Objects.equals(child.id(), element.id()))
-        .filter(child -> !child.isComment() || child.contentEquals(element))
+        .filter(child -> correspond(element, child))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns whether two elements have the same tag and ID, or are equal comments. */
+  public static boolean correspond(Element one, Element other) {
+    return one.isComment()
+        ? one.contentEquals(other)
+        : one.is(other.name()) && Objects.equals(one.id(), other.id());
   }
 
   /** Returns the absolute path of an element, in which IDs distinguish siblings. */

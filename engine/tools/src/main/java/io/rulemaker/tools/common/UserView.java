@@ -13,9 +13,15 @@ record UserView(String user) {
   /** Returns a copy of what the user may read. */
   Element readable(Element cib) {
     Optional<AccessControl> access = access(cib);
-    return access.isEmpty()
-        ? cib.copy()
-        : access.get().readable(CibXml.withoutComments(cib)).orElseThrow(UserView::denied);
+    if (access.isEmpty()) {
+      return cib.copy();
+    }
+    Element plain = CibXml.withoutComments(cib);
+    Element readable = access.get().readable(plain).orElseThrow(UserView::denied);
+    if (!access.get().mayRead(plain, plain)) {
+      plain.forEachAttribute((name, value) -> readable.set(name, null));
+    }
+    return readable;
   }
 
   /** Adds the parts that the user may not read to an edited copy of the readable part. */

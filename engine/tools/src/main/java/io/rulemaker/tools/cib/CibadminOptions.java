@@ -1,0 +1,205 @@
+package io.rulemaker.tools.cib;
+
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code cibadmin}. If several commands are given, the last one applies. */
+final class CibadminOptions {
+  enum Operation {
+    QUERY,
+    CREATE,
+    MODIFY,
+    REPLACE,
+    DELETE,
+    DELETE_ALL,
+    PATCH,
+    ERASE,
+    BUMP,
+    UPGRADE,
+    EMPTY,
+    DIGEST,
+    VERSIONED_DIGEST
+  }
+
+  Operation operation;
+
+  @Option(
+      names = {"-X", "--xml-text"},
+      paramLabel = "XML",
+      description = "Use this text as input.")
+  String text;
+
+  @Option(
+      names = {"-x", "--xml-file"},
+      paramLabel = "FILE",
+      description = "Read the input from a file.")
+  String file;
+
+  @Option(
+      names = {"-p", "--xml-pipe"},
+      description = "Read the input from standard input.")
+  boolean pipe;
+
+  @Option(
+      names = {"-o", "--scope", "--obj_type"},
+      paramLabel = "SECTION",
+      description = "Operate on one section, such as resources.")
+  String scope;
+
+  @Option(
+      names = {"-A", "--xpath"},
+      paramLabel = "XPATH",
+      description = "Operate on the elements that match an XPath expression.")
+  String xpath;
+
+  @Option(
+      names = {"-e", "--node-path"},
+      description = "Print the path of each XPath match.")
+  boolean paths;
+
+  @Option(
+      names = {"-n", "--no-children"},
+      description = "Print elements without their children.")
+  boolean shallow;
+
+  @Option(
+      names = {"-c", "--allow-create"},
+      description = "Let --modify create a missing object.")
+  boolean allowCreate;
+
+  @Option(
+      names = {"-f", "--force"},
+      description = "Confirm --erase, --delete-all or --upgrade.")
+  boolean force;
+
+  @Option(
+      names = {"-U", "--user"},
+      paramLabel = "USER",
+      description = "Apply the ACLs of this user to a CIB file.")
+  String user;
+
+  @Option(
+      names = {"-S", "--show-access"},
+      arity = "0..1",
+      fallbackValue = "auto",
+      paramLabel = "STYLE",
+      description = "Mark what --user may read and write, as text or in color.")
+  String accessStyle;
+
+  @Option(
+      names = {"-N", "--node", "-h", "--host"},
+      paramLabel = "NODE",
+      description = "Not supported: every request goes to the leader.")
+  String node;
+
+  @Option(
+      names = {"-t", "--timeout"},
+      paramLabel = "SECONDS",
+      description = "Accept the option; the node service limits the time of a request.")
+  String timeout;
+
+  @Option(
+      names = {"-s", "--sync-call", "-l", "--local"},
+      description =
+          "Accept the option; every call is synchronous and has the same result on all nodes.")
+  boolean[] synchronous;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Accept the option; there is no debug output.")
+  boolean[] verbose;
+
+  @Parameters(arity = "0..1", paramLabel = "SCHEMA", description = "The schema for --empty.")
+  String schema;
+
+  @Option(
+      names = {"-Q", "--query"},
+      description = "Print the CIB or a part of it.")
+  void query(boolean given) {
+    operation = Operation.QUERY;
+  }
+
+  @Option(
+      names = {"-C", "--create"},
+      description = "Add objects that do not exist yet.")
+  void create(boolean given) {
+    operation = Operation.CREATE;
+  }
+
+  @Option(
+      names = {"-M", "--modify"},
+      description = "Merge the input into an existing object.")
+  void modify(boolean given) {
+    operation = Operation.MODIFY;
+  }
+
+  @Option(
+      names = {"-R", "--replace"},
+      description = "Replace an object, a section or the CIB.")
+  void replace(boolean given) {
+    operation = Operation.REPLACE;
+  }
+
+  @Option(
+      names = {"-D", "--delete"},
+      description = "Delete the first matching element.")
+  void delete(boolean given) {
+    operation = Operation.DELETE;
+  }
+
+  @Option(
+      names = {"-d", "--delete-all"},
+      description = "Delete every element that matches --xpath.")
+  void deleteAll(boolean given) {
+    operation = Operation.DELETE_ALL;
+  }
+
+  @Option(
+      names = {"-P", "--patch"},
+      description = "Apply a patch from crm_diff.")
+  void patch(boolean given) {
+    operation = Operation.PATCH;
+  }
+
+  @Option(
+      names = {"-E", "--erase"},
+      description = "Delete the whole configuration.")
+  void erase(boolean given) {
+    operation = Operation.ERASE;
+  }
+
+  @Option(
+      names = {"-B", "--bump"},
+      description = "Increment the epoch of a CIB file.")
+  void bump(boolean given) {
+    operation = Operation.BUMP;
+  }
+
+  @Option(
+      names = {"-u", "--upgrade"},
+      description = "Convert a CIB file to the newest schema.")
+  void upgrade(boolean given) {
+    operation = Operation.UPGRADE;
+  }
+
+  @Option(
+      names = {"-a", "--empty"},
+      description = "Print an empty CIB.")
+  void empty(boolean given) {
+    operation = Operation.EMPTY;
+  }
+
+  @Option(
+      names = {"-5", "--md5-sum"},
+      description = "Print the digest of the input as a stored CIB.")
+  void digest(boolean given) {
+    operation = Operation.DIGEST;
+  }
+
+  @Option(
+      names = {"-6", "--md5-sum-versioned"},
+      description = "Print the digest of the input as used in patches.")
+  void versionedDigest(boolean given) {
+    operation = Operation.VERSIONED_DIGEST;
+  }
+}

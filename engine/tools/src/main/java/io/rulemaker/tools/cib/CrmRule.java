@@ -1,0 +1,140 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.CibXml;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
+import io.rulemaker.tools.common.ToolOutput;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code crm_rule}: reports whether rules with a date expression are in effect. */
+public final class CrmRule extends Tool {
+  @Mixin private final OutputOptions outputOptions = new OutputOptions();
+
+  @Option(
+      names = {"-c", "--check"},
+      description = "Check whether the rules are in effect.")
+  private boolean check;
+
+  @Option(
+      names = {"-r", "--rule"},
+      paramLabel = "ID",
+      description = "Select a rule. May be repeated.")
+  private List<String> rules = new ArrayList<>();
+
+  @Option(
+      names = {"-d", "--date"},
+      paramLabel = "DATE",
+      description = "Check at this time instead of now.")
+  private String date;
+
+  @Option(
+      names = {"-X", "--xml-text"},
+      paramLabel = "XML",
+      description = "Use this CIB, or standard input if it is '-'.")
+  private String text;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Accept the option; there is no debug output.")
+  private boolean[] verbose;
+
+  @Override
+  protected ToolOutput openOutput() {
+    return outputOptions.open(call);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    if (!check) {
+      throw ExitStatus.USAGE.exception("No mode operation given");
+    }
+    if (rules.isEmpty()) {
+      throw ExitStatus.USAGE.exception("--check requires use of --rule=");
+    }
+    if (call.process().variable("TZ").isPresent()) {
+      call.process().requireOwnProcess(); // The service has another default time zone.
+    }
+    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault()).withNano(0);
+    ZonedDateTime time =
+        date == null
+            ? now
+            : DateExpression.parse(date, now)
+                .orElseThrow(
+                    () -> ExitStatus.DATAERR.exception("Invalid date specified: '%s'", date));
+    Element cib = read();
+    ExitStatus result = ExitStatus.OK;
+    for (String id : rules) {
+      ExitStatus status = check(cib, id, time);
+      output.xml().add("rule-check").set("rule-id", id).set("rc", status.code());
+      result = status == ExitStatus.OK ? result : status;
+    }
+    return result;
+  }
+
+  private Element read() {
+    if (text == null) {
+      return call.admin().state().cib();
+    }
+    return text.equals("-")
+        ? CibXml.read(null, call.process())
+            .orElseThrow(() -> ExitStatus.DATAERR.exception("Couldn't parse input from STDIN\n"))
+        : CibXml.parse(text)
+            .orElseThrow(
+                () -> ExitStatus.DATAERR.exception("Couldn't parse input string: %s\n", text));
+  }
+
+  private ExitStatus check(Element cib, String id, ZonedDateTime time) {
+    Element expression;
+    try {
+      expression = dateExpression(cib, id);
+    } catch (ToolException e) {
+      output.error(
+          "Could not determine whether rule %s is in effect: %s".formatted(id, e.getMessage()));
+      return e.status();
+    }
+    ExitStatus status = new DateExpression(expression, time).evaluate();
+    output.line(
+        switch (status) {
+          case OK ->
+              expression.child("date_spec") == null
+                  ? "Rule %s is still in effect"
+                  : "Rule %s satisfies conditions";
+          case EXPIRED -> "Rule %s is expired";
+          case NOT_YET_IN_EFFECT -> "Rule %s has not yet taken effect";
+          default -> "Could not determine whether rule %s is in effect";
+        },
+        id);
+    return status;
+  }
+
+  private static Element dateExpression(Element cib, String id) {
+    List<Element> expressions =
+        cib.descendants("rule").stream()
+            .filter(rule -> id.equals(rule.id()))
+            .findFirst()
+            .orElseThrow(() -> ExitStatus.NOSUCH.exception("Rule not found"))
+            .descendants("date_expression");
+    if (expressions.size() != 1) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          expressions.isEmpty()
+              ? "Rule does not have a date expression"
+              : "Rule has more than one date expression");
+    }
+    Element expression = expressions.get(0);
+    Element fields = expression.child("date_spec");
+    if ("date_spec".equals(expression.get("operation"))
+        && (fields == null || !fields.has("years") || fields.has("moon"))) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "Rule must either not use date_spec, or use date_spec with years= but not moon=");
+    }
+    return expression;
+  }
+}

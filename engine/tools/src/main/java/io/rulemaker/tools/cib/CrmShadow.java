@@ -1,0 +1,315 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.CibFile;
+import io.rulemaker.tools.common.CibSchema;
+import io.rulemaker.tools.common.CibXml;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** {@code crm_shadow}: manages copies of the CIB in which changes can be prepared. */
+public final class CrmShadow extends Tool {
+  private static final String NEEDS_FORCE =
+      "  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.";
+  static final String DANGEROUS = "The supplied command is considered dangerous." + NEEDS_FORCE;
+
+  private enum Operation {
+    WHICH,
+    FILE,
+    DISPLAY,
+    DIFF,
+    EDIT,
+    CREATE,
+    CREATE_EMPTY,
+    RESET,
+    SWITCH,
+    COMMIT,
+    DELETE
+  }
+
+  private Operation operation;
+  private String name;
+
+  @Option(
+      names = {"-f", "--force"},
+      description = "Confirm an operation that discards data.")
+  private boolean force;
+
+  @Option(
+      names = {"-b", "--batch"},
+      description = "Do not start a shell.")
+  private boolean batch;
+
+  @Option(
+      names = {"-a", "--all"},
+      description = "Commit the whole CIB, unless it is outdated.")
+  private boolean all;
+
+  @Option(
+      names = {"-v", "--validate-with"},
+      paramLabel = "SCHEMA",
+      description = "Use this schema for --create-empty.")
+  private String schema = CibSchema.LATEST;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Accept the option; there is no debug output.")
+  private boolean[] verbose;
+
+  @Option(
+      names = {"-w", "--which"},
+      description = "Print the name of the active copy.")
+  void selectWhich(boolean given) {
+    select(Operation.WHICH, null);
+  }
+
+  @Option(
+      names = {"-F", "--file"},
+      description = "Print the path of the active copy.")
+  void selectFile(boolean given) {
+    select(Operation.FILE, null);
+  }
+
+  @Option(
+      names = {"-p", "--display"},
+      description = "Print the active copy.")
+  void selectDisplay(boolean given) {
+    select(Operation.DISPLAY, null);
+  }
+
+  @Option(
+      names = {"-d", "--diff"},
+      description = "Print the changes in the active copy.")
+  void selectDiff(boolean given) {
+    select(Operation.DIFF, null);
+  }
+
+  @Option(
+      names = {"-E", "--edit"},
+      description = "Open the active copy in the program that EDITOR names.")
+  void selectEdit(boolean given) {
+    select(Operation.EDIT, null);
+  }
+
+  @Option(
+      names = {"-c", "--create"},
+      paramLabel = "NAME",
+      description = "Copy the CIB of the cluster.")
+  void selectCreate(String shadow) {
+    select(Operation.CREATE, shadow);
+  }
+
+  @Option(
+      names = {"-e", "--create-empty"},
+      paramLabel = "NAME",
+      description = "Create an empty copy.")
+  void selectCreateEmpty(String shadow) {
+    select(Operation.CREATE_EMPTY, shadow);
+  }
+
+  @Option(
+      names = {"-r", "--reset"},
+      paramLabel = "NAME",
+      description = "Discard the changes in a copy.")
+  void selectReset(String shadow) {
+    select(Operation.RESET, shadow);
+  }
+
+  @Option(
+      names = {"-s", "--switch"},
+      paramLabel = "NAME",
+      description = "Activate a copy.")
+  void selectSwitch(String shadow) {
+    select(Operation.SWITCH, shadow);
+  }
+
+  @Option(
+      names = {"-C", "--commit"},
+      paramLabel = "NAME",
+      description = "Apply the configuration of a copy to the cluster.")
+  void selectCommit(String shadow) {
+    select(Operation.COMMIT, shadow);
+  }
+
+  @Option(
+      names = {"-D", "--delete"},
+      paramLabel = "NAME",
+      description = "Delete a copy.")
+  void selectDelete(String shadow) {
+    select(Operation.DELETE, shadow);
+  }
+
+  private void select(Operation selected, String shadow) {
+    operation = selected;
+    name = shadow;
+  }
+
+  @Override
+  protected String errorText(ToolException failure) {
+    return failure.getMessage();
+  }
+
+  @Override
+  protected ExitStatus run() {
+    if (operation == null) {
+      throw ExitStatus.USAGE.exception("Specify a command; see 'crm_shadow --help'.");
+    }
+    Path directory = call.process().requireOwnProcess();
+    resolveName();
+    switch (operation) {
+      case WHICH -> output.line(name);
+      case FILE -> output.line(path());
+      case DISPLAY -> output.print(CibXml.text(read()));
+      case DIFF -> {
+        return diff();
+      }
+      case EDIT -> {
+        return edit(directory);
+      }
+      case COMMIT -> commit();
+      case DELETE -> delete(directory.resolve(path()));
+      case SWITCH -> {
+        read();
+        return enter(directory, "To switch to the named shadow instance, paste");
+      }
+      default -> {
+        create(directory.resolve(path()));
+        return enter(directory, "A new shadow instance was created.  To begin using it paste");
+      }
+    }
+    return ExitStatus.OK;
+  }
+
+  private void resolveName() {
+    String active = call.process().variable("CIB_shadow").orElse(null);
+    if (name == null && active == null) {
+      throw ExitStatus.NOSUCH.exception("No active shadow configuration defined");
+    }
+    name = name == null ? active : name;
+    boolean selectsAnother = operation == Operation.SWITCH || operation == Operation.CREATE;
+    if (!force && !selectsAnother && active != null && !active.equals(name)) {
+      throw ExitStatus.USAGE.exception(
+          "The supplied shadow instance (%s) is not the same as the active one (%s).\n%s",
+          name, active, NEEDS_FORCE);
+    }
+    if (!force && (operation == Operation.COMMIT || operation == Operation.DELETE)) {
+      throw ExitStatus.USAGE.exception(DANGEROUS);
+    }
+  }
+
+  private String path() {
+    return CibFile.shadowPath(name, call.process());
+  }
+
+  private Element read() {
+    return CibXml.read(path(), call.process())
+        .orElseThrow(
+            () ->
+                ExitStatus.NOSUCH.exception(
+                    "Could not access shadow instance '%s': No such file or directory", name));
+  }
+
+  /** Returns the CIB of which the shadow is a copy. */
+  private CibStore original() {
+    return call.process()
+        .variable("CIB_file")
+        .<CibStore>map(file -> new FileStore(new CibFile(file, call.process())))
+        .orElseGet(() -> new LiveStore(call.live().admin(), call.tool()));
+  }
+
+  private void create(Path file) {
+    if (operation == Operation.RESET) {
+      read();
+    } else if (!force && Files.exists(file)) {
+      throw ExitStatus.CANTCREAT.exception(
+          "A shadow instance '%s' already exists.\n%s", name, NEEDS_FORCE);
+    }
+    boolean empty = operation == Operation.CREATE_EMPTY;
+    CibXml.write(empty ? Sections.emptyCib(schema, 0) : original().read(), path(), call.process());
+    if (empty) {
+      output.line("Created new %s configuration", schema);
+    }
+  }
+
+  private ExitStatus enter(Path directory, String instruction) {
+    output.line("Setting up shadow instance");
+    Optional<String> shell = call.process().variable("SHELL");
+    if (batch || shell.isEmpty()) {
+      output.line(
+          "%s the following into your shell:\n  CIB_shadow=%s ; export CIB_shadow",
+          instruction, name);
+      return ExitStatus.OK;
+    }
+    output.line("Type Ctrl-D to exit the crm_shadow shell");
+    return interact(
+        directory,
+        shell.get().endsWith("bash")
+            ? List.of(shell.get(), "--norc", "--noprofile")
+            : List.of(shell.get()));
+  }
+
+  private ExitStatus edit(Path directory) {
+    read();
+    String editor =
+        call.process()
+            .variable("EDITOR")
+            .orElseThrow(() -> ExitStatus.NOT_CONFIGURED.exception("No value for EDITOR defined"));
+    return interact(directory, List.of(editor, path()));
+  }
+
+  private ExitStatus interact(Path directory, List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).inheritIO();
+    builder.environment().putAll(Map.of("CIB_shadow", name, "PS1", "shadow[" + name + "] # "));
+    try {
+      return ExitStatus.of(builder.start().onExit().join().exitValue()).orElse(ExitStatus.ERROR);
+    } catch (IOException e) {
+      throw ExitStatus.OSFILE.exception("Cannot run '%s': %s", command.get(0), e.getMessage());
+    }
+  }
+
+  private ExitStatus diff() {
+    Element shadow = read();
+    Optional<Element> patch = PatchBuilder.between(original().read(), shadow, true);
+    patch.ifPresent(diff -> output.print(new Patch(diff).describe()));
+    return patch.isPresent() ? ExitStatus.ERROR : ExitStatus.OK;
+  }
+
+  private void commit() {
+    Element shadow = read();
+    CibStore store = original();
+    try {
+      if (all) {
+        store.replace(shadow);
+      } else {
+        store.update(cib -> Cibs.with(cib, shadow.getOrCreateChild("configuration")));
+      }
+    } catch (ToolException e) {
+      throw e.status()
+          .exception("Could not commit shadow instance '%s' to the CIB: %s", name, e.getMessage());
+    }
+    remindToLeave();
+  }
+
+  private void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw ExitStatus.IOERR.exception("Could not remove shadow instance '%s': %s", name, e);
+    }
+    remindToLeave();
+  }
+
+  private void remindToLeave() {
+    output.line(
+        "Please remember to unset the CIB_shadow variable by pasting the following into your shell:\n  unset CIB_shadow");
+  }
+}

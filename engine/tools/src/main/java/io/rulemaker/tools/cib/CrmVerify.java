@@ -1,0 +1,128 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.tools.common.CibFile;
+import io.rulemaker.tools.common.CibSchema;
+import io.rulemaker.tools.common.CibXml;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
+import io.rulemaker.tools.common.ToolOutput;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code crm_verify}: checks a CIB against its schema and for configuration errors. */
+public final class CrmVerify extends Tool {
+  @Mixin private final OutputOptions outputOptions = new OutputOptions();
+
+  @Option(
+      names = {"-L", "--live-check"},
+      description = "Check the CIB of the cluster.")
+  private boolean live;
+
+  @Option(
+      names = {"-x", "--xml-file"},
+      paramLabel = "FILE",
+      description = "Check a file.")
+  private String file;
+
+  @Option(
+      names = {"-X", "--xml-text"},
+      paramLabel = "XML",
+      description = "Check this text.")
+  private String text;
+
+  @Option(
+      names = {"-p", "--xml-pipe"},
+      description = "Check standard input.")
+  private boolean pipe;
+
+  @Option(
+      names = {"-S", "--save-xml"},
+      paramLabel = "FILE",
+      description = "Also write the CIB to a file.")
+  private String copy;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Print each problem.")
+  private boolean[] verbose = {};
+
+  @Override
+  protected ToolOutput openOutput() {
+    return outputOptions.open(call);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    call.process().requireOwnProcess();
+    try {
+      return verify(read());
+    } catch (ToolException e) {
+      // Unlike the other tools, this one never puts its errors into the XML result.
+      call.process().printError(errorText(e) + "\n");
+      return e.status();
+    }
+  }
+
+  private ExitStatus verify(Element cib) {
+    if (!cib.is("cib")) {
+      throw ExitStatus.PROTOCOL.exception(
+          "This tool can only check complete configurations (i.e. those starting with <cib>).");
+    }
+    if (copy != null) {
+      CibXml.write(cib, copy, call.process());
+    }
+    cib.getOrCreateChild("status");
+    Optional<String> violation = CibSchema.violation(cib);
+    if (violation.isPresent()) {
+      call.process().printError("Relax-NG validity error : " + violation.get() + "\n");
+      throw invalid();
+    }
+    List<Problem> problems =
+        ConfigurationVerifier.verify(Cibs.upgraded(CibXml.withoutComments(cib)));
+    if (verbose.length > 0) {
+      problems.forEach(problem -> call.process().printError(problem + "\n"));
+    }
+    if (problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
+      throw invalid();
+    }
+    return ExitStatus.OK;
+  }
+
+  private ToolException invalid() {
+    return ExitStatus.CONFIG.exception(
+        "Errors found during check: config not valid"
+            + (verbose.length == 0 ? "\n-V may provide more details" : ""));
+  }
+
+  private Element read() {
+    if (live) {
+      try {
+        return call.file().map(CibFile::read).orElseGet(() -> call.admin().state().cib().copy());
+      } catch (ToolException e) {
+        throw ExitStatus.NOINPUT.exception("CIB query failed: Input file not available");
+      }
+    }
+    if (file != null) {
+      return CibXml.read(file, call.process())
+          .orElseThrow(() -> ExitStatus.ERROR.exception("Couldn't parse input file: %s", file));
+    }
+    if (text != null) {
+      return CibXml.parse(text)
+          .orElseThrow(() -> ExitStatus.ERROR.exception("Couldn't parse input string: %s", text));
+    }
+    if (pipe) {
+      return CibXml.read(null, call.process())
+          .orElseThrow(() -> ExitStatus.ERROR.exception("Couldn't parse input from STDIN."));
+    }
+    throw ExitStatus.ERROR.exception(
+        "No configuration source specified.  Use --help for usage information.");
+  }
+}

@@ -1,0 +1,112 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.tools.common.CibFile;
+import io.rulemaker.tools.common.CibSchema;
+import io.rulemaker.tools.common.ExitStatus;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.regex.Pattern;
+
+/** Applies the operations of {@code cibadmin} to a CIB file. */
+record FileStore(CibFile file) implements CibStore {
+
+  @Override
+  public Element read() {
+    return file.read();
+  }
+
+  @Override
+  public Comparator<CibVersion> versionOrder() {
+    return Comparator.naturalOrder();
+  }
+
+  @Override
+  public void update(Edit edit) {
+    file.replace(checked(edit), true);
+  }
+
+  /** Leaves the epoch unchanged, as Pacemaker does in this one case. */
+  @Override
+  public void add(Edit edit) {
+    file.replace(checked(edit), false);
+  }
+
+  private Element checked(Edit edit) {
+    Element changed = edit.apply(file.document());
+    if (Arrays.compare(numbers(changed.get("crm_feature_set", "")), numbers(CibSchema.FEATURE_SET))
+            > 0
+        && !changed.get("crm_feature_set").equals(file.document().get("crm_feature_set"))) {
+      throw Failure.NEWER_FEATURE_SET.exception();
+    }
+    if (LiveStore.BY_CONFIGURATION.compare(CibVersion.of(changed), CibVersion.of(file.document()))
+        < 0) {
+      throw Failure.OUTDATED.exception();
+    }
+    return changed;
+  }
+
+  private static int[] numbers(String version) {
+    return Pattern.compile("\\d{1,9}")
+        .matcher(version)
+        .results()
+        .mapToInt(part -> Integer.parseInt(part.group()))
+        .toArray();
+  }
+
+  @Override
+  public void replace(Element replacement) {
+    update(
+        cib -> {
+          requireCurrent(replacement, cib);
+          return replacement;
+        });
+  }
+
+  @Override
+  public void patch(Patch patch) {
+    update(
+        cib -> {
+          patch.requireApplicableTo(CibVersion.of(cib), versionOrder());
+          patch.applyTo(cib);
+          patch.requireDigestOf(cib);
+          return cib;
+        });
+  }
+
+  @Override
+  public void bumpEpoch() {
+    update(cib -> cib.set("epoch", Long.toString(CibVersion.of(cib).epoch() + 1)));
+  }
+
+  @Override
+  public void erase() {
+    update(
+        cib -> {
+          Element empty = Sections.emptyCib(CibSchema.LATEST, 0);
+          cib.forEachAttribute(empty::set);
+          return empty.set("admin_epoch", Long.toString(CibVersion.of(cib).adminEpoch() + 1));
+        });
+  }
+
+  @Override
+  public void upgrade() {
+    update(
+        cib -> {
+          int[] schema = numbers(cib.get("validate-with", ""));
+          if (schema.length == 0 || Arrays.compare(schema, numbers(CibSchema.LATEST)) >= 0) {
+            return cib;
+          }
+          try {
+            SchemaUpgrade.upgradeToSeries3(cib);
+          } catch (CibException e) {
+            throw ExitStatus.CONFIG.exception(e.getMessage());
+          }
+          new CibVersion(CibVersion.of(cib).adminEpoch() + 1, 1, 1).writeTo(cib);
+          return cib.set("validate-with", CibSchema.LATEST);
+        });
+  }
+}

@@ -1,0 +1,123 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.DocumentChanges;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.CibSchema;
+import io.rulemaker.tools.common.CibXml;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.ToolException;
+import java.util.Comparator;
+
+/**
+ * Applies the operations of {@code cibadmin} to the running cluster. Only the configuration can be
+ * changed, because the leader maintains the status and the attributes of the root element.
+ */
+record LiveStore(Admin admin, String tool) implements CibStore {
+
+  /** Ignores status updates, which a change to the configuration cannot overwrite. */
+  static final Comparator<CibVersion> BY_CONFIGURATION =
+      Comparator.comparingLong(CibVersion::adminEpoch).thenComparingLong(CibVersion::epoch);
+
+  @Override
+  public Element read() {
+    return admin.state().cib().copy();
+  }
+
+  @Override
+  public Comparator<CibVersion> versionOrder() {
+    return BY_CONFIGURATION;
+  }
+
+  @Override
+  public void update(Edit edit) {
+    configure(
+        cib -> {
+          Element changed = CibXml.withoutComments(edit.apply(cib.copy()));
+          Element empty = new Element("configuration");
+          if (!Cibs.with(changed, empty).contentEquals(Cibs.with(cib, empty))) {
+            throw unsupported("Changing the status or the attributes of <cib>");
+          }
+          return changed;
+        });
+  }
+
+  @Override
+  public void replace(Element replacement) {
+    configure(
+        cib -> {
+          requireCurrent(replacement, cib);
+          return replacement;
+        });
+  }
+
+  @Override
+  public void patch(Patch patch) {
+    configure(
+        cib -> {
+          patch.requireApplicableTo(CibVersion.of(cib), BY_CONFIGURATION);
+          Element changed = cib.copy();
+          patch.applyTo(changed);
+          return changed;
+        });
+  }
+
+  /** Commits the configuration of an edited CIB. The edit must not change its argument. */
+  private void configure(Edit edit) {
+    admin.apply(
+        context ->
+            context.editUnvalidated(
+                (draft, state) -> {
+                  Element changed = CibXml.withoutComments(edit.apply(state.cib()));
+                  requireAcceptable(state.cib(), changed);
+                  draft.result().removeChildren(section -> true);
+                  changed
+                      .childrenOf("configuration")
+                      .forEach(section -> draft.result().add(section.copy()));
+                  return "Changed the configuration with " + tool;
+                }),
+        ChangeOptions.DEFAULT);
+  }
+
+  private static void requireAcceptable(Element before, Element after) {
+    if (CibVersion.of(after).adminEpoch() != CibVersion.of(before).adminEpoch()) {
+      throw unsupported("Changing admin_epoch");
+    }
+    // A configuration that already violates the schema must remain repairable.
+    if (after.child("configuration") == null || (!conforms(after) && conforms(before))) {
+      throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
+    }
+  }
+
+  /** Validates a configuration, except for the sections that only Rulemaker has. */
+  private static boolean conforms(Element cib) {
+    Element candidate = Cibs.with(Sections.emptyCib(CibSchema.LATEST, 1), Cibs.configuration(cib));
+    Element configuration = candidate.child("configuration");
+    configuration.removeChildren(section -> CibSchema.EXTENSIONS.contains(section.name()));
+    return CibSchema.violation(candidate).isEmpty();
+  }
+
+  @Override
+  public void bumpEpoch() {
+    throw unsupported("Incrementing the epoch without a change");
+  }
+
+  @Override
+  public void erase() {
+    admin.apply(DocumentChanges.erase(), ChangeOptions.DEFAULT.withForce(true));
+  }
+
+  /** Does nothing, because the cluster upgrades a configuration whenever it reads one. */
+  @Override
+  public void upgrade() {
+    admin.status(); // Fails if the cluster is unreachable.
+  }
+
+  private static ToolException unsupported(String operation) {
+    return ExitStatus.UNIMPLEMENT_FEATURE.exception(
+        "%s is not supported in a running cluster", operation);
+  }
+}

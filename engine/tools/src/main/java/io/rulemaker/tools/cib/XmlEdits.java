@@ -1,0 +1,87 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.admin.common.MatchingObjects;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.tools.common.CibXml;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The changes of {@code cibadmin} to a part of a CIB. Elements match by tag and ID. */
+final class XmlEdits {
+  private XmlEdits() {}
+
+  /** Returns the children of the input if it is the section itself, and otherwise the input. */
+  static List<Element> objects(Element input, String scope) {
+    return input.is(scope) ? input.children() : List.of(input);
+  }
+
+  /** Returns the child that prevents the creation of an object, or null. */
+  static Element existing(Element parent, Element object) {
+    return parent.children().stream()
+        .filter(child -> selects(object, child))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Merges the input into the first matching element, and returns whether there is one. */
+  static boolean modify(Element root, Element input) {
+    Optional<Element> match = first(root, element -> CibXml.correspond(input, element));
+    match.ifPresent(element -> merge(element, input));
+    return match.isPresent();
+  }
+
+  private static void merge(Element target, Element input) {
+    input.forEachAttribute(
+        (name, value) -> target.set(name, evaluate(name, value, target.get(name))));
+    for (Element child : input.children()) {
+      Element match = existing(target, child);
+      merge(match == null ? target.add(new Element(child.name())) : match, child);
+    }
+  }
+
+  /** Evaluates {@code NAME++} and {@code NAME+=N}, which add to the current value. */
+  private static String evaluate(String name, String value, String current) {
+    if (!value.startsWith(name + "++") && !value.startsWith(name + "+=")) {
+      return value;
+    }
+    int increment = value.startsWith(name + "++") ? 1 : score(value.substring(name.length() + 2));
+    return Integer.toString(Score.clamp((long) score(current) + increment));
+  }
+
+  private static int score(String text) {
+    return text == null ? 0 : Score.parse(text).orElse(0);
+  }
+
+  /** Replaces the first matching element, and returns whether there is one. */
+  static boolean replace(Element root, Element input) {
+    Optional<Element> match =
+        first(root, element -> element.parent() != null && selects(input, element));
+    match.ifPresent(element -> element.replaceWith(input.copy()));
+    return match.isPresent();
+  }
+
+  /** Deletes the first element that has the tag and all attributes of the input. */
+  static void delete(Element root, Element input) {
+    MatchingObjects.like(root, input).stream().findFirst().ifPresent(Element::detach);
+  }
+
+  /** Returns whether an input selects an element. An input without an ID selects by tag alone. */
+  private static boolean selects(Element input, Element element) {
+    return CibXml.correspond(input, element)
+        || (input.id() == null && !input.isComment() && element.is(input.name()));
+  }
+
+  private static Optional<Element> first(Element root, Predicate<Element> condition) {
+    List<Element> found = new ArrayList<>();
+    root.walk(
+        element -> {
+          if (condition.test(element)) {
+            found.add(element);
+          }
+        });
+    return found.stream().findFirst();
+  }
+}

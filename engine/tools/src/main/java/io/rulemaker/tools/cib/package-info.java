@@ -1,0 +1,2 @@
+/** The tools that read, compare, check and change a CIB as XML. */
+package io.rulemaker.tools.cib;

@@ -1,0 +1,31 @@
+<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="10" num_updates="39" admin_epoch="0">
+  <configuration>
+    <crm_config>
+      <cluster_property_set id="o">
+        <nvpair id="e" name="enable-acl" value="true"/>
+      </cluster_property_set>
+    </crm_config>
+    <nodes>
+      <node id="1" uname="n1"/>
+    </nodes>
+    <resources>
+      <primitive id="a" class="ocf" provider="p" type="T">
+        <meta_attributes id="m">
+          <nvpair id="v" name="n" value="1"/>
+        </meta_attributes>
+      </primitive>
+      <primitive id="b" class="lsb" type="T"/>
+    </resources>
+    <constraints/>
+    <acls>
+      <acl_target id="u">
+        <role id="r"/>
+      </acl_target>
+      <acl_role id="r">
+        <acl_permission id="p" kind="read" xpath="//nodes"/>
+        <acl_permission id="p2" kind="write" reference="m"/>
+      </acl_role>
+    </acls>
+  </configuration>
+  <status/>
+</cib>
