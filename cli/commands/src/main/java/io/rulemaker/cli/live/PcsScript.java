@@ -12,6 +12,7 @@ import io.rulemaker.cib.crmsh.Statement;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.common.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ final class PcsScript {
     try {
       Path cib = Files.createTempFile("rulemaker-", ".xml");
       try {
-        Files.writeString(cib, CibWriter.write(emptyCib(nodes)));
+        byte[] empty = CibWriter.write(emptyCib(nodes)).getBytes(StandardCharsets.UTF_8);
+        DurableFile.write(cib, empty, DurableFile.Access.PRESERVED);
         edits.forEach(edit -> execute(edit, cib));
         return ClusterReader.read(cib, defaultStatus);
       } finally {
