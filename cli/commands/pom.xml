@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-scenarios</artifactId>
     </dependency>
     <dependency>
@@ -32,10 +36,6 @@
     <dependency>
       <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-admin</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-tools</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
