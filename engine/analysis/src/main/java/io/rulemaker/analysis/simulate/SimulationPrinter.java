@@ -102,7 +102,8 @@ public class SimulationPrinter implements SimulationListener {
     return new ScoreFormatter(options.scores(), options.utilization(), lines);
   }
 
-  private String scoresTitle() {
+  /** Returns the title of the list of scores. */
+  protected String scoresTitle() {
     if (!options.scores()) {
       return "Utilization Information";
     }

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +39,7 @@ public final class CrmSimulate extends Tool {
   @Mixin private SimulateOptions.Changes changes = new SimulateOptions.Changes();
   @Mixin private SimulateOptions.Files files = new SimulateOptions.Files();
 
-  @Option(names = "-h", usageHelp = true, hidden = true)
+  @Option(names = "-h", hidden = true)
   private boolean shortHelp;
 
   @Option(names = "--text-fancy", description = "Print titles and bullets even with scores.")
@@ -86,6 +87,10 @@ public final class CrmSimulate extends Tool {
 
   @Override
   protected ExitStatus run() {
+    if (shortHelp) {
+      call.process().print(parser().getUsageMessage(CommandLine.Help.Ansi.OFF));
+      return ExitStatus.OK;
+    }
     call.process().requireOwnProcess();
     if (stages.profile != null || stages.repeat != 1) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(

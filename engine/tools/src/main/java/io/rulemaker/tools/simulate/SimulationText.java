@@ -73,15 +73,27 @@ final class SimulationText extends SimulationPrinter {
     if (showPending) {
       options.add(Show.PENDING);
     }
-    if (shown.verbose.length > 0) {
-      options.addAll(List.of(Show.DETAIL, Show.IMPLICIT));
-    }
     StatusSections.write(new View(cluster, Selection.ALL, options), page, sections);
   }
 
   @Override
   protected ScoreListener scores(Consumer<String> lines) {
     return super.scores(line -> lines.accept(phaseNames(line)));
+  }
+
+  @Override
+  protected String scoresTitle() {
+    return super.scoresTitle().replace("Assignment", "Allocation");
+  }
+
+  @Override
+  public void modified(String line) {
+    super.modified(withIncrement(line));
+  }
+
+  /** Describes an injected fail count as an increment, rather than by its new value. */
+  static String withIncrement(String line) {
+    return line.replaceFirst("^(Injecting attribute fail-count-[^=]*)=\\d+ ", "$1=value++ ");
   }
 
   /** Replaces the names of assignment phases by those of Pacemaker 2.1. */

@@ -40,9 +40,8 @@ final class SimulationXml implements SimulationListener {
     this.times = times;
   }
 
-  /** Begins a section, which is discarded with {@code --quiet}. */
   private XmlNode begin(String name) {
-    section = shown.quiet ? new XmlNode(name) : output.xml().add(name);
+    section = output.xml().add(name);
     return section;
   }
 
@@ -75,7 +74,7 @@ final class SimulationXml implements SimulationListener {
 
   @Override
   public void modified(String line) {
-    Matcher attribute = ATTRIBUTE.matcher(line);
+    Matcher attribute = ATTRIBUTE.matcher(SimulationText.withIncrement(line));
     Matcher operation = OPERATION.matcher(line);
     if (attribute.matches()) {
       section

@@ -69,7 +69,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
 
   private boolean isShown(Primitive resource, Node node, Element history) {
     return withOperations
-        ? !history.children("lrm_rsc_op").isEmpty()
+        ? !operations(history).isEmpty()
         : FailCounts.recorded(resource, node).count() > 0;
   }
 

@@ -49,9 +49,11 @@ public record NodeSection(View view, Page page) {
     page.text.begin(line(node));
     page.text.begin("Resources");
     if (view.shows(Show.BRIEF)) {
-      new AgentCounts(view.with(Show.WITHOUT_NODE)).write(active, page.text);
+      new AgentCounts(View.of(view.cluster(), Show.WITHOUT_NODE)).write(active, page.text);
     } else {
-      active.forEach(resource -> resources.write(resource, page.text));
+      active.stream()
+          .filter(resource -> view.shows(Show.IMPLICIT) || !resource.config.internal())
+          .forEach(resource -> resources.write(resource, page.text));
     }
     page.text.end();
     page.text.end();

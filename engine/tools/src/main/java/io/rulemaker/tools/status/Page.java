@@ -26,8 +26,12 @@ public final class Page {
     text.begin(title);
   }
 
-  void markWritten() {
-    written = true;
+  boolean isWritten() {
+    return written;
+  }
+
+  void setWritten(boolean is) {
+    written = is;
   }
 
   /** Writes a section of lines, unless there are none. */

@@ -22,9 +22,11 @@ public record ResourceSection(View view, Page page) {
       return;
     }
     new ResourceXml(view).addAll(page.xml.add("resources"));
+    boolean wasWritten = page.isWritten();
     page.begin(
         byNode ? "Inactive Resources" : inactive ? "Full List of Resources" : "Active Resources");
     if (!new ResourceText(view).writeAll(page.text)) {
+      page.setWritten(wasWritten); // No empty line follows an empty list that comes first.
       page.text.item(
           byNode ? "No inactive resources" : inactive ? "No resources" : "No active resources");
     }
@@ -68,7 +70,9 @@ public record ResourceSection(View view, Page page) {
   /** Writes the negative location constraints whose id has a prefix; they must have been read. */
   public void writeBans(String prefix) {
     Set<String> configured = new HashSet<>();
-    view.cluster().document.section("constraints").walk(element -> configured.add(element.id()));
+    view.cluster().cib.childrenOf("configuration", "constraints").stream()
+        .flatMap(constraints -> constraints.children().stream())
+        .forEach(element -> configured.add(element.id()));
     List<String> lines = new ArrayList<>();
     XmlNode list = new XmlNode("bans");
     List<LocationPreference> locations = view.cluster().locations;

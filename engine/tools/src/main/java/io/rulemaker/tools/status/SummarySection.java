@@ -30,7 +30,7 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
       page.text.end();
     }
     if (sections.contains(Section.MAINT_MODE) && writeBanner(view.cluster(), page.text)) {
-      page.markWritten();
+      page.setWritten(true);
     }
   }
 
