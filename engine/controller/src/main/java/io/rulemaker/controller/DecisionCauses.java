@@ -30,6 +30,9 @@ final class DecisionCauses {
     if (event.standby() != null) {
       changes.add(event.standby() ? "put in standby" : "activated");
     }
+    if (changes.isEmpty()) {
+      changes.add("updated");
+    }
     return "ticket " + event.ticket() + " was " + String.join(" and ", changes);
   }
 

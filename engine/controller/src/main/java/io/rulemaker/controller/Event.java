@@ -8,9 +8,11 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** An input event of the controller. */
 public sealed interface Event extends Message {
@@ -130,15 +132,39 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** A ticket was granted, revoked, put in standby or activated. A null field is unchanged. */
-  record TicketChanged(String ticket, Boolean granted, Boolean standby) implements Event {
+  /**
+   * A ticket was granted, revoked, put in standby or activated. A null field is unchanged.
+   *
+   * @param others further attributes, such as those of a ticket manager; an empty value removes one
+   */
+  record TicketChanged(String ticket, Boolean granted, Boolean standby, Map<String, String> others)
+      implements Event {
     public TicketChanged {
       Require.name(ticket, "ticket");
+      others =
+          Collections.unmodifiableMap(
+              new TreeMap<>(others == null ? Map.of() : Require.all(others, "others")));
+      others.forEach(
+          (name, value) -> {
+            Require.textOrNull(value, "value");
+            if (!isAttributeName(name) || (name.equals("granted") && !value.isEmpty())) {
+              throw new Require.InvalidFieldException("invalid ticket attribute");
+            }
+          });
+    }
+
+    public TicketChanged(String ticket, Boolean granted, Boolean standby) {
+      this(ticket, granted, standby, Map.of());
+    }
+
+    /** Returns whether the state of a ticket can have an attribute with this name. */
+    public static boolean isAttributeName(String name) {
+      return name.matches("(?!id$|xmlns$)[A-Za-z_][\\w.-]{0,200}");
     }
 
     /** Returns the attributes to set in the ticket's state. A grant also records its time. */
     Map<String, String> attributes(long nowSeconds) {
-      Map<String, String> attributes = new LinkedHashMap<>();
+      Map<String, String> attributes = new LinkedHashMap<>(others);
       if (granted != null) {
         attributes.put("granted", granted.toString());
       }

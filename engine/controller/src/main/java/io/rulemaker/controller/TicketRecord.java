@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * instances that have been running while the grants were valid. The grants expire if no holder
  * takes part in the election of a new leader.
  *
- * @param tickets the attributes of each {@code ticket_state}, by ticket name
+ * @param tickets the attributes of each {@code ticket_state}, by ticket name; an empty value marks
+ *     a removed attribute, which an older status may still have
  * @param holders the instance that holds the grants on each member, by node name
  */
 public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String, String> holders) {
@@ -51,7 +52,17 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
   /** Overwrites the states of the recorded tickets in a {@code status} element. */
   public void applyTo(Element status) {
     for (String name : new TreeSet<>(tickets.keySet())) {
-      new TreeMap<>(tickets.get(name)).forEach(StatusDocument.ticketState(status, name)::set);
+      write(new TreeMap<>(tickets.get(name)), StatusDocument.ticketState(status, name));
+    }
+  }
+
+  /**
+   * Sets and removes attributes of a {@code ticket_state}, and removes it if only its ID is left.
+   */
+  static void write(Map<String, String> attributes, Element state) {
+    attributes.forEach((name, value) -> state.set(name, value.isEmpty() ? null : value));
+    if (state.attributeCount() == 1) {
+      state.detach();
     }
   }
 
@@ -90,7 +101,7 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     tickets.forEach(
         (name, state) -> {
           Map<String, String> revoked = new TreeMap<>(state);
-          revoked.replace(GRANTED, "false");
+          revoked.replace(GRANTED, "true", "false");
           expired.put(name, revoked);
         });
     return new TicketRecord(expired, Map.of());

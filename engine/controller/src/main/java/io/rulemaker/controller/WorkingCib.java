@@ -271,7 +271,7 @@ final class WorkingCib {
   }
 
   void setTicket(Event.TicketChanged change, long nowSeconds) {
-    change.attributes(nowSeconds).forEach(status.ticketState(change.ticket())::set);
+    TicketRecord.write(change.attributes(nowSeconds), status.ticketState(change.ticket()));
     statusChanged();
   }
 
