@@ -1,5 +1,10 @@
 package io.rulemaker.tools;
 
+import io.rulemaker.tools.attribute.AttrdUpdater;
+import io.rulemaker.tools.attribute.CrmAttribute;
+import io.rulemaker.tools.attribute.CrmFailcount;
+import io.rulemaker.tools.attribute.CrmMaster;
+import io.rulemaker.tools.attribute.CrmStandby;
 import io.rulemaker.tools.cib.Cibadmin;
 import io.rulemaker.tools.cib.CrmDiff;
 import io.rulemaker.tools.cib.CrmError;
@@ -8,8 +13,14 @@ import io.rulemaker.tools.cib.CrmShadow;
 import io.rulemaker.tools.cib.CrmVerify;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.membership.CorosyncCfgtool;
+import io.rulemaker.tools.membership.CorosyncCmapctl;
+import io.rulemaker.tools.membership.CorosyncQuorumtool;
+import io.rulemaker.tools.membership.CrmNode;
+import io.rulemaker.tools.membership.Crmadmin;
 import io.rulemaker.tools.monitor.CrmMon;
 import io.rulemaker.tools.simulate.CrmSimulate;
+import io.rulemaker.tools.ticket.CrmTicket;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,8 +46,19 @@ public final class Tools {
     // Resources
 
     // Attributes and tickets
+    TOOLS.put("attrd_updater", AttrdUpdater::new);
+    TOOLS.put("crm_attribute", CrmAttribute::new);
+    TOOLS.put("crm_failcount", CrmFailcount::new);
+    TOOLS.put("crm_master", CrmMaster::new);
+    TOOLS.put("crm_standby", CrmStandby::new);
+    TOOLS.put("crm_ticket", CrmTicket::new);
 
     // Membership and fencing
+    TOOLS.put("corosync-cfgtool", CorosyncCfgtool::new);
+    TOOLS.put("corosync-cmapctl", CorosyncCmapctl::new);
+    TOOLS.put("corosync-quorumtool", CorosyncQuorumtool::new);
+    TOOLS.put("crm_node", CrmNode::new);
+    TOOLS.put("crmadmin", Crmadmin::new);
   }
 
   private Tools() {}

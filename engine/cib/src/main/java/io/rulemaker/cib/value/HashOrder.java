@@ -29,18 +29,31 @@ public final class HashOrder {
     7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093, 8191, 16381, 32749, 65521, 131071, 262139
   };
 
+  private final int seed;
+  private final int multiplier;
   private String[] slots = new String[1 << MIN_SHIFT];
   private int prime = PRIMES[0];
   private int used;
 
-  private HashOrder() {}
+  private HashOrder(int seed, int multiplier) {
+    this.seed = seed;
+    this.multiplier = multiplier;
+  }
 
   /** Returns the keys, which must be distinct, in hash table iteration order. */
   public static List<String> of(Iterable<String> keys) {
-    HashOrder table = new HashOrder();
-    keys.forEach(table::add);
+    return new HashOrder(5381, 33).order(keys);
+  }
+
+  /** Like {@link #of}, with the hash function that matches the order of tickets in crm_ticket. */
+  public static List<String> ofTickets(Iterable<String> keys) {
+    return new HashOrder(0, 31).order(keys);
+  }
+
+  private List<String> order(Iterable<String> keys) {
+    keys.forEach(this::add);
     List<String> order = new ArrayList<>();
-    for (String key : table.slots) {
+    for (String key : slots) {
       if (key != null) {
         order.add(key);
       }
@@ -65,9 +78,9 @@ public final class HashOrder {
   }
 
   private int home(String key) {
-    int hash = 5381;
+    int hash = seed;
     for (byte octet : key.getBytes(StandardCharsets.UTF_8)) {
-      hash = 33 * hash + octet;
+      hash = multiplier * hash + octet;
     }
     return Integer.remainderUnsigned(hash * FACTOR, prime);
   }

@@ -11,12 +11,24 @@ import java.util.function.Consumer;
  * agent's monitor does not wait for a leader. The node service has one instance. Thread-safe.
  */
 public final class BackgroundUpdates {
+  private static final Executor DIRECT = Runnable::run;
+
   private final Executor executor;
   private final Map<Object, Object> latest = new ConcurrentHashMap<>();
 
   /** Creates a queue on an executor that runs its tasks one at a time and in order. */
   public BackgroundUpdates(Executor executor) {
     this.executor = executor;
+  }
+
+  /** Returns a queue that sends each update before {@link #submit} returns. */
+  public static BackgroundUpdates synchronous() {
+    return new BackgroundUpdates(DIRECT);
+  }
+
+  /** Returns whether an update's exception reaches the caller of {@link #submit}. */
+  public boolean isSynchronous() {
+    return executor.equals(DIRECT);
   }
 
   /**

@@ -20,6 +20,6 @@ public interface LiveCluster {
    * node service shares one queue between all calls, and keeps {@link #admin} usable for it.
    */
   default BackgroundUpdates backgroundUpdates() {
-    return new BackgroundUpdates(Runnable::run);
+    return BackgroundUpdates.synchronous();
   }
 }

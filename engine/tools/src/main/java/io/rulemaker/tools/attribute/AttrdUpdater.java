@@ -1,0 +1,142 @@
+package io.rulemaker.tools.attribute;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolOutput;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code attrd_updater}: reads and changes transient attributes in the running cluster. */
+@CommandLine.Command(description = "Read and change transient node attributes.")
+public final class AttrdUpdater extends Tool {
+  @Mixin private final OutputOptions format = new OutputOptions();
+
+  @Option(
+      names = {"-n", "--name"},
+      paramLabel = "NAME",
+      description = "The attribute.")
+  private String name;
+
+  @Option(
+      names = {"-U", "--update", "-v", "-B", "--update-both"},
+      paramLabel = "VALUE",
+      description = "Set the value.")
+  private String value;
+
+  @Option(
+      names = {"-Y", "--update-delay"},
+      description = "Only --delay=0 is supported.")
+  private boolean updateDelay;
+
+  @Option(
+      names = {"-Q", "--query"},
+      description = "Print the value (default).")
+  private boolean query;
+
+  @Option(
+      names = {"-D", "--delete"},
+      description = "Remove the value.")
+  private boolean delete;
+
+  @Option(
+      names = {"-R", "--refresh"},
+      description = "Succeed: values are never cached.")
+  private boolean refresh;
+
+  @Option(
+      names = {"-d", "--delay"},
+      paramLabel = "DURATION",
+      description = "Apply the change after this time, unless another replaces it.")
+  private String delay = "0";
+
+  @Option(
+      names = {"-N", "--node"},
+      paramLabel = "NODE",
+      description = "Use this node's value.")
+  private String node;
+
+  @Option(
+      names = {"-A", "--all"},
+      description = "Print the values of all nodes.")
+  private boolean all;
+
+  @Option(
+      names = {"-p", "--private"},
+      description = "Hide a new attribute from the scheduler.")
+  private boolean hidden;
+
+  @Option(
+      names = {"-s", "--set"},
+      paramLabel = "ID",
+      description = "Not supported.")
+  private String set;
+
+  @Option(
+      names = {"-l", "--lifetime", "-S", "--section"},
+      paramLabel = "LIFETIME",
+      description = "Has no effect, as in Pacemaker: the attribute is always transient.")
+  String lifetime;
+
+  @Option(
+      names = {"-V", "--verbose", "-q", "--quiet"},
+      description = "Accepted for compatibility; there is no debug output.")
+  boolean[] verbosity;
+
+  @Override
+  protected ToolOutput openOutput() {
+    return format.open(call);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    if (Stream.of(value != null, updateDelay, query, delete, refresh).filter(on -> on).count()
+        > 1) {
+      throw ExitStatus.USAGE.exception("Specify only one command");
+    }
+    if (name == null && !refresh) {
+      throw ExitStatus.USAGE.exception("Command requires --name argument");
+    }
+    long delayMs =
+        Durations.interval(delay)
+            .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid delay '%s'", delay));
+    if (set != null) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("--set is not supported");
+    }
+    if (updateDelay && delayMs > 0) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "A stored delay is not supported; pass --delay with each update");
+    }
+    if (value != null || delete) {
+      new LiveAttributes(call.live())
+          .set(
+              new LiveAttributes.Update(TargetNode.name(call, node), name, value, hidden, delayMs));
+    } else {
+      Element cib = call.live().admin().state().cib();
+      if (!refresh && !updateDelay) {
+        print(cib);
+      }
+    }
+    return ExitStatus.OK;
+  }
+
+  private void print(Element cib) {
+    Map<String, String> values = LiveAttributes.values(cib, name, true);
+    values.putAll(LiveAttributes.values(cib, name, false));
+    if (values.isEmpty()) {
+      throw ExitStatus.CONFIG.exception(
+          "Could not query value of %s: attribute does not exist", name);
+    }
+    for (String host : all ? values.keySet() : Set.of(TargetNode.name(call, node))) {
+      String found = values.getOrDefault(host, "");
+      output.line("name=\"%s\" host=\"%s\" value=\"%s\"", name, host, found);
+      output.xml().add("attribute").set("name", name).set("value", found).set("host", host);
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package io.rulemaker.tools.attribute;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.Retry;
+import io.rulemaker.tools.common.ToolOutput;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Queries, updates or deletes the pairs that a selector matches, and reports the result. */
+final class AttributeCommand {
+  static final String NOT_FOUND = "Error performing operation: No such device or address";
+
+  private final Invocation call;
+  private final ToolOutput output;
+  private final boolean quiet;
+  private final Element cib;
+  private final PairSelector selector;
+
+  /** Reads the CIB, and resolves the node that the options name. */
+  AttributeCommand(Invocation call, ToolOutput output, AttributeTool options, Section section) {
+    this.call = call;
+    this.output = output;
+    this.quiet = options.quiet;
+    this.cib = call.admin().state().cib().copy();
+    KnownNode node =
+        section.needsNode() ? TargetNode.find(cib, TargetNode.name(call, options.node)) : null;
+    this.selector = options.selector(section, node);
+  }
+
+  private AttributeCommand(AttributeCommand other, String name) {
+    this.call = other.call;
+    this.output = other.output;
+    this.quiet = other.quiet;
+    this.cib = other.cib;
+    this.selector = other.selector.named(name);
+  }
+
+  /** Returns one command for each existing attribute whose name satisfies a condition. */
+  List<AttributeCommand> forNames(Predicate<String> names) {
+    return find(names).stream().map(pair -> new AttributeCommand(this, pair.get("name"))).toList();
+  }
+
+  List<Element> find(Predicate<String> names) {
+    return selector.find(cib).stream().filter(pair -> names.test(pair.get("name", ""))).toList();
+  }
+
+  /** Prints the matching values, or else the default value. Fails if that is null. */
+  void query(Predicate<String> names, String defaultValue) {
+    List<Element> pairs = find(names);
+    pairs.forEach(pair -> print(pair.get("name"), pair.get("value")));
+    if (pairs.isEmpty()) {
+      if (defaultValue == null) {
+        throw ExitStatus.NOSUCH.exception(NOT_FOUND);
+      }
+      print(selector.name(), defaultValue);
+    }
+  }
+
+  void print(String name, String value) {
+    String shown = Objects.toString(value, "(null)");
+    output.line(
+        quiet
+            ? shown
+            : "scope=%s %s %s value=%s"
+                .formatted(
+                    selector.section(), field("id=", selector.id()), field("name=", name), shown));
+    output
+        .xml()
+        .add("attribute")
+        .set("name", name)
+        .set("value", Objects.toString(value, ""))
+        .set("scope", selector.section())
+        .set("id", selector.id());
+  }
+
+  void update(String value) {
+    if (isLiveStatus()) {
+      send(value);
+    } else if (isAmbiguous()) {
+      throw ExitStatus.MULTIPLE.exception(
+          "Please choose from one of the matches below and supply the 'id' with --attr-id");
+    } else {
+      edit("Set ", document -> selector.set(document, value));
+    }
+  }
+
+  void delete() {
+    if (isLiveStatus()) {
+      send(null);
+    } else if (!selector.find(cib).isEmpty() && !isAmbiguous()) {
+      edit("Deleted ", document -> selector.find(document).forEach(Element::detach));
+      inform(
+          "Deleted %s %s: id=%s%s name=%s"
+              .formatted(
+                  selector.section(),
+                  selector.node() == null ? "option" : "attribute",
+                  selector.id() == null ? selector.find(cib).get(0).id() : "(null)",
+                  field(" set=", selector.setId()),
+                  selector.name()));
+    }
+  }
+
+  /** Lists the matching pairs if there are several. */
+  private boolean isAmbiguous() {
+    List<Element> pairs = selector.find(cib);
+    if (pairs.size() > 1) {
+      inform("Multiple attributes match name=" + selector.name());
+      pairs.forEach(
+          pair -> inform("  Value: %s \t(id=%s)".formatted(pair.get("value"), pair.id())));
+    }
+    return pairs.size() > 1;
+  }
+
+  private boolean isLiveStatus() {
+    return !call.isOnFile() && !selector.section().isConfiguration();
+  }
+
+  private void send(String value) {
+    if (selector.section() == Section.TICKETS) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "--type=tickets is not supported on a running cluster; use crm_ticket");
+    }
+    if (selector.utilization() || selector.setId() != null || selector.id() != null) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "--utilization, --set-name and --id are not supported for transient attributes");
+    }
+    new LiveAttributes(call.live())
+        .set(new LiveAttributes.Update(selector.node().name(), selector.name(), value, false, 0));
+  }
+
+  /** Skips validation, because agents cannot fix errors and must finish within their timeout. */
+  private void edit(String verb, Consumer<Element> editor) {
+    if (call.isOnFile()) {
+      call.file().orElseThrow().edit(editor);
+      return;
+    }
+    Retry.apply(
+        call.admin(),
+        context ->
+            context.editUnvalidated(
+                (edit, state) -> {
+                  Element document = new Element("cib");
+                  document.add(edit.result());
+                  editor.accept(document);
+                  edit.result().detach();
+                  return verb + selector.name() + " in " + place();
+                }));
+  }
+
+  private String place() {
+    return selector.section() == Section.NODES
+        ? "node " + selector.node().name()
+        : selector.section().toString();
+  }
+
+  private void inform(String line) {
+    if (!quiet) {
+      output.line(line);
+    }
+  }
+
+  private static String field(String label, String value) {
+    return value == null ? "" : label + value;
+  }
+}

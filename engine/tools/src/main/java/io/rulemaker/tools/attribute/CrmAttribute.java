@@ -1,0 +1,128 @@
+package io.rulemaker.tools.attribute;
+
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.OptionalValue;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.ToolException;
+import io.rulemaker.tools.common.ToolOutput;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code crm_attribute}: reads and changes cluster options, defaults and node attributes. */
+@CommandLine.Command(description = "Read and change cluster options and node attributes.")
+public final class CrmAttribute extends AttributeTool {
+  @Mixin private final OutputOptions format = new OutputOptions();
+
+  @Option(
+      names = {"-P", "--pattern"},
+      paramLabel = "REGEX",
+      description = "Use all attributes whose names match. Changes require --lifetime=reboot.")
+  private String pattern;
+
+  @Option(
+      names = {"-s", "--set-name"},
+      paramLabel = "ID",
+      description = "Use the set with this XML ID.")
+  private String set;
+
+  @Option(
+      names = {"-d", "--default"},
+      paramLabel = "VALUE",
+      description = "Print this value if a query finds none.")
+  private String defaultValue;
+
+  private String name;
+  private String promoted;
+  private boolean utilization;
+
+  @Option(
+      names = {"-n", "--name", "--attr-name"},
+      paramLabel = "NAME",
+      description = "Use this attribute or option. Without a name, a query prints all.")
+  void name(String text) {
+    name = text;
+  }
+
+  @Option(
+      names = {"-p", "--promotion"},
+      paramLabel = "[RESOURCE]",
+      preprocessor = OptionalValue.class,
+      description = "Use the promotion score of this resource, by default the calling agent's.")
+  void promotion(String resource) {
+    promoted = resource;
+    name = null;
+  }
+
+  @Option(
+      names = {"-t", "--type"},
+      paramLabel = "SECTION",
+      description = "One of crm_config, rsc_defaults, op_defaults, nodes, status and tickets.")
+  void type(String section) {
+    lifetime = section;
+  }
+
+  @Option(
+      names = {"-z", "--utilization"},
+      description = "Use the node's capacities.")
+  void utilization(boolean selected) {
+    utilization = true;
+    lifetime = "forever";
+  }
+
+  @Override
+  protected ToolOutput openOutput() {
+    return format.open(call);
+  }
+
+  @Override
+  PairSelector selector(Section section, KnownNode target) {
+    return new PairSelector(section, target, utilization, set, id, name);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    if (promoted != null && name == null) {
+      name = "master-" + resourceOrCaller(promoted).orElseThrow(CrmAttribute::noResource);
+    }
+    Section ofNode = node == null ? Section.CRM_CONFIG : Section.NODES;
+    Section section = section(promoted == null ? ofNode : Section.STATUS);
+    AttributeCommand command = command(section);
+    boolean isChange = action == Action.UPDATE || action == Action.DELETE;
+    if (pattern == null) {
+      if (isChange && name == null) {
+        throw ExitStatus.USAGE.exception(
+            "Error: must specify attribute name or pattern to "
+                + action.name().toLowerCase(Locale.ROOT));
+      }
+      return perform(command, defaultValue);
+    }
+    if (!isChange) {
+      command.query(names(), defaultValue);
+    } else if (section == Section.STATUS) {
+      command.forNames(names()).forEach(each -> perform(each, null));
+    } else {
+      throw ExitStatus.USAGE.exception(
+          "Error: pattern can only be used with query, or with till-reboot update or delete");
+    }
+    return ExitStatus.OK;
+  }
+
+  private Predicate<String> names() {
+    try {
+      return Pattern.compile(pattern).asPredicate();
+    } catch (PatternSyntaxException e) {
+      throw ExitStatus.NOSUCH.exception(AttributeCommand.NOT_FOUND);
+    }
+  }
+
+  private static ToolException noResource() {
+    return ExitStatus.USAGE.exception(
+        "-p/--promotion must be called from an OCF resource agent or with a resource ID specified");
+  }
+}

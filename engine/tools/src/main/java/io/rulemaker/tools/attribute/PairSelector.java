@@ -1,0 +1,69 @@
+package io.rulemaker.tools.attribute;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.KnownNode;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Selects name-value pairs in a CIB. A null set ID, pair ID or name matches every pair.
+ *
+ * @param node null if the section does not need one
+ */
+record PairSelector(
+    Section section, KnownNode node, boolean utilization, String setId, String id, String name) {
+  private static final Pattern XML_ID = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}._-]*");
+
+  PairSelector named(String other) {
+    return new PairSelector(section, node, utilization, setId, id, other);
+  }
+
+  /** Returns the matching pairs. Adds their owner to the CIB if it is missing. */
+  List<Element> find(Element cib) {
+    return section.owner(cib, node).stream()
+        .flatMap(owner -> owner.children(setTag()).stream())
+        .filter(set -> setId == null || setId.equals(set.id()))
+        .flatMap(set -> set.children("nvpair").stream())
+        .filter(pair -> id == null || id.equals(pair.id()))
+        .filter(pair -> name == null || name.equals(pair.get("name")))
+        .toList();
+  }
+
+  /** Sets the value of the first matching pair, or adds a pair. */
+  void set(Element cib, String value) {
+    Element pair = find(cib).stream().findFirst().orElseGet(() -> create(cib));
+    pair.set("name", name).set("value", Increment.apply(pair.get("value"), value));
+  }
+
+  private Element create(Element cib) {
+    String set =
+        setId != null ? setId : section.defaultSetId(node) + (utilization ? "-utilization" : "");
+    Element owner =
+        section
+            .owner(cib, node)
+            .orElseThrow(() -> ExitStatus.NOSUCH.exception(AttributeCommand.NOT_FOUND));
+    String pairId = id != null ? id : (set + "-" + name).replaceAll("[:#]", ".");
+    return child(cib, child(cib, owner, setTag(), set), "nvpair", pairId);
+  }
+
+  private Element child(Element cib, Element parent, String tag, String childId) {
+    Element child = parent.child(tag, "id", childId);
+    if (child != null) {
+      return child;
+    }
+    if (section.isConfiguration() && !isAvailable(cib.child("configuration"), childId)) {
+      throw ExitStatus.CONFIG.exception("'%s' is not a valid and unused XML ID", childId);
+    }
+    return parent.add(tag, childId);
+  }
+
+  private static boolean isAvailable(Element configuration, String id) {
+    return XML_ID.matcher(id).matches()
+        && configuration.findAll(each -> id.equals(each.id()) && !each.is("node")).isEmpty();
+  }
+
+  private String setTag() {
+    return utilization ? "utilization" : section.setTag;
+  }
+}

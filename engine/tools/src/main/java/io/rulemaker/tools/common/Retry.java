@@ -1,0 +1,33 @@
+package io.rulemaker.tools.common;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Repeats a change during an election, because an agent would treat the error as a failure. */
+public final class Retry {
+  private static final long DELAY_MS = 500;
+  private static final int MAX_ATTEMPTS = 20;
+
+  private Retry() {}
+
+  /** Applies a change, and retries it for ten seconds while there is no leader or no quorum. */
+  public static void apply(Admin admin, Change change) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        admin.apply(change, ChangeOptions.DEFAULT);
+        return;
+      } catch (AdminException e) {
+        boolean temporary =
+            e.kind() == AdminException.Kind.TRY_AGAIN || e.kind() == AdminException.Kind.NO_QUORUM;
+        if (attempt == MAX_ATTEMPTS || !temporary) {
+          throw e;
+        }
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
+      }
+    }
+  }
+}

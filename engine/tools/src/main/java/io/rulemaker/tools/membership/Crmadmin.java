@@ -1,0 +1,165 @@
+package io.rulemaker.tools.membership;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.LocalTimes;
+import io.rulemaker.tools.common.OptionalValue;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
+import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code crmadmin}: prints the leader, the configured nodes and the state of a controller. */
+@CommandLine.Command(description = "Print the leader, the nodes or the state of a controller.")
+public final class Crmadmin extends Tool {
+  @Mixin private final OutputOptions format = new OutputOptions();
+
+  @Option(
+      names = {"-q", "--quiet"},
+      description = "Print only the essential value.")
+  private boolean quiet;
+
+  @Option(
+      names = {"-B", "--bash-export"},
+      description = "Print nodes as shell variables.")
+  private boolean export;
+
+  @Option(
+      names = {"-t", "--timeout"},
+      paramLabel = "DURATION",
+      description = "Accepted for compatibility; the local service answers without waiting.")
+  private String timeout = "0";
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Accepted for compatibility; there is no debug output.")
+  boolean[] verbose;
+
+  private Runnable command;
+
+  @Option(
+      names = {"-S", "--status"},
+      paramLabel = "NODE",
+      description = "Print a node's state.")
+  void status(String node) {
+    command = () -> printController(node);
+  }
+
+  @Option(
+      names = {"-D", "--dc_lookup", "--dc-lookup"},
+      description = "Print the leader.")
+  void leader(boolean selected) {
+    command = this::printLeader;
+  }
+
+  @Option(
+      names = {"-P", "--pacemakerd"},
+      description = "Print the state of the node service.")
+  void service(boolean selected) {
+    command = this::printService;
+  }
+
+  @Option(
+      names = {"-N", "--nodes"},
+      paramLabel = "[TYPES]",
+      preprocessor = OptionalValue.class,
+      description = "Print the nodes of these types: all (default), cluster, guest, remote.")
+  void nodes(String types) {
+    command = () -> printNodes(types);
+  }
+
+  @Override
+  protected ToolOutput openOutput() {
+    return format.open(call);
+  }
+
+  @Override
+  protected String errorText(ToolException failure) {
+    return "error: " + failure.getMessage();
+  }
+
+  @Override
+  protected ExitStatus run() {
+    if (command == null) {
+      throw ExitStatus.USAGE.exception("Must specify a command option");
+    }
+    if (Durations.interval(timeout).isEmpty()) {
+      throw ExitStatus.USAGE.exception("Invalid timeout '%s'", timeout);
+    }
+    command.run();
+    return ExitStatus.OK;
+  }
+
+  private void printController(String node) {
+    Reply.State state = call.live().admin().state();
+    if (!state.members().contains(node)) {
+      throw ExitStatus.DISCONNECT.exception("Node %s is not connected", node);
+    }
+    String name;
+    if (state.leader() == null) {
+      name = "S_ELECTION";
+    } else if (!state.leader().equals(node)) {
+      name = "S_NOT_DC";
+    } else {
+      name = state.settled() ? "S_IDLE" : "S_TRANSITION_ENGINE";
+    }
+    output.line(quiet ? name : "Controller on " + node + " in state " + name + ": ok");
+    output.xml().add("crmd").set("node_name", node).set("state", name).set("result", "ok");
+  }
+
+  private void printLeader() {
+    String leader = call.live().admin().state().leader();
+    if (leader == null) {
+      throw ExitStatus.TIMEOUT.exception("The cluster has no leader");
+    }
+    output.line(quiet ? leader : "Designated Controller is: " + leader);
+    output.xml().add("dc").set("node_name", leader);
+  }
+
+  private void printService() {
+    call.live().admin().state(); // fails unless the service answers
+    String now = LocalTimes.numeric(Cibs.nowSeconds());
+    output.line(
+        quiet
+            ? "running"
+            : "Status of pacemakerd: 'Pacemaker is running' (last updated " + now + ")");
+    output
+        .xml()
+        .add("pacemakerd")
+        .set("sys_from", "pacemakerd")
+        .set("state", "running")
+        .set("last_updated", now);
+  }
+
+  private void printNodes(String types) {
+    List<KnownNode> nodes =
+        KnownNode.configured(call.admin().state().cib()).stream()
+            .filter(node -> types.isEmpty() || types.contains("all") || types.contains(node.type()))
+            .toList();
+    XmlNode list = output.xml().add("nodes");
+    for (KnownNode node : nodes) {
+      output.line(line(node));
+      list.add("node").set("type", node.type()).set("name", node.name()).set("id", node.id());
+    }
+    if (nodes.isEmpty() && !quiet) {
+      output.line("No nodes configured");
+    }
+  }
+
+  private String line(KnownNode node) {
+    if (quiet) {
+      return node.name();
+    }
+    return export
+        ? "export %s=%s".formatted(node.name(), node.id())
+        : "%s node: %s (%s)".formatted(node.type(), node.name(), node.id());
+  }
+}

@@ -1,0 +1,53 @@
+package io.rulemaker.tools.membership;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.KnownNode;
+import java.util.List;
+
+/** The members and their links, in the terms of Corosync's tools. */
+record MemberView(Reply.State state) {
+
+  List<KnownNode> all() {
+    return KnownNode.members(state.cib());
+  }
+
+  List<KnownNode> connected() {
+    return all().stream().filter(this::isConnected).toList();
+  }
+
+  boolean isConnected(KnownNode node) {
+    return state.members().contains(node.name());
+  }
+
+  boolean isLocal(KnownNode node) {
+    return node.name().equals(state.node());
+  }
+
+  KnownNode local() {
+    return all().stream()
+        .filter(this::isLocal)
+        .findFirst()
+        .orElseThrow(() -> ExitStatus.ERROR.exception("This node has not joined the cluster yet"));
+  }
+
+  /** Returns the host of each link of a member, or its name if it has no address. */
+  List<String> addresses(KnownNode node) {
+    return Members.of(state.cib())
+        .map(members -> members.all().get(node.name()))
+        .map(Members.MemberEntry::addresses)
+        .filter(addresses -> !addresses.isEmpty())
+        .map(all -> all.stream().map(each -> each.replaceAll(":\\d+$|[\\[\\]]", "")).toList())
+        .orElse(List.of(node.name()));
+  }
+
+  boolean isUp(KnownNode node, int number) {
+    return state.links().stream()
+        .filter(link -> link.node().equals(node.name()) && link.number() == number)
+        .map(PeerLink::up)
+        .findFirst()
+        .orElse(isConnected(node));
+  }
+}

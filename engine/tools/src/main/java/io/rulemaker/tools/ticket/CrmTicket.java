@@ -1,0 +1,209 @@
+package io.rulemaker.tools.ticket;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Retry;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code crm_ticket}: reads and changes the tickets of this site. */
+@CommandLine.Command(description = "Read and change the tickets of this site.")
+public final class CrmTicket extends Tool {
+  private static final String GRANT_WARNING =
+      """
+      This command cannot help you verify whether '%1$s' has been already granted elsewhere.
+      If you really want to grant '%1$s' to this site now, and you know what you are doing,
+      please specify --force.""";
+  private static final String REVOKE_WARNING =
+      """
+      Revoking '%1$s' can trigger the specified 'loss-policy'(s) relating to '%1$s'.
+
+      You can check that with:
+      crm_ticket --ticket %1$s --constraints
+
+      Otherwise before revoking '%1$s', you may want to make '%1$s' standby with:
+      crm_ticket --ticket %1$s --standby
+
+      If you really want to revoke '%1$s' from this site now, and you know what you are doing,
+      please specify --force.""";
+
+  @Mixin private final TicketOptions changes = new TicketOptions();
+
+  @Option(
+      names = {"-t", "--ticket"},
+      paramLabel = "ID",
+      description = "The ticket.")
+  private String ticket;
+
+  @Option(
+      names = {"-d", "--default"},
+      paramLabel = "VALUE",
+      description = "The default for -G.")
+  private String defaultValue;
+
+  @Option(
+      names = {"-f", "--force"},
+      description = "Confirm a grant or a revocation.")
+  private boolean force;
+
+  @Option(
+      names = {"-V", "--verbose", "-Q", "--quiet"},
+      description = "Accepted for compatibility; the output is the same.")
+  boolean[] verbosity;
+
+  private Supplier<ExitStatus> command;
+  private Element cib;
+  private TicketView tickets;
+
+  @Option(
+      names = {"-l", "--info"},
+      description = "Print the state of tickets.")
+  void info(boolean selected) {
+    command = () -> list(id -> tickets.describe(id, false));
+  }
+
+  @Option(
+      names = {"-L", "--details"},
+      description = "Print the state and attributes of tickets.")
+  void details(boolean selected) {
+    command = () -> list(id -> tickets.describe(id, true));
+  }
+
+  @Option(
+      names = {"-w", "--raw"},
+      description = "Print the IDs of tickets.")
+  void raw(boolean selected) {
+    command = () -> list(id -> id);
+  }
+
+  @Option(
+      names = {"-q", "--query-xml"},
+      description = "Print the state as XML.")
+  void queryXml(boolean selected) {
+    command =
+        () ->
+            printXml(
+                "State",
+                ticket == null
+                    ? cib.childrenOf("status", "tickets")
+                    : TicketView.states(cib, ticket),
+                "query ticket XML");
+  }
+
+  @Option(
+      names = {"-c", "--constraints"},
+      description = "Print the constraints as XML.")
+  void constraints(boolean selected) {
+    command = () -> printXml("Constraints", tickets.constraints(ticket), "show ticket constraints");
+  }
+
+  @Option(
+      names = {"-G", "--get-attr"},
+      paramLabel = "NAME",
+      description = "Print an attribute.")
+  void get(String name) {
+    command = () -> printAttribute(name);
+  }
+
+  @Option(
+      names = {"-C", "--cleanup"},
+      description = "Remove the state of the ticket.")
+  void cleanup(boolean selected) {
+    command = this::removeState;
+  }
+
+  @Override
+  protected ExitStatus run() {
+    TicketUpdate update = changes.update();
+    if ((command == null) == update.isEmpty()) {
+      throw ExitStatus.USAGE.exception(
+          command == null ? "Must supply a command" : "Cannot combine a change with this command");
+    }
+    cib = call.admin().state().cib();
+    tickets = new TicketView(cib);
+    return command == null ? modify(update) : command.get();
+  }
+
+  private ExitStatus list(UnaryOperator<String> line) {
+    if (ticket != null) {
+      tickets.require(ticket);
+    }
+    (ticket == null ? tickets.ids() : List.of(ticket)).forEach(id -> output.line(line.apply(id)));
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus printXml(String title, List<Element> matches, String purpose) {
+    if (matches.isEmpty()) {
+      throw ExitStatus.NOSUCH.exception("Could not %s: No such device or address", purpose);
+    }
+    XmlNode all = new XmlNode("xpath-query");
+    matches.forEach(match -> all.add(XmlNode.of(match)));
+    output.print(title + " XML:\n\n" + (matches.size() > 1 ? all : XmlNode.of(matches.get(0))));
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus printAttribute(String name) {
+    requireTicket(ExitStatus.NOSUCH);
+    String value = tickets.attributes(ticket).getOrDefault(name, defaultValue);
+    if (value == null) {
+      return ExitStatus.NOSUCH;
+    }
+    output.line(value);
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus modify(TicketUpdate update) {
+    requireTicket(ExitStatus.USAGE);
+    if (update.grants() || update.revokes()) {
+      requireForce(update.grants() ? GRANT_WARNING : REVOKE_WARNING);
+    }
+    store(update, document -> update.applyTo(document, ticket));
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus removeState() {
+    requireTicket(ExitStatus.USAGE);
+    if (!force) {
+      tickets.require(ticket);
+    }
+    if (tickets.isGranted(ticket) && !force) {
+      output.line(REVOKE_WARNING, ticket);
+      return ExitStatus.INSUFFICIENT_PRIV;
+    }
+    if (!TicketView.states(cib, ticket).isEmpty()) {
+      TicketUpdate update = new TicketUpdate();
+      update.removals.addAll(tickets.attributes(ticket).keySet());
+      store(update, document -> TicketView.states(document, ticket).forEach(Element::detach));
+      output.line("Cleaned up " + ticket);
+    }
+    return ExitStatus.OK;
+  }
+
+  private void store(TicketUpdate update, Consumer<Element> editor) {
+    if (call.isOnFile()) {
+      call.file().orElseThrow().edit(editor);
+    } else {
+      Retry.apply(call.admin(), update.change(ticket));
+    }
+  }
+
+  private void requireTicket(ExitStatus otherwise) {
+    if (ticket == null) {
+      throw otherwise.exception("Must supply ticket ID with -t");
+    }
+  }
+
+  private void requireForce(String warning) {
+    if (!force) {
+      output.line(warning, ticket);
+      throw ExitStatus.INSUFFICIENT_PRIV.exception("Ticket modification not allowed");
+    }
+  }
+}

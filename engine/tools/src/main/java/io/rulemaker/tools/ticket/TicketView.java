@@ -1,0 +1,86 @@
+package io.rulemaker.tools.ticket;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.HashOrder;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.LocalTimes;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The tickets of a CIB: those that have a state, and those that constraints refer to. */
+final class TicketView {
+  private static final Set<String> TIMES = Set.of("last-granted", "expires");
+
+  private final Element cib;
+  private final Map<String, Map<String, String>> tickets = new LinkedHashMap<>();
+
+  TicketView(Element cib) {
+    this.cib = cib;
+    for (Element state : states(cib, null)) {
+      state.forEachAttribute(tickets.computeIfAbsent(state.id(), id -> new LinkedHashMap<>())::put);
+      tickets.get(state.id()).remove("id");
+    }
+    constraints(null).forEach(each -> tickets.putIfAbsent(each.get("ticket"), Map.of()));
+  }
+
+  /** Returns the state elements of a ticket, or of all tickets if the ID is null. */
+  static List<Element> states(Element cib, String id) {
+    return cib.childrenOf("status", "tickets").stream()
+        .flatMap(section -> section.children("ticket_state").stream())
+        .filter(state -> id == null || id.equals(state.id()))
+        .toList();
+  }
+
+  /** Returns the constraints of a ticket, or of all tickets if the ID is null. */
+  List<Element> constraints(String id) {
+    return cib.descendants("rsc_ticket").stream()
+        .filter(constraint -> id == null || id.equals(constraint.get("ticket")))
+        .toList();
+  }
+
+  List<String> ids() {
+    return HashOrder.ofTickets(tickets.keySet());
+  }
+
+  Map<String, String> attributes(String id) {
+    return tickets.getOrDefault(id, Map.of());
+  }
+
+  boolean isGranted(String id) {
+    return Booleans.isTrue(attributes(id).get("granted"));
+  }
+
+  void require(String id) {
+    if (!tickets.containsKey(id)) {
+      throw ExitStatus.NOSUCH.exception("No such ticket '%s'", id);
+    }
+  }
+
+  /** Returns the line that describes a ticket, optionally with all its attributes. */
+  String describe(String id, boolean details) {
+    Map<String, String> state = attributes(id);
+    String line =
+        "%s\t%s %-9s"
+            .formatted(
+                id,
+                isGranted(id) ? "granted" : "revoked",
+                Booleans.isTrue(state.get("standby")) ? "[standby]" : "");
+    if (details && !state.isEmpty()) {
+      return HashOrder.ofTickets(state.keySet()).stream()
+          .map(name -> pair(name, state.get(name)))
+          .collect(Collectors.joining(", ", line + " (", ")"));
+    }
+    return state.containsKey("last-granted")
+        ? line + " " + pair("last-granted", state.get("last-granted"))
+        : line;
+  }
+
+  private static String pair(String name, String value) {
+    boolean isTime = TIMES.contains(name) && value.matches("-?\\d{1,12}");
+    return name + "=" + (isTime ? "'" + LocalTimes.calendar(Long.parseLong(value)) + "'" : value);
+  }
+}

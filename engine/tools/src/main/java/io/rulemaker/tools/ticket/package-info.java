@@ -1,0 +1,2 @@
+/** The tool that reads and changes tickets. */
+package io.rulemaker.tools.ticket;
