@@ -115,7 +115,7 @@ record ExploreReport(
       lines.add("  " + (i + 1) + ". " + failure.steps().get(i).replace("\n", "\n     "));
     }
     lines.add("  Result: " + failure.actual());
-    lines.add("  Reproduce: " + Program.name() + " replay " + failure.file());
+    lines.add("  Reproduce: " + Program.NAME + " replay " + failure.file());
     lines.add("");
   }
 

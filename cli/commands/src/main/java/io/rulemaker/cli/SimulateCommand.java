@@ -141,19 +141,14 @@ final class SimulateCommand implements Callable<Integer> {
         activePolicies = state.policies();
         return state.cib();
       }
-      Status defaultStatus = Program.isEmulating("crm_simulate") ? Status.NONE : Status.NODES_UP;
       Element cib =
           source != null
-              ? ClusterFile.read(source, defaultStatus)
-              : ClusterReader.read(System.in, "standard input", defaultStatus);
+              ? ClusterFile.read(source, Status.NODES_UP)
+              : ClusterReader.read(System.in, "standard input", Status.NODES_UP);
       activePolicies = ConfiguredPolicies.enabled(cib);
       return cib;
     } catch (CibException e) {
-      String message =
-          Program.isEmulating("crm_simulate")
-              ? "Could not read input XML: Bad input value provided"
-              : e.getMessage();
-      throw INVALID_INPUT.exception(e, message);
+      throw INVALID_INPUT.exception(e);
     }
   }
 

@@ -90,7 +90,7 @@ final class SurviveCommand implements Callable<Integer> {
         forecast.downtimeSeconds().entrySet().stream().map(SurviveCommand::seconds).toList());
     describe(lines, "runs on fewer nodes", forecast.degraded());
     if (forecast.remedy() != null) {
-      lines.add("  suggested fix: " + Program.name() + " " + forecast.remedy());
+      lines.add("  suggested fix: " + Program.NAME + " " + forecast.remedy());
     } else if (forecast.advice() != null && !forecast.survived()) {
       lines.add("  advice: " + forecast.advice());
     }

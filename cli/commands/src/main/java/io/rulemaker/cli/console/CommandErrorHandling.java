@@ -55,7 +55,7 @@ public final class CommandErrorHandling {
 
   private static int usageError(ParameterException exception, Console console) {
     CommandSpec command = exception.getCommandLine().getCommandSpec();
-    String name = Program.isEmulating("crm_simulate") ? Program.name() : command.qualifiedName();
+    String name = command.qualifiedName();
     String problem = firstLine(exception.getMessage());
     if (problem.matches("Unknown options?: '--(json|output-as).*")
         && command.subcommands().isEmpty()) {

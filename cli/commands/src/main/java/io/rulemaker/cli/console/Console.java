@@ -48,7 +48,7 @@ public final class Console {
 
   /** Writes a line to standard error, prefixed with the program name. */
   public void warn(String text) {
-    error(Program.name() + ": " + text);
+    error(Program.NAME + ": " + text);
   }
 
   /**
