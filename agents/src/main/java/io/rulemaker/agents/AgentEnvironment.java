@@ -8,7 +8,7 @@ import java.util.TreeMap;
  * Builds the environment variables for agent processes (L-24). Nothing is inherited from this
  * process, so an agent behaves the same regardless of how the service was started.
  */
-final class AgentEnvironment {
+public final class AgentEnvironment {
   /** The prefix that marks a line on an agent's standard error as its exit reason. */
   static final String REASON_PREFIX = "ocf-exit-reason:";
 
@@ -22,7 +22,7 @@ final class AgentEnvironment {
   }
 
   /** Returns the environment of an OCF agent for an operation. */
-  static Map<String, String> ocf(AgentSettings settings, OperationRequest request) {
+  public static Map<String, String> ocf(AgentSettings settings, OperationRequest request) {
     Map<String, String> environment = base(settings);
     environment.put("OCF_ROOT", settings.ocfRoot().toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");

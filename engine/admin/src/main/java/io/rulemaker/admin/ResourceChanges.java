@@ -291,7 +291,8 @@ public final class ResourceChanges {
     return " until " + (expiry == null ? "'rulemaker resource clear " + id + "'" : expiry);
   }
 
-  private static String expiry(String lifetime) {
+  /** Returns the date at which an ISO 8601 duration ends, counted from now; null for null. */
+  public static String expiry(String lifetime) {
     if (lifetime == null) {
       return null;
     }

@@ -19,6 +19,7 @@ import io.rulemaker.tools.membership.CorosyncQuorumtool;
 import io.rulemaker.tools.membership.CrmNode;
 import io.rulemaker.tools.membership.Crmadmin;
 import io.rulemaker.tools.monitor.CrmMon;
+import io.rulemaker.tools.resource.CrmResource;
 import io.rulemaker.tools.simulate.CrmSimulate;
 import io.rulemaker.tools.ticket.CrmTicket;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class Tools {
     TOOLS.put("crm_simulate", CrmSimulate::new);
 
     // Resources
+    TOOLS.put("crm_resource", CrmResource::new);
 
     // Attributes and tickets
     TOOLS.put("attrd_updater", AttrdUpdater::new);

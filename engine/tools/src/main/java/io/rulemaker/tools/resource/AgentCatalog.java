@@ -1,0 +1,181 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.agents.process.ProcessSpec;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the agents that are installed on this machine, and prints their metadata. */
+final class AgentCatalog {
+  private static final long METADATA_TIMEOUT_MS = 30_000;
+  private static final Path SYSTEMD_RUNTIME = Path.of("/run/systemd/system");
+
+  private final Request request;
+  private final ToolOutput output;
+
+  AgentCatalog(Request request) {
+    request.call.process().requireOwnProcess();
+    this.request = request;
+    this.output = request.output;
+  }
+
+  void standards() {
+    List<String> names =
+        Stream.of("ocf", "lsb", "service", "systemd", "stonith")
+            .filter(name -> !name.equals("systemd") || hasSystemd())
+            .toList();
+    print(
+        names,
+        output.xml().add("list").set("name", "standards").set("count", names.size()),
+        "item");
+  }
+
+  private static boolean hasSystemd() {
+    return Files.isDirectory(SYSTEMD_RUNTIME);
+  }
+
+  /** Prints the providers of an agent, or all providers if it is null. */
+  void providers(String agent) {
+    List<String> names;
+    try (InstalledAgents installed = InstalledAgents.standard()) {
+      names =
+          installed.providers().stream()
+              .filter(provider -> agent == null || installed.list("ocf", provider).contains(agent))
+              .toList();
+    }
+    if (names.isEmpty()) {
+      throw ExitStatus.NOSUCH.exception(
+          "No OCF providers found" + (agent == null ? "" : " for " + agent));
+    }
+    print(
+        names,
+        output
+            .xml()
+            .add("providers")
+            .set("standard", agent == null ? "ocf" : null)
+            .set("for", agent),
+        "provider");
+  }
+
+  void agents(String specification) {
+    String[] parts = specification.split(":", 2);
+    String provider = parts.length > 1 ? parts[1] : null;
+    List<String> names = names(parts[0], provider);
+    if (names.isEmpty()) {
+      throw ExitStatus.ERROR.exception(
+          "No agents found for standard '%s'%s",
+          parts[0], provider == null ? "" : " and provider '" + provider + "'");
+    }
+    print(
+        names,
+        output.xml().add("agents").set("standard", parts[0]).set("provider", provider),
+        "agent");
+  }
+
+  private static List<String> names(String standard, String provider) {
+    try (InstalledAgents installed = InstalledAgents.standard()) {
+      Stream<String> names =
+          switch (standard) {
+            case "ocf" ->
+                installed.providers().stream()
+                    .filter(each -> provider == null || provider.equals(each))
+                    .flatMap(each -> installed.list(standard, each).stream());
+            case "lsb", "stonith" -> installed.list(standard, null).stream();
+            case "systemd" ->
+                hasSystemd() ? installed.list(standard, null).stream() : Stream.empty();
+            case "service" ->
+                Stream.of("lsb", "systemd").flatMap(each -> names(each, null).stream());
+            default -> Stream.empty();
+          };
+      return names.toList();
+    }
+  }
+
+  private void print(List<String> names, XmlNode list, String tag) {
+    for (String name : names) {
+      output.line(name);
+      list.add(tag).text(name);
+    }
+  }
+
+  void metadata(String specification) {
+    String[] parts = specification.split(":", specification.startsWith("ocf:") ? 3 : 2);
+    if (parts.length < (parts[0].equals("ocf") ? 3 : 2)) {
+      throw ExitStatus.NOSUCH.exception("'%s' is not a valid agent specification", specification);
+    }
+    String provider = parts.length == 3 ? parts[1] : null;
+    String type = parts[parts.length - 1];
+    if (!isInstalled(parts[0], provider, type)) {
+      throw ExitStatus.NOSUCH.exception(
+          "Metadata query for %s failed: No such device or address", specification);
+    }
+    String text =
+        switch (parts[0]) {
+          case "ocf" ->
+              ask(
+                  specification,
+                  List.of(
+                      AgentSettings.standard()
+                          .script(new AgentId("ocf", provider, type))
+                          .toString(),
+                      "meta-data"));
+          case "stonith" ->
+              withLifecycleActions(
+                  ask(specification, List.of("/usr/sbin/" + type, "-o", "metadata")));
+          default -> serviceMetadata(type);
+        };
+    output.print(text.endsWith("\n") ? text : text + "\n");
+    output.xml().add("metadata").cdata(text);
+  }
+
+  static boolean isInstalled(String standard, String provider, String type) {
+    return standard.equals("ocf") == (provider != null) && names(standard, provider).contains(type);
+  }
+
+  private String ask(String agent, List<String> command) {
+    Map<String, String> environment = new HashMap<>(ManualRun.settings(request).environment());
+    environment.put("OCF_RESOURCE_INSTANCE", agent.substring(agent.lastIndexOf(':') + 1));
+    ProcessOutcome outcome =
+        ManualRun.execute(new ProcessSpec(command, environment, "", METADATA_TIMEOUT_MS));
+    if (!outcome.succeeded() || outcome.output().isBlank()) {
+      throw ExitStatus.ERROR.exception("Metadata query for %s failed: Input/output error", agent);
+    }
+    return outcome.output();
+  }
+
+  /** Adds the actions that the cluster performs for a fence agent, unless it declares them. */
+  private static String withLifecycleActions(String metadata) {
+    String missing =
+        Stream.of("stop", "start")
+            .filter(action -> !metadata.contains("<action name=\"" + action + "\""))
+            .map(action -> "\t<action name=\"" + action + "\" timeout=\"20s\"/>\n")
+            .collect(Collectors.joining());
+    return metadata.replace("</actions>", missing + "</actions>");
+  }
+
+  /** Returns metadata for an init script or systemd unit, which cannot describe itself. */
+  private static String serviceMetadata(String name) {
+    XmlNode agent = new XmlNode("resource-agent").set("name", name).set("version", "0.1");
+    agent.add("version").text("1.1");
+    agent.add("longdesc").set("lang", "en").text("The system service " + name);
+    agent.add("shortdesc").set("lang", "en").text(name);
+    agent.add("parameters");
+    XmlNode actions = agent.add("actions");
+    Stream.of("start", "stop", "status")
+        .forEach(action -> actions.add("action").set("name", action).set("timeout", "100s"));
+    actions.add("action").set("name", "monitor").set("timeout", "100s").set("interval", "60s");
+    actions.add("action").set("name", "meta-data").set("timeout", "5s");
+    return "<?xml version=\"1.0\"?>\n" + agent;
+  }
+}

@@ -1,0 +1,150 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.Constraints;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Prints the locations of a resource and the colocations in both directions. */
+final class ConstraintTree {
+  private static final Comparator<Resource> BY_IMPORTANCE =
+      Comparator.comparingInt((Resource resource) -> -resource.priority())
+          .thenComparingInt(
+              resource ->
+                  List.of(Bundle.class, Clone.class, Group.class, Primitive.class)
+                      .indexOf(resource.getClass()))
+          .thenComparing(resource -> !(resource instanceof Clone && resource.config.promotable()))
+          .thenComparing(resource -> resource.id);
+
+  private final Request request;
+  private final boolean recursive;
+  private final Set<Resource> visited = new HashSet<>();
+  private XmlNode xml;
+
+  ConstraintTree(Request request, boolean recursive) {
+    this.request = request;
+    this.recursive = recursive;
+  }
+
+  /** Returns the colocations in which a resource is the primary, or else the dependent. */
+  static List<Colocation> colocations(Cluster cluster, Resource resource, boolean asPrimary) {
+    return reversed(cluster.colocations).stream()
+        .filter(colocation -> other(colocation, !asPrimary) == resource)
+        .sorted(Comparator.comparing(colocation -> other(colocation, asPrimary), BY_IMPORTANCE))
+        .toList();
+  }
+
+  private static Resource other(Colocation colocation, boolean asPrimary) {
+    return asPrimary ? colocation.dependent() : colocation.primary();
+  }
+
+  static <T> List<T> reversed(List<T> list) {
+    List<T> copy = new ArrayList<>(list);
+    Collections.reverse(copy);
+    return copy;
+  }
+
+  void print() {
+    request.call.process().requireOwnProcess();
+    Resource resource = request.options.force ? request.resource() : request.resource().top();
+    Constraints.read(request.cluster());
+    xml = request.output.xml().add("constraints");
+    printLocations(resource, 0);
+    printColocations(resource, true, 0);
+    visited.clear();
+    printColocations(resource, false, 0);
+  }
+
+  private void printLocations(Resource resource, int depth) {
+    List<String> lines = new ArrayList<>();
+    for (LocationPreference location : reversed(request.cluster().locations)) {
+      for (Node node :
+          location.resource() == resource ? reversed(request.cluster().nodes) : List.<Node>of()) {
+        if (location.scores().containsKey(node)) {
+          String score = Score.text(location.scores().get(node));
+          lines.add(
+              "Node %s (score=%s, id=%s, rsc=%s)"
+                  .formatted(node.name, score, location.id(), resource.id));
+          xml.add("rsc_location")
+              .set("node", node.name)
+              .set("rsc", resource.id)
+              .set("id", location.id())
+              .set("score", score);
+        }
+      }
+    }
+    if (!lines.isEmpty()) {
+      line(depth, "Locations:");
+      lines.forEach(text -> line(depth + 1, text));
+    }
+  }
+
+  private void printColocations(Resource resource, boolean asPrimary, int depth) {
+    visited.add(resource);
+    List<Colocation> colocations = colocations(request.cluster(), resource, asPrimary);
+    if (!colocations.isEmpty()) {
+      line(
+          depth,
+          asPrimary
+              ? "Resources colocated with " + resource.id + ":"
+              : "Resources " + resource.id + " is colocated with:");
+    }
+    for (Colocation colocation : colocations) {
+      Resource other = other(colocation, asPrimary);
+      addXml(colocation);
+      if (visited.contains(other)) {
+        line(depth + 1, "%s (id=%s - loop)".formatted(other.id, colocation.id()));
+        continue;
+      }
+      String role = roleText(colocation.primaryRole());
+      line(
+          depth + 1,
+          "%s (score=%s, %sid=%s)"
+              .formatted(
+                  other.id,
+                  Score.text(colocation.score()),
+                  role == null ? "" : (asPrimary ? "needs" : "with") + " role=" + role + ", ",
+                  colocation.id()));
+      printLocations(other, depth + 2);
+      if (recursive) {
+        printColocations(other, asPrimary, depth + 2);
+      }
+    }
+  }
+
+  private void addXml(Colocation colocation) {
+    xml.add("rsc_colocation")
+        .set("id", colocation.id())
+        .set("rsc", colocation.dependent().id)
+        .set("with-rsc", colocation.primary().id)
+        .set("score", Score.text(colocation.score()))
+        .set(
+            "node-attribute",
+            "#uname".equals(colocation.attribute()) ? null : colocation.attribute())
+        .set("rsc-role", roleText(colocation.dependentRole()))
+        .set("with-rsc-role", roleText(colocation.primaryRole()));
+  }
+
+  private static String roleText(Role role) {
+    return role != null && role.above(Role.STARTED) ? role.text() : null;
+  }
+
+  private void line(int depth, String text) {
+    request.output.line(depth == 0 ? text : "  ".repeat(depth) + "* " + text);
+  }
+}

@@ -1,0 +1,136 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.ResourceText;
+import io.rulemaker.tools.status.ResourceXml;
+import io.rulemaker.tools.status.Show;
+import io.rulemaker.tools.status.View;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** Prints resources: all of them, the definition of one, or where one is active. */
+record Listings(Request request) {
+
+  static String displayId(Resource resource) {
+    return resource.isUnique() ? resource.id : Request.configuredId(resource);
+  }
+
+  void tree() {
+    View view = View.of(request.cluster(), Show.INACTIVE, Show.PENDING, Show.WITHOUT_NODE);
+    XmlNode xml = request.output.xml().add("resources");
+    new ResourceXml(view).addAll(xml);
+    OutlineWriter out = new OutlineWriter(request.output::line);
+    out.begin("Full List of Resources");
+    if (!new ResourceText(view).writeAll(out)) {
+      out.item("No resources");
+      xml.add("item").text("No resources");
+      throw Request.failure(ExitStatus.NOSUCH);
+    }
+  }
+
+  /** Returns the state of a resource in one line, without its node. */
+  String summary(Resource resource) {
+    View view = View.of(request.cluster(), Show.PENDING, Show.WITHOUT_NODE);
+    return resource instanceof Primitive primitive
+        ? new ResourceText(view).line(primitive)
+        : resource.id;
+  }
+
+  void ids() {
+    List<Primitive> primitives =
+        request.cluster().resources.stream().flatMap(top -> primitives(top).stream()).toList();
+    if (primitives.isEmpty()) {
+      request.output.error("NO resources configured\n");
+      throw Request.failure(ExitStatus.NOSUCH);
+    }
+    XmlNode list =
+        request
+            .output
+            .xml()
+            .add("list")
+            .set("name", "resource names")
+            .set("count", primitives.size());
+    for (Primitive primitive : primitives) {
+      request.output.line(primitive.id);
+      list.add("item").set("name", "resource").text(primitive.id);
+    }
+  }
+
+  private static List<Primitive> primitives(Resource resource) {
+    if (!(resource instanceof Bundle bundle)) {
+      return resource.primitives();
+    }
+    List<Primitive> parts = new ArrayList<>();
+    for (Bundle.Replica replica : bundle.replicas) {
+      Stream.of(replica.container(), replica.address(), replica.connection())
+          .filter(Objects::nonNull)
+          .forEach(parts::add);
+    }
+    if (bundle.inner() != null) {
+      parts.addAll(bundle.inner().primitives());
+    }
+    return parts;
+  }
+
+  void definition(boolean expanded) {
+    Resource resource = request.resource();
+    Element definition = resource.config.definition();
+    if (!expanded && resource.enclosingClone() == null) {
+      definition =
+          Request.definition(request.cib().child("configuration"), resource.id).orElse(definition);
+    }
+    definition = definition.copy();
+    if (resource.parent != null && resource.enclosingClone() != null) {
+      String number = resource.id.substring(resource.id.lastIndexOf(':') + 1);
+      definition.findAll(ConfigurationTree::isResource).forEach(part -> part.set("clone", number));
+    }
+    XmlNode xml = request.output.xml().add("resource_config");
+    String text = CibWriter.write(definition);
+    View view = View.of(request.cluster(), Show.PENDING);
+    OutlineWriter out = new OutlineWriter(request.output::line, !request.options.fancy);
+    out.begin("Resource Config");
+    new ResourceText(view).write(resource, out);
+    new ResourceXml(view).add(resource, xml);
+    out.note("Resource XML:");
+    out.item(text.stripTrailing());
+    xml.add("xml").cdata(text);
+  }
+
+  void locate() {
+    Resource named = request.resource();
+    String id = request.options.resource;
+    Clone clone = named.enclosingClone();
+    boolean allInstances =
+        named instanceof Primitive && clone != null && !named.isUnique() && !id.equals(named.id);
+    Resource resource = allInstances ? clone : named;
+    List<Node> nodes = Request.activeNodes(resource);
+    XmlNode xml = request.output.xml().add("nodes").set("resource", id);
+    if (nodes.isEmpty() && !request.options.quiet && !request.output.isXml()) {
+      request.output.error("resource %s is NOT running".formatted(id));
+    }
+    for (Node node : ConstraintTree.reversed(nodes)) {
+      boolean promoted =
+          resource.primitives().stream()
+              .anyMatch(part -> part.role() == Role.PROMOTED && part.seen.activeOn.contains(node));
+      xml.add("node").set("state", promoted ? "promoted" : null).text(node.name);
+      request.output.line(
+          request.options.quiet
+              ? node.name
+              : "resource %s is running on: %s%s"
+                  .formatted(id, node.name, promoted ? " Promoted" : ""));
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.rulemaker.tools.resource;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The commands of {@code crm_resource}. If a command line has several, the last one counts. */
+enum Mode {
+  LIST("-L --list", null, "Show all resources and their state (default)."),
+  LIST_RAW("-l --list-raw", null, "Show the ID of each primitive and instance."),
+  ACTIVE_OPERATIONS("-O --list-operations", null, "Show operations since each last start."),
+  ALL_OPERATIONS("-o --list-all-operations", null, "Show all recorded operations."),
+  STANDARDS("--list-standards", null, "Show the agent standards."),
+  PROVIDERS("--list-ocf-providers", null, "Show the installed OCF providers."),
+  AGENTS("--list-agents", "STANDARD[:PROVIDER]", "Show the installed agents."),
+  ALTERNATIVES("--list-ocf-alternatives", "AGENT", "Show the providers of an OCF agent."),
+  METADATA("--show-metadata", "AGENT", "Show the metadata of STANDARD[:PROVIDER]:TYPE."),
+  QUERY_XML("-q --query-xml", null, "Show the definition, including its template."),
+  QUERY_RAW_XML("-w --query-xml-raw", null, "Show the definition as it is configured."),
+  GET("-g --get-parameter", "NAME", "Show a parameter."),
+  SET("-p --set-parameter", "NAME", "Set a parameter to the value of -v."),
+  UNSET("-d --delete-parameter", "NAME", "Remove a parameter."),
+  GET_PROPERTY("-G --get-property", "NAME", "Show an XML attribute of the definition."),
+  SET_PROPERTY("-S --set-property", "NAME", "Set an XML attribute; requires -t and -v."),
+  LOCATE("-W --locate", null, "Show where the resource is active."),
+  CONSTRAINTS("-a --constraints", null, "Show its locations and colocations."),
+  STACK("-A --stack", null, "The same as --constraints --recursive."),
+  WHY("-Y --why", null, "Show settings that keep resources from running."),
+  CLEANUP("-C --cleanup", null, "Forget failures, and probe the failed resources."),
+  REFRESH("-R --refresh -P --reprobe", null, "Forget the history, and probe again."),
+  MOVE("-M --move", null, "Prefer the given node, or ban the current one."),
+  BAN("-B --ban", null, "Keep the resource off the given or current node."),
+  CLEAR("-U --clear", null, "Remove the constraints of --move and --ban."),
+  DELETE("-D --delete", null, "Remove the resource; requires -t."),
+  FAIL("-F --fail", null, "Report a failure of the resource on a node."),
+  RESTART("--restart", null, "Stop and start the resource and its dependents."),
+  WAIT("--wait", null, "Wait until the cluster has no pending actions."),
+  DIGESTS("--digests", null, "Show the parameter digests on a node."),
+  VALIDATE("--validate", "LEVEL", "Let the agent check the parameters."),
+  FORCE_CHECK("--force-check", "LEVEL", "Run the agent's monitor action here."),
+  FORCE_START("--force-start", null, "Run the agent's start action here."),
+  FORCE_STOP("--force-stop", null, "Run the agent's stop action here."),
+  FORCE_PROMOTE("--force-promote", null, "Run the agent's promote action here."),
+  FORCE_DEMOTE("--force-demote", null, "Run the agent's demote action here.");
+
+  private final String names;
+  private final String label;
+  private final String description;
+
+  Mode(String names, String label, String description) {
+    this.names = names;
+    this.label = label;
+    this.description = description;
+  }
+
+  /** Returns the command that an option selects, if it selects one. */
+  static Optional<Mode> selectedBy(OptionSpec option) {
+    String spelling = String.join(" ", option.names());
+    return Stream.of(values()).filter(mode -> mode.names.equals(spelling)).findFirst();
+  }
+
+  OptionSpec option() {
+    OptionSpec.Builder option = OptionSpec.builder(names.split(" ")).description(description);
+    if (label != null) {
+      option.type(String.class).paramLabel(label);
+    }
+    if (this == VALIDATE || this == FORCE_CHECK) {
+      // The level is optional, and the next option is not a level.
+      option
+          .arity("0..1")
+          .preprocessor(
+              (words, command, spec, info) -> {
+                if (words.isEmpty() || words.peek().startsWith("-")) {
+                  words.push("");
+                }
+                return false;
+              });
+    }
+    return option.build();
+  }
+
+  /** Returns whether the command runs the agent of a resource on this machine. */
+  boolean runsAgent() {
+    return this == VALIDATE || name().startsWith("FORCE_");
+  }
+
+  /** Returns the first name of the option, without dashes. */
+  String word() {
+    return names.split(" ", -1)[0].replaceFirst("^-+", "");
+  }
+}

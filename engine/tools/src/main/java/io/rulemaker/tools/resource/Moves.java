@@ -1,0 +1,181 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.admin.ResourceChanges;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.tools.common.ExitStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The commands {@code --move}, {@code --ban} and {@code --clear}. */
+final class Moves {
+  private final Request request;
+  private final ResourceOptions options;
+  private final MoveConstraints constraints;
+  private final List<Consumer<Element>> edits = new ArrayList<>();
+  private boolean promotedOnly;
+
+  Moves(Request request) {
+    this.request = request;
+    this.options = request.options;
+    this.constraints = new MoveConstraints(options.resource);
+    this.promotedOnly = options.promoted;
+  }
+
+  void ban() {
+    Resource resource = request.wholeResource();
+    addBan(request.node().orElseGet(() -> onlyNode(resource)));
+    request.edit(edits);
+  }
+
+  void move() {
+    Resource resource = request.wholeResource();
+    if (options.node == null) {
+      ban();
+      return;
+    }
+    Node target = request.requiredNode();
+    if (promotedOnly && !isPromotable(resource)) {
+      request.inform("Ignoring --promoted option: %s is not promotable", options.resource);
+      promotedOnly = false;
+    }
+    List<Node> promoted = promotedNodes(resource);
+    List<Node> current =
+        promotedOnly || !promoted.isEmpty() ? promoted : Request.activeNodes(resource);
+    if (current.size() > 1 && !(resource instanceof Clone)) {
+      throw Request.failure(ExitStatus.MULTIPLE);
+    }
+    boolean alreadyThere = current.equals(List.of(target));
+    if (alreadyThere && !options.force) {
+      throw Request.failure(ExitStatus.EXISTS);
+    }
+    edits.addAll(constraints.clear(target.name, false));
+    edits.add(constraints.removePreference());
+    edits.add(constraints.prefer(target.name, role(), end()));
+    if (options.force && !alreadyThere) {
+      leave(current, target);
+    }
+    request.edit(edits);
+  }
+
+  private void leave(List<Node> current, Node target) {
+    if (current.size() == 1) {
+      addBan(current.get(0));
+    } else if (current.size() > 1) {
+      String state = promotedOnly ? "promoted" : "active";
+      request.inform(
+          "Resource '%s' is currently %s in %d locations. One may now move to %s",
+          options.resource, state, current.size(), target.name);
+      request.inform(
+          "To prevent '%s' from being %s at a specific location, specify a node.",
+          options.resource, state);
+    }
+  }
+
+  private void addBan(Node node) {
+    edits.add(constraints.ban(node.name, role(), end()));
+    request.inform(
+        "WARNING: Creating rsc_location constraint '%1$s' with a score of -INFINITY for resource %2$s on %3$s.\n"
+            + "\tThis will prevent %2$s from %4$s on %3$s until the constraint is removed using the clear option or by editing the CIB with an appropriate tool\n"
+            + "\tThis will be the case even if %3$s is the last node in the cluster",
+        constraints.banId(node.name),
+        options.resource,
+        node.name,
+        promotedOnly ? "being promoted" : "running");
+  }
+
+  /** Returns the only node on which a resource is active or, failing that, promoted. */
+  private Node onlyNode(Resource resource) {
+    List<Node> active = Request.activeNodes(resource);
+    List<Node> promoted = promotedNodes(resource);
+    if (active.size() == 1 || promoted.size() == 1) {
+      return (active.size() == 1 ? active : promoted).get(0);
+    }
+    String advice = ".\nTo prevent '%1$s' from running on a specific location, specify a node.";
+    String text =
+        "Resource '%1$s' not moved: active in %2$d locations"
+            + (isPromotable(resource)
+                ? " (promoted in %3$d)"
+                    + advice
+                    + "To prevent '%1$s' from being promoted at a specific location, specify a node and the --promoted option."
+                : advice);
+    throw ExitStatus.USAGE.exception(text, options.resource, active.size(), promoted.size());
+  }
+
+  private static boolean isPromotable(Resource resource) {
+    return resource.top() instanceof Clone clone && clone.config.promotable();
+  }
+
+  private static List<Node> promotedNodes(Resource resource) {
+    return resource instanceof Clone clone
+        ? clone.instances.stream()
+            .filter(instance -> instance.role() == Role.PROMOTED)
+            .flatMap(instance -> Request.activeNodes(instance).stream())
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the role of a new constraint, as the schema of the CIB spells it. */
+  private String role() {
+    return promotedOnly ? "Promoted" : "Started";
+  }
+
+  /** Announces and returns the end of the lifetime, or returns null if there is none. */
+  private String end() {
+    if (options.lifetime == null) {
+      return null;
+    }
+    try {
+      String end = ResourceChanges.expiry(options.lifetime);
+      request.inform("Migration will take effect until: %s", end);
+      return end;
+    } catch (AdminException e) {
+      request.output.error(
+          "Invalid duration specified: %s\nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations"
+              .formatted(options.lifetime));
+      throw new Request.AlreadyReported();
+    }
+  }
+
+  void clear() {
+    if (options.resource != null || !options.expired) {
+      request.wholeResource();
+    }
+    Set<String> removed = constraintIds();
+    if (options.expired) {
+      MoveConstraints.locations(request.cib().child("configuration")).stream()
+          .filter(this::isSelectedAndExpired)
+          .forEach(
+              expired -> edits.add(MoveConstraints.remove(each -> each.id().equals(expired.id()))));
+    } else {
+      for (Node node : request.node().map(List::of).orElse(request.cluster().nodes)) {
+        edits.addAll(constraints.clear(node.name, options.force));
+      }
+    }
+    request.edit(edits);
+    removed.removeAll(constraintIds());
+    removed.forEach(id -> request.inform("Removing constraint: %s", id));
+  }
+
+  private boolean isSelectedAndExpired(Element location) {
+    return MoveConstraints.isExpired(location, Cibs.nowSeconds())
+        && (options.resource == null || options.resource.equals(location.get("rsc")))
+        && (options.node == null || MoveConstraints.namesNode(location, options.node))
+        && (!promotedOnly || List.of("Promoted", "Master").contains(location.get("role", "")));
+  }
+
+  private Set<String> constraintIds() {
+    return MoveConstraints.locations(request.cib().child("configuration")).stream()
+        .map(Element::id)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}

@@ -1,0 +1,124 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.tools.common.XmlNode;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Prints the recorded operations, by node and resource. */
+record OperationListing(Request request) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US);
+
+  /** Returns the {@code lrm_resource} elements of a node. */
+  static List<Element> histories(Cluster cluster, String node) {
+    return cluster.nodeStates().stream()
+        .filter(state -> node.equals(state.get("uname")))
+        .flatMap(state -> state.descendants("lrm_resource").stream())
+        .toList();
+  }
+
+  /** Returns the display text for the execution status of an operation. */
+  private static String statusText(String code) {
+    return switch (code) {
+      case "-1" -> "pending";
+      case "0" -> "complete";
+      case "1" -> "Cancelled";
+      case "2" -> "Timed Out";
+      case "3" -> "NOT SUPPORTED";
+      default -> ExitText.ofState(Integer.parseInt(code));
+    };
+  }
+
+  void print(boolean activeOnly) {
+    ResourceOptions options = request.options;
+    if (options.resource != null) {
+      request.resource();
+    }
+    XmlNode list = null;
+    for (Element state : request.cluster().nodeStates()) {
+      Node node = request.cluster().nodes.withId(state.id());
+      if (node == null
+          || (options.node != null && !options.node.equalsIgnoreCase(node.name))
+          || !(node.online() || request.cluster().options().fencingEnabled)) {
+        continue;
+      }
+      for (Element history : state.descendants("lrm_resource")) {
+        if (options.resource == null || options.resource.equals(history.id())) {
+          for (Element entry : entries(history, activeOnly)) {
+            list = list == null ? request.output.xml().add("operations") : list;
+            print(entry, node, list.add("operation"));
+          }
+        }
+      }
+    }
+  }
+
+  private static List<Element> entries(Element history, boolean activeOnly) {
+    List<Element> entries = new ArrayList<>(history.children("lrm_rsc_op"));
+    entries.sort(
+        Comparator.comparingLong(entry -> Long.parseLong(entry.get("call-id", "0")) & 0xffffffffL));
+    int start = -1;
+    int stop = -1;
+    int impliedStart = -1;
+    for (int i = 0; i < entries.size(); i++) {
+      Element entry = entries.get(i);
+      switch (entry.get("operation", "")) {
+        case "stop" -> stop = entry.get("op-status", "").equals("0") ? i : stop;
+        case "start", "migrate_from" -> start = i;
+        case "promote", "demote" -> impliedStart = i;
+        case "monitor" ->
+            impliedStart =
+                impliedStart <= stop && entry.get("rc-code", "").matches("[08]") ? i : impliedStart;
+        default -> {}
+      }
+    }
+    start = start < 0 ? impliedStart : start;
+    if (!activeOnly) {
+      return entries;
+    }
+    return start < stop ? List.of() : entries.subList(Math.max(start, 0), entries.size());
+  }
+
+  private void print(Element entry, Node node, XmlNode xml) {
+    String id = entry.parent().id();
+    String key = entry.get("operation_key", entry.id());
+    String status = statusText(entry.get("op-status", "-1"));
+    xml.set("op", key)
+        .set("node", node.name)
+        .set("call", entry.get("call-id"))
+        .set("rc", entry.get("rc-code"))
+        .set("status", status);
+    Optional<Resource> resource = Request.find(request.cluster(), id);
+    resource.ifPresent(
+        found -> xml.set("rsc", Listings.displayId(found)).set("agent", found.config.agent()));
+    String times = "";
+    if (entry.has("last-rc-change")) {
+      String time =
+          TIME.format(
+              Instant.ofEpochSecond(Long.parseLong(entry.get("last-rc-change")))
+                  .atZone(ZoneId.systemDefault()));
+      xml.set("last-rc-change", time).set("exec-time", entry.get("exec-time"));
+      times = ", last-rc-change='%s', exec=%sms".formatted(time, entry.get("exec-time"));
+    }
+    request.output.line(
+        "%s: %s (node=%s, call=%s, rc=%s%s): %s",
+        resource.map(new Listings(request)::summary).orElse("Unknown resource " + id),
+        key,
+        node.name,
+        entry.get("call-id"),
+        entry.get("rc-code"),
+        times,
+        status);
+  }
+}

@@ -1,0 +1,183 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.tools.common.CibFile;
+import io.rulemaker.tools.common.CibSchema;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.ToolException;
+import io.rulemaker.tools.common.ToolOutput;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** One call of {@code crm_resource}: its options, its output and the cluster as it was found. */
+final class Request {
+  /** Ends a call with a usage error that has already been printed. */
+  static final class AlreadyReported extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  final Invocation call;
+  final ToolOutput output;
+  final ResourceOptions options;
+  private Cluster cluster;
+
+  Request(Invocation call, ToolOutput output, ResourceOptions options) {
+    this.call = call;
+    this.output = output;
+    this.options = options;
+  }
+
+  /** Returns an error that needs no other message than the meaning of its exit code. */
+  static ToolException failure(ExitStatus status) {
+    return status.exception("");
+  }
+
+  /** Returns the ID under which a resource is configured. */
+  static String configuredId(Resource resource) {
+    return InstanceIds.stripInstanceNumber(resource.id);
+  }
+
+  /** Returns the nodes on which a resource or one of its parts is active. */
+  static List<Node> activeNodes(Resource resource) {
+    return resource.subtree().stream()
+        .flatMap(part -> part.seen.activeOn.stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the current CIB. */
+  Element cib() {
+    return call.admin().state().cib();
+  }
+
+  /** Returns the cluster as it was at the first call of this method. */
+  Cluster cluster() {
+    if (cluster == null) {
+      cluster = Cibs.observe(cib());
+    }
+    return cluster;
+  }
+
+  /**
+   * Returns the resource of {@code -r}. Without a number, an ID in a clone means the first
+   * instance.
+   */
+  Resource resource() {
+    String id = options.resource;
+    if (id == null) {
+      throw ExitStatus.USAGE.exception("Must supply a resource id with -r");
+    }
+    return find(cluster(), id)
+        .orElseThrow(() -> ExitStatus.NOSUCH.exception("Resource '%s' not found", id));
+  }
+
+  static Optional<Resource> find(Cluster cluster, String id) {
+    return Optional.ofNullable(cluster.resource(id))
+        .or(
+            () ->
+                cluster.resources.stream()
+                    .flatMap(top -> top.subtree().stream())
+                    .flatMap(
+                        part ->
+                            part instanceof Bundle bundle && bundle.inner() != null
+                                ? bundle.inner().subtree().stream()
+                                : Stream.of(part))
+                    .filter(
+                        part -> id.equals(configuredId(part)) || id.equals(part.seen.historyName()))
+                    .findFirst());
+  }
+
+  /** Returns the resource of {@code -r} for a command that cannot act on a single instance. */
+  Resource wholeResource() {
+    Resource resource = resource();
+    if (resource.parent instanceof Clone && options.resource.contains(":")) {
+      throw ExitStatus.INVALID_PARAM.exception(
+          "Cannot operate on clone resource instance '%s'", options.resource);
+    }
+    return resource;
+  }
+
+  /** Returns the node of {@code -N}, if that option is given. */
+  Optional<Node> node() {
+    return Optional.ofNullable(options.node)
+        .map(
+            name ->
+                cluster().nodes.stream()
+                    .filter(node -> node.name.equalsIgnoreCase(name))
+                    .findFirst()
+                    .orElseThrow(() -> ExitStatus.NOSUCH.exception("Node '%s' not found", name)));
+  }
+
+  Node requiredNode() {
+    return node().orElseThrow(() -> ExitStatus.USAGE.exception("Must supply a node name with -N"));
+  }
+
+  /** Prints a line unless {@code --quiet} is given. */
+  void inform(String text, Object... arguments) {
+    if (!options.quiet) {
+      output.line(text, arguments);
+    }
+  }
+
+  /** Edits the {@code configuration} element without checking agents or policies. */
+  void edit(Consumer<Element> step) {
+    edit(List.of(step));
+  }
+
+  /**
+   * Applies several edits. A file gets a new version for each. The cluster gets a single change, so
+   * that it never acts on an intermediate state.
+   */
+  void edit(List<Consumer<Element>> steps) {
+    Optional<CibFile> file = call.file();
+    if (file.isPresent()) {
+      steps.forEach(step -> editFile(file.get(), step));
+      return;
+    }
+    Change.Edit change =
+        (edit, state) -> {
+          steps.forEach(step -> step.accept(edit.result()));
+          if (CibSchema.violation(Cibs.with(state.cib(), edit.result().copy())).isPresent()
+              && CibSchema.violation(state.cib()).isEmpty()) {
+            throw failure(ExitStatus.CONFIG);
+          }
+          return "crm_resource changed "
+              + Objects.requireNonNullElse(options.resource, "constraints");
+        };
+    call.admin().apply(context -> context.editUnvalidated(change), ChangeOptions.DEFAULT);
+  }
+
+  private static void editFile(CibFile file, Consumer<Element> step) {
+    try {
+      file.edit(cib -> step.accept(cib.child("configuration")));
+    } catch (ToolException e) {
+      throw failure(e.status());
+    }
+  }
+
+  /** Returns the child with the given tag and ID, which is added if there is none. */
+  static Element childWithId(Element parent, String tag, String id) {
+    Element child = parent.child(tag, "id", id);
+    return child == null ? parent.add(tag, id) : child;
+  }
+
+  /** Returns the definition of a resource in a {@code configuration} element. */
+  static Optional<Element> definition(Element configuration, String id) {
+    return Optional.ofNullable(configuration.child("resources")).stream()
+        .flatMap(section -> section.findAll(each -> id.equals(each.id())).stream())
+        .findFirst();
+  }
+}

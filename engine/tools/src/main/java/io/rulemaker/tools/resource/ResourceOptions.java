@@ -1,0 +1,175 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.tools.common.ExitStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+
+/** The options that qualify a command of {@code crm_resource}. */
+final class ResourceOptions {
+  @Option(
+      names = {"-r", "--resource"},
+      paramLabel = "ID",
+      description = "The resource.")
+  String resource;
+
+  @Option(
+      names = {"-N", "--node", "-H", "--host-uname"},
+      paramLabel = "NAME",
+      description = "The node.")
+  String node;
+
+  @Option(
+      names = {"-Q", "--quiet"},
+      description = "Print only results and errors.")
+  boolean quiet;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Ask an agent for debug output; twice: for a trace.")
+  boolean[] verbose = {};
+
+  @Option(names = "--text-fancy", description = "Print lists with headings and bullets.")
+  boolean fancy;
+
+  @Option(
+      names = {"-f", "--force"},
+      description = "Act on the named resource itself, and skip safety checks.")
+  boolean force;
+
+  @Option(names = "--recursive", description = "Follow colocations (-a, -p --meta).")
+  boolean recursive;
+
+  @Option(
+      names = {"-t", "--resource-type"},
+      paramLabel = "ELEMENT",
+      description = "The XML element of the resource (-D, -S).")
+  String type;
+
+  @Option(
+      names = {"-v", "--parameter-value"},
+      paramLabel = "VALUE",
+      description = "The new value (-p, -S).")
+  String value;
+
+  @Option(
+      names = {"-s", "--set-name"},
+      paramLabel = "ID",
+      description = "The attribute set (-p, -d).")
+  String setId;
+
+  @Option(
+      names = {"-i", "--nvpair"},
+      paramLabel = "ID",
+      description = "The name-value pair (-p, -d).")
+  String pairId;
+
+  @Option(
+      names = {"-e", "--expired"},
+      description = "Clear only expired constraints.")
+  boolean expired;
+
+  @Option(
+      names = {"-u", "--lifetime"},
+      paramLabel = "DURATION",
+      description = "Let a move or ban expire after this ISO 8601 duration.")
+  String lifetime;
+
+  @Option(
+      names = {"--promoted", "--master"},
+      description = "Move or ban only the promoted role.")
+  boolean promoted;
+
+  @Option(
+      names = {"-n", "--operation"},
+      paramLabel = "NAME",
+      description = "The failed operation (-C).")
+  String operation;
+
+  @Option(
+      names = {"-I", "--interval"},
+      paramLabel = "TIME",
+      description = "The interval of that operation; default 0.")
+  String interval;
+
+  @Option(
+      names = {"-T", "--timeout"},
+      paramLabel = "TIME",
+      description = "The time limit of --wait, --restart and agents.")
+  String timeout;
+
+  @Option(
+      names = "--class",
+      paramLabel = "STANDARD",
+      description = "The standard of an agent to run without a resource.")
+  String standard;
+
+  @Option(names = "--provider", paramLabel = "NAME", description = "The provider of that agent.")
+  String provider;
+
+  @Option(names = "--agent", paramLabel = "TYPE", description = "The name of that agent.")
+  String agent;
+
+  @Option(
+      names = "--option",
+      paramLabel = "NAME=VALUE",
+      description = "A parameter for that agent.")
+  List<String> agentParameters = new ArrayList<>();
+
+  @CommandLine.Parameters(
+      paramLabel = "NAME=VALUE",
+      description = "Overrides a parameter (--digests, --validate, --force-*).")
+  List<String> operands = new ArrayList<>();
+
+  /** The kind of attribute set that -g, -p and -d use. */
+  String setTag = Attributes.PARAMETERS;
+
+  @Option(
+      names = {"-m", "--meta"},
+      description = "Use meta-attributes (-g, -p, -d).")
+  void meta(boolean selected) {
+    setTag = selected ? Attributes.META : setTag;
+  }
+
+  @Option(
+      names = {"-z", "--utilization"},
+      description = "Use utilization (-g, -p, -d).")
+  void utilization(boolean selected) {
+    setTag = selected ? "utilization" : setTag;
+  }
+
+  boolean namesAgent() {
+    return standard != null || provider != null || agent != null;
+  }
+
+  Map<String, String> overrides() {
+    return pairs(operands);
+  }
+
+  /** Returns the time limit in ms, if there is a positive one. */
+  Optional<Long> timeoutMs() {
+    return Optional.ofNullable(timeout)
+        .map(
+            text ->
+                Durations.timeout(text)
+                    .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid timeout: %s", text)))
+        .filter(ms -> ms > 0);
+  }
+
+  static Map<String, String> pairs(List<String> words) {
+    Map<String, String> pairs = new LinkedHashMap<>();
+    for (String word : words) {
+      String[] parts = word.split("=", 2);
+      if (parts.length < 2 || parts[0].isEmpty()) {
+        throw ExitStatus.USAGE.exception("Error parsing '%s' as a name=value pair", word);
+      }
+      pairs.put(parts[0], parts[1]);
+    }
+    return pairs;
+  }
+}

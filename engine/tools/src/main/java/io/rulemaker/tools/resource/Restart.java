@@ -1,0 +1,114 @@
+package io.rulemaker.tools.resource;
+
+import io.rulemaker.admin.ResourceChanges;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Tool;
+import java.util.List;
+
+/** The commands that wait for the cluster: {@code --restart} and {@code --wait}. */
+record Restart(Request request) {
+  private static final int DEFAULT_TIMEOUT_SECONDS = 3600;
+
+  void awaitIdle() {
+    request.call.process().requireOwnProcess();
+    if (request.call.isOnFile()) {
+      if (!Cibs.properties(request.cib())
+          .getOrDefault("dc-version", "")
+          .startsWith(Tool.PACEMAKER_VERSION)) {
+        request.inform("warning: wait option may not work properly in mixed-version cluster");
+      }
+      // A file never changes, so pending actions stay pending.
+      Decision decision =
+          new Scheduler(request.cluster().policies).decide(request.cluster(), ScoreListener.NONE);
+      if (!decision.graph().synapses().isEmpty()) {
+        throw Request.failure(ExitStatus.TIMEOUT);
+      }
+      return;
+    }
+    int seconds = timeoutSeconds();
+    CibVersion version = CibVersion.of(request.cib());
+    request
+        .call
+        .admin()
+        .apply(
+            context -> ConvergenceWaiter.await(context.connection(), version, seconds),
+            ChangeOptions.DEFAULT);
+  }
+
+  private int timeoutSeconds() {
+    return request
+        .options
+        .timeoutMs()
+        .map(ms -> (int) Math.min(Integer.MAX_VALUE, (ms + 999) / 1000))
+        .orElse(DEFAULT_TIMEOUT_SECONDS);
+  }
+
+  void restart() {
+    request.call.process().requireOwnProcess();
+    Resource named = request.wholeResource();
+    Resource resource = named.enclosingClone() == null ? named : named.rootIncludingBundle();
+    Node node = request.node().orElse(null);
+    List<Node> active = Request.activeNodes(resource);
+    if (node == null ? active.isEmpty() : !active.contains(node)) {
+      request.output.error(
+          "%s is not running %s and so cannot be restarted"
+              .formatted(request.options.resource, node == null ? "anywhere" : "on " + node.name));
+      throw Request.failure(ExitStatus.NOSUCH);
+    }
+    if (request.call.isOnFile()) {
+      throw ExitStatus.DISCONNECT.exception("--restart requires a running cluster");
+    }
+    if (!named.isManaged()) {
+      throw ExitStatus.UNSAFE.exception("Unmanaged resources cannot be restarted.");
+    }
+    if (node != null && active.size() > 1) {
+      restartOn(resource, node);
+    } else {
+      ChangeOptions options = new ChangeOptions(false, true, true, timeoutSeconds(), 0);
+      request
+          .call
+          .admin()
+          .apply(ResourceChanges.restart(Request.configuredId(named), null), options);
+    }
+    request.inform("Restarted %s", request.options.resource);
+  }
+
+  /** Restarts one instance with a temporary ban. */
+  private void restartOn(Resource resource, Node node) {
+    MoveConstraints constraints = new MoveConstraints(resource.id);
+    String id = constraints.banId(node.name);
+    if (MoveConstraints.locations(request.cib().child("configuration")).stream()
+        .anyMatch(each -> each.id().equals(id))) {
+      throw ExitStatus.EXISTS.exception(
+          "Cannot restart %s on %s while '%s' exists", resource.id, node.name, id);
+    }
+    request.edit(constraints.ban(node.name, "Started", null));
+    try {
+      awaitActive(resource, node, false);
+    } finally {
+      request.edit(MoveConstraints.remove(each -> each.id().equals(id)));
+    }
+    awaitActive(resource, node, true);
+  }
+
+  private void awaitActive(Resource resource, Node node, boolean expected) {
+    awaitIdle();
+    boolean active =
+        Request.find(Cibs.observe(request.cib()), resource.id).stream()
+            .flatMap(current -> Request.activeNodes(current).stream())
+            .anyMatch(each -> each.name.equals(node.name));
+    if (active != expected) {
+      throw ExitStatus.ERROR.exception(
+          "%s did not %s on %s", resource.id, expected ? "start" : "stop", node.name);
+    }
+  }
+}
