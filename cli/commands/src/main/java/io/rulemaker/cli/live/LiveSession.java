@@ -70,10 +70,6 @@ public class LiveSession {
     output.console.confirm(question);
   }
 
-  boolean isDraft() {
-    return connection.isDraft();
-  }
-
   void line(String text) {
     output.console.line(text);
   }

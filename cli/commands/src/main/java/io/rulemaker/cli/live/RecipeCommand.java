@@ -108,7 +108,7 @@ public final class RecipeCommand extends ClusterChangeCommand {
     session.output.progress(
         recipe.configuration(recipe.shown(recipe.values(values)), nodes).stripTrailing() + "\n");
     ChangeOptions options = session.options();
-    if (!yes && !options.dryRun() && !session.isDraft()) {
+    if (!yes && !options.dryRun()) {
       session.confirm(change, options.force(), "Apply the recipe?");
     }
     session.apply(change);
