@@ -87,7 +87,8 @@ public final class NodeAttributeFormatter {
       String type = primitive.config.agent().type();
       if ("ping".equals(type) || "pingd".equals(type)) {
         Map<String, String> parameters = Parameters.of(cluster, primitive, null);
-        int hosts = parameters.getOrDefault("host_list", "").trim().split("[\\s,]+").length;
+        String list = parameters.getOrDefault("host_list", "").trim();
+        int hosts = list.isEmpty() ? 0 : list.split("[\\s,]+").length;
         int multiplier = Math.max(1, Integers.parse(parameters.get("multiplier"), 1));
         expected.put(parameters.getOrDefault("name", "pingd"), hosts * multiplier);
       }

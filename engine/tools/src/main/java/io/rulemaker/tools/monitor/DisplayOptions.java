@@ -16,6 +16,7 @@ final class DisplayOptions {
       EnumSet.of(Section.STACK, Section.DC, Section.TIMES, Section.COUNTS, Section.MAINT_MODE);
   private static final Set<Section> FENCING =
       EnumSet.range(Section.FENCING_FAILED, Section.FENCING_SUCCEEDED);
+  private static final Set<Section> ALL = EnumSet.complementOf(EnumSet.of(Section.OPTIONS));
   private static final String NAMES =
       "all, attributes, bans[:PREFIX], counts, dc, default, failcounts, failures, fencing,"
           + " fencing-failed, fencing-pending, fencing-succeeded, maint-mode, nodes, none,"
@@ -178,7 +179,7 @@ final class DisplayOptions {
     Set<Section> sections = defaults(xml);
     for (Step step : steps) {
       if (step.name().equals("none")) {
-        sections = step.include() ? EnumSet.noneOf(Section.class) : EnumSet.allOf(Section.class);
+        sections = step.include() ? EnumSet.noneOf(Section.class) : EnumSet.copyOf(ALL);
       } else if (step.include() && step.name().equals("default")) {
         sections.addAll(defaults(xml));
       } else if (step.include()) {
@@ -203,7 +204,7 @@ final class DisplayOptions {
   private static Set<Section> named(Step step) {
     String name = step.name().startsWith("bans:") ? "bans" : step.name();
     return switch (name) {
-      case "all" -> EnumSet.allOf(Section.class);
+      case "all" -> step.include() ? ALL : EnumSet.allOf(Section.class);
       case "summary" -> SUMMARY;
       case "fencing" -> FENCING;
       default ->

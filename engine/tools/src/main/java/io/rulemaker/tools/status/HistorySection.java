@@ -1,5 +1,6 @@
 package io.rulemaker.tools.status;
 
+import io.rulemaker.analysis.report.DisplayNames;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -53,7 +55,8 @@ public record HistorySection(View view, Page page, boolean withOperations) {
     for (Element history : state.descendants("lrm_resource")) {
       Primitive resource = byName.get(history.id());
       if (resource != null
-          && view.selection().covers(resource)
+          && view.selection()
+              .covers(Objects.requireNonNullElse(resource.enclosingBundle(), resource))
           && isShown(resource, node, history)) {
         if (xml == null) {
           page.text.begin("Node: " + NodeSection.name(view, node));
@@ -76,8 +79,9 @@ public record HistorySection(View view, Page page, boolean withOperations) {
   private void writeResource(Primitive resource, Node node, Element history, XmlNode xml) {
     FailureAttributes.Failures failures = FailCounts.recorded(resource, node);
     int threshold = view.cluster().migrationThreshold(resource);
-    String line = history.id() + ": migration-threshold=" + threshold;
-    xml.set("id", history.id()).set("orphan", false).set("migration-threshold", threshold);
+    String id = withOperations ? DisplayNames.shown(resource) : history.id();
+    String line = id + ": migration-threshold=" + threshold;
+    xml.set("id", id).set("orphan", false).set("migration-threshold", threshold);
     if (failures.count() > 0) {
       line += " fail-count=" + failures.count();
       xml.set("fail-count", failures.count());

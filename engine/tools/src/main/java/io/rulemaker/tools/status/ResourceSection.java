@@ -1,5 +1,6 @@
 package io.rulemaker.tools.status;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.LocationPreference;
@@ -8,9 +9,9 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Ticket;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 /** Writes the resource list, and the tickets and bans that restrict the resources. */
 public record ResourceSection(View view, Page page) {
@@ -69,22 +70,19 @@ public record ResourceSection(View view, Page page) {
 
   /** Writes the negative location constraints whose id has a prefix; they must have been read. */
   public void writeBans(String prefix) {
-    Set<String> configured = new HashSet<>();
-    view.cluster().cib.childrenOf("configuration", "constraints").stream()
-        .flatMap(constraints -> constraints.children().stream())
-        .forEach(element -> configured.add(element.id()));
+    Map<String, String> ids = banIds();
     List<String> lines = new ArrayList<>();
     XmlNode list = new XmlNode("bans");
     List<LocationPreference> locations = view.cluster().locations;
     for (int i = locations.size() - 1; i >= 0; i--) {
       LocationPreference ban = locations.get(i);
-      if (configured.contains(ban.id())
-          && ban.id().startsWith(prefix)
+      if (ids.containsKey(ban.id())
+          && ids.get(ban.id()).startsWith(prefix)
           && (view.selection().names(ban.resource())
               || view.selection().names(ban.resource().top()))) {
         view.cluster().nodes.hashed().stream()
             .filter(node -> ban.scores().getOrDefault(node, 0) < 0)
-            .forEach(node -> lines.add(ban(ban, node, list)));
+            .forEach(node -> lines.add(ban(ids.get(ban.id()), ban, node, list)));
       }
     }
     if (!lines.isEmpty()) {
@@ -93,10 +91,20 @@ public record ResourceSection(View view, Page page) {
     }
   }
 
-  private String ban(LocationPreference ban, Node node, XmlNode list) {
+  /** Returns the displayed id of each location constraint, which is that of its rule, if any. */
+  private Map<String, String> banIds() {
+    Map<String, String> ids = new HashMap<>();
+    for (Element constraint : view.cluster().cib.descendants("rsc_location")) {
+      Element rule = constraint.child("rule");
+      ids.put(constraint.id(), rule == null ? constraint.id() : rule.get("id", constraint.id()));
+    }
+    return ids;
+  }
+
+  private String ban(String id, LocationPreference ban, Node node, XmlNode list) {
     boolean promotedOnly = ban.role() == Role.PROMOTED;
     list.add("ban")
-        .set("id", ban.id())
+        .set("id", id)
         .set("resource", ban.resource().id)
         .set("node", node.name)
         .set("weight", ban.scores().get(node))
@@ -104,7 +112,7 @@ public record ResourceSection(View view, Page page) {
         .set("master_only", promotedOnly);
     return "%s\tprevents %s from running %son %s"
         .formatted(
-            ban.id(),
+            id,
             ban.resource().id,
             promotedOnly ? "as Promoted " : "",
             NodeSection.name(view, node));
