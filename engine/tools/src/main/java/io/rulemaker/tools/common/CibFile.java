@@ -39,7 +39,7 @@ public final class CibFile extends CibBackedCluster {
     this.process = process;
     this.view = new UserView(user);
     document =
-        CibXml.read(path, process)
+        CibXml.read(path.equals("-") ? null : path, process)
             .filter(root -> root.is("cib"))
             .orElseThrow(
                 () ->

@@ -125,8 +125,9 @@ public final class CibSchema {
       }
       REFERRING_ATTRIBUTES.stream().filter(element::has).map(element::get).forEach(references::add);
     }
+    List<String> nodes = configuration.childrenOf("nodes").stream().map(Element::id).toList();
     return references.stream()
-        .filter(id -> !ids.contains(id))
+        .filter(id -> !ids.contains(id) && !nodes.contains(id))
         .findFirst()
         .map(id -> "reference to unknown ID '" + id + "'");
   }

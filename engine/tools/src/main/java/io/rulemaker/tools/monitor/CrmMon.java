@@ -1,10 +1,13 @@
 package io.rulemaker.tools.monitor;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.Constraints;
+import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
@@ -37,6 +40,12 @@ public final class CrmMon extends Tool {
       names = {"-1", "--one-shot"},
       description = "Display the status once and exit.")
   private boolean once;
+
+  @Option(
+      names = {"-x", "--xml-file"},
+      paramLabel = "FILE",
+      description = "Read the CIB from a file, or from standard input if FILE is -.")
+  private String file;
 
   @Option(
       names = {"-i", "--interval"},
@@ -121,13 +130,23 @@ public final class CrmMon extends Tool {
       sections.remove(Section.TIMES);
     }
     if (simple) {
-      SimpleStatus.print(call.admin().status().cluster(), output);
+      SimpleStatus.print(admin().status().cluster(), output);
     } else if (isInteractive()) {
       watch(sections, intervalMs == 0 ? 5000 : intervalMs);
     } else {
       show(sections);
     }
     return ExitStatus.OK;
+  }
+
+  private Admin admin() {
+    return file == null
+        ? call.admin()
+        : new Admin(new CibFile(file, call.process()), Caller.local());
+  }
+
+  private boolean isOnFile() {
+    return file != null || call.isOnFile();
   }
 
   private boolean isXml() {
@@ -137,7 +156,7 @@ public final class CrmMon extends Tool {
   private boolean isInteractive() {
     boolean redirected =
         call.arguments().stream().anyMatch(word -> word.matches("--output-(?!as=console).*"));
-    return !(once || plainText || legacyXml || redirected || call.isOnFile());
+    return !(once || plainText || legacyXml || redirected || isOnFile());
   }
 
   /** Redraws the status until the process is ended. */
@@ -155,12 +174,12 @@ public final class CrmMon extends Tool {
   }
 
   private void show(Set<Section> sections) {
-    StatusView status = call.admin().status();
+    StatusView status = admin().status();
     StringBuilder text = new StringBuilder();
     XmlNode xml =
         legacyXml ? new XmlNode("crm_mon").set("version", PACEMAKER_VERSION) : output.xml();
     Times times = Times.of(call.process());
-    if (!call.isOnFile()) {
+    if (!isOnFile()) {
       String now = times.iso(status.cluster().now);
       text.append("Status of pacemakerd: 'Pacemaker is running' (last updated " + now + ")\n");
       xml.add("pacemakerd")

@@ -16,7 +16,6 @@ final class DisplayOptions {
       EnumSet.of(Section.STACK, Section.DC, Section.TIMES, Section.COUNTS, Section.MAINT_MODE);
   private static final Set<Section> FENCING =
       EnumSet.range(Section.FENCING_FAILED, Section.FENCING_SUCCEEDED);
-  private static final Set<Section> ALL = EnumSet.complementOf(EnumSet.of(Section.OPTIONS));
   private static final String NAMES =
       "all, attributes, bans[:PREFIX], counts, dc, default, failcounts, failures, fencing,"
           + " fencing-failed, fencing-pending, fencing-succeeded, maint-mode, nodes, none,"
@@ -178,8 +177,9 @@ final class DisplayOptions {
     }
     Set<Section> sections = defaults(xml);
     for (Step step : steps) {
-      if (step.name().equals("none")) {
-        sections = step.include() ? EnumSet.noneOf(Section.class) : EnumSet.copyOf(ALL);
+      if (step.name().equals("none") || step.name().equals("all")) {
+        boolean everything = step.include() == step.name().equals("all");
+        sections = everything ? all(xml) : EnumSet.noneOf(Section.class);
       } else if (step.include() && step.name().equals("default")) {
         sections.addAll(defaults(xml));
       } else if (step.include()) {
@@ -191,9 +191,13 @@ final class DisplayOptions {
     return sections;
   }
 
+  private static Set<Section> all(boolean xml) {
+    return xml ? EnumSet.allOf(Section.class) : EnumSet.complementOf(EnumSet.of(Section.OPTIONS));
+  }
+
   private static Set<Section> defaults(boolean xml) {
     if (xml) {
-      return EnumSet.allOf(Section.class);
+      return all(true);
     }
     Set<Section> sections = EnumSet.of(Section.NODES, Section.RESOURCES, Section.FAILURES);
     sections.addAll(SUMMARY);
@@ -204,7 +208,6 @@ final class DisplayOptions {
   private static Set<Section> named(Step step) {
     String name = step.name().startsWith("bans:") ? "bans" : step.name();
     return switch (name) {
-      case "all" -> step.include() ? ALL : EnumSet.allOf(Section.class);
       case "summary" -> SUMMARY;
       case "fencing" -> FENCING;
       default ->

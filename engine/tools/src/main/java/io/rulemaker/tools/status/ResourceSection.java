@@ -114,7 +114,7 @@ public record ResourceSection(View view, Page page) {
         .formatted(
             id,
             ban.resource().id,
-            promotedOnly ? "as Promoted " : "",
+            promotedOnly ? "in Promoted role " : "",
             NodeSection.name(view, node));
   }
 }

@@ -18,6 +18,8 @@ public final class ResultText {
           "promoted",
           "promoted (failed)");
 
+  private static final List<Long> UNIT_MS = List.of(86_400_000L, 3_600_000L, 60_000L);
+
   private ResultText() {}
 
   public static String ofExitCode(int code) {
@@ -38,18 +40,21 @@ public final class ResultText {
     };
   }
 
-  /** Formats a duration such as {@code 1m30s}, {@code 1.250s} or {@code 20ms}. */
+  /** Formats a positive duration such as {@code 1m30s}, {@code 1.250s} or {@code 20ms}. */
   static String ofDuration(long ms) {
-    String units =
-        unit(ms / 86_400_000, "d") + unit(ms / 3_600_000 % 24, "h") + unit(ms / 60_000 % 60, "m");
-    long seconds = ms / 1000 % 60;
-    if (ms % 1000 == 0) {
-      return ms == 0 ? "0s" : units + unit(seconds, "s");
+    StringBuilder text = new StringBuilder();
+    long rest = ms;
+    for (int i = 0; i < UNIT_MS.size(); i++) {
+      if (rest > UNIT_MS.get(i)) {
+        text.append(rest / UNIT_MS.get(i)).append("dhm".charAt(i));
+        rest %= UNIT_MS.get(i);
+      }
     }
-    return units + (seconds == 0 ? ms % 1000 + "ms" : "%d.%03ds".formatted(seconds, ms % 1000));
-  }
-
-  private static String unit(long count, String unit) {
-    return count == 0 ? "" : count + unit;
+    if (rest > 1000) {
+      text.append(rest / 1000).append(rest % 1000 == 0 ? "s" : ".%03ds".formatted(rest % 1000));
+    } else if (rest > 0) {
+      text.append(rest).append("ms");
+    }
+    return text.toString();
   }
 }
