@@ -13,6 +13,7 @@ import io.rulemaker.tools.cib.CrmShadow;
 import io.rulemaker.tools.cib.CrmVerify;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.fencing.StonithAdmin;
 import io.rulemaker.tools.membership.CorosyncCfgtool;
 import io.rulemaker.tools.membership.CorosyncCmapctl;
 import io.rulemaker.tools.membership.CorosyncQuorumtool;
@@ -61,6 +62,7 @@ public final class Tools {
     TOOLS.put("corosync-quorumtool", CorosyncQuorumtool::new);
     TOOLS.put("crm_node", CrmNode::new);
     TOOLS.put("crmadmin", Crmadmin::new);
+    TOOLS.put("stonith_admin", StonithAdmin::new);
   }
 
   private Tools() {}

@@ -1,0 +1,123 @@
+package io.rulemaker.tools.fencing;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.tools.common.CallingProcess;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Option;
+
+/** The options of {@code stonith_admin} that run a fence agent outside the cluster. */
+final class AgentOptions {
+  @Option(
+      names = {"-a", "--agent"},
+      paramLabel = "AGENT",
+      description = "The agent for -M and -K.")
+  private String agent;
+
+  @Option(
+      names = {"-o", "--option"},
+      paramLabel = "NAME=VALUE",
+      description = "A parameter for -K.")
+  private Map<String, String> parameters = new LinkedHashMap<>();
+
+  @Option(
+      names = {"-e", "--env-option"},
+      paramLabel = "NAME",
+      description = "A parameter for -K, with the value of the variable OCF_RESKEY_NAME.")
+  private List<String> inherited = new ArrayList<>();
+
+  private record Result(int code, String out, String err) {}
+
+  ExitStatus printMetadata(CallingProcess process, ToolOutput output, long timeoutSeconds) {
+    Result result = run(process, Map.of("action", "metadata"), timeoutSeconds);
+    if (result.code() != 0) {
+      throw ExitStatus.ERROR.exception("Could not read the metadata of %s", agent);
+    }
+    output.print(result.out());
+    output.xml().add("metadata").cdata(result.out());
+    return ExitStatus.OK;
+  }
+
+  ExitStatus validate(
+      CallingProcess process, ToolOutput output, long timeoutSeconds, boolean quiet) {
+    Map<String, String> input = new LinkedHashMap<>(parameters);
+    for (String name : inherited) {
+      input.put(
+          name,
+          process
+              .variable("OCF_RESKEY_" + name)
+              .orElseThrow(() -> ExitStatus.USAGE.exception("OCF_RESKEY_%s is not set", name)));
+    }
+    input.keySet().removeIf(name -> name.startsWith("pcmk_")); // These are for the cluster.
+    input.putIfAbsent("plug", "node1"); // The cluster supplies the target.
+    input.put("action", "validate-all");
+    Result result = run(process, input, timeoutSeconds);
+    boolean valid = result.code() == 0;
+    XmlNode command =
+        output.xml().add("validate").set("agent", agent).set("valid", valid).add("command");
+    command.set("code", result.code());
+    if (!quiet) {
+      output.line("Validation of %s %s", agent, valid ? "succeeded" : "failed");
+      printStream("stdout", result.out(), output, command);
+      printStream("stderr", result.err(), output, command);
+    }
+    return valid ? ExitStatus.OK : ExitStatus.ERROR;
+  }
+
+  private static void printStream(String name, String text, ToolOutput output, XmlNode command) {
+    if (!text.isEmpty()) {
+      output.line(text);
+      command.add("output").set("source", name).text(text);
+    }
+  }
+
+  private Result run(CallingProcess caller, Map<String, String> input, long timeoutSeconds) {
+    if (agent == null || !agent.matches("fence_[\\w.-]+")) {
+      throw ExitStatus.USAGE.exception("Specify a fence_* agent with --agent");
+    }
+    caller.requireOwnProcess();
+    try {
+      Process process = new ProcessBuilder("/usr/sbin/" + agent).start();
+      CompletableFuture<String> out = read(process.getInputStream());
+      CompletableFuture<String> err = read(process.getErrorStream());
+      try (PrintStream in =
+          new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8)) {
+        input.forEach((name, value) -> in.println(name + "=" + value.replace('\n', ' ')));
+      }
+      if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
+        process.destroyForcibly();
+        throw ExitStatus.TIMEOUT.exception("%s did not finish in time", agent);
+      }
+      return new Result(process.exitValue(), out.join(), err.join());
+    } catch (IOException e) {
+      throw ExitStatus.NOSUCH.exception("Agent %s not found or not executable", agent);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw ExitStatus.ERROR.exception("Interrupted");
+    }
+  }
+
+  private static CompletableFuture<String> read(InputStream stream) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try (stream) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        },
+        task -> new DaemonThread(task, "fence-agent-output").start());
+  }
+}

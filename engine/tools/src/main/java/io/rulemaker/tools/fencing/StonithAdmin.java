@@ -1,0 +1,314 @@
+package io.rulemaker.tools.fencing;
+
+import io.rulemaker.admin.FencingChanges;
+import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code stonith_admin}: fences nodes, and prints fence devices and the fencing history. */
+@CommandLine.Command(description = "Fence nodes, and print fence devices and the fencing history.")
+public final class StonithAdmin extends Tool {
+  @Mixin private final OutputOptions format = new OutputOptions();
+  @Mixin private final AgentOptions agent = new AgentOptions();
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "With -H, print all operations.")
+  private boolean[] verbose = {};
+
+  @Option(
+      names = {"-q", "--quiet"},
+      description = "With -H, print only the time; with -K, nothing.")
+  private boolean quiet;
+
+  @Option(
+      names = {"-t", "--timeout"},
+      paramLabel = "SECONDS",
+      description = "How long to wait.")
+  private int timeoutSeconds = 120;
+
+  @Option(
+      names = {"-y", "--delay"},
+      paramLabel = "SECONDS",
+      description = "Wait before fencing.")
+  private int delaySeconds;
+
+  @Option(
+      names = "--tolerance",
+      paramLabel = "DURATION",
+      description = "Do nothing if the same action succeeded this recently.")
+  private String tolerance = "0";
+
+  @Option(
+      names = {"-n", "--as-node-id"},
+      description = "With -h, the node is given by its ID.")
+  private boolean byId;
+
+  @Option(
+      names = {"-b", "--broadcast"},
+      description = "No effect: the history is always shared.")
+  boolean broadcast;
+
+  @Option(
+      names = {"-T", "--tag"},
+      paramLabel = "TAG",
+      description = "Accepted, but not recorded.")
+  String tag;
+
+  @Option(
+      names = {"-c", "--cleanup"},
+      hidden = true)
+  private boolean cleanup;
+
+  @Option(
+      names = {
+        "-R",
+        "--register",
+        "-D",
+        "--deregister",
+        "-r",
+        "--register-level",
+        "-d",
+        "--deregister-level",
+        "-i",
+        "--index",
+        "-v",
+        "--device",
+        "-Q",
+        "--query",
+        "-s",
+        "--list-targets"
+      },
+      hidden = true)
+  private String deviceOption;
+
+  private Supplier<ExitStatus> command;
+
+  @Option(
+      names = {"-F", "--fence"},
+      paramLabel = "NODE",
+      description = "Power a node off.")
+  void off(String node) {
+    command = () -> fence(node, "off");
+  }
+
+  @Option(
+      names = {"-B", "--reboot"},
+      paramLabel = "NODE",
+      description = "Reboot a node.")
+  void reboot(String node) {
+    command = () -> fence(node, "reboot");
+  }
+
+  @Option(
+      names = {"-U", "--unfence"},
+      paramLabel = "NODE",
+      description = "Unfence a node.")
+  void on(String node) {
+    command = () -> fence(node, "on");
+  }
+
+  @Option(
+      names = {"-C", "--confirm"},
+      paramLabel = "NODE",
+      description = "Declare a node down.")
+  void confirm(String node) {
+    command = () -> apply(FencingChanges.confirmDown(node));
+  }
+
+  @Option(
+      names = {"-H", "--history"},
+      paramLabel = "NODE|*",
+      description = "Print the history.")
+  void history(String node) {
+    command = () -> printHistory(node);
+  }
+
+  @Option(
+      names = {"-h", "--last"},
+      paramLabel = "NODE",
+      description = "Print the last fencing time.")
+  void last(String node) {
+    command = () -> printLast(node);
+  }
+
+  @Option(
+      names = {"-L", "--list-registered"},
+      description = "Print the configured devices.")
+  void registered(boolean selected) {
+    command = () -> printDevices(null);
+  }
+
+  @Option(
+      names = {"-l", "--list"},
+      paramLabel = "NODE",
+      description = "Print a node's devices.")
+  void targeting(String node) {
+    command = () -> printDevices(node);
+  }
+
+  @Option(
+      names = {"-I", "--list-installed"},
+      description = "Print the installed fence agents.")
+  void installed(boolean selected) {
+    command = this::printAgents;
+  }
+
+  @Option(
+      names = {"-M", "--metadata"},
+      description = "Print the metadata of an agent.")
+  void metadata(boolean selected) {
+    command = () -> agent.printMetadata(call.process(), output, timeoutSeconds);
+  }
+
+  @Option(
+      names = {"-K", "--validate"},
+      description = "Let an agent validate parameters.")
+  void validate(boolean selected) {
+    command = () -> agent.validate(call.process(), output, timeoutSeconds, quiet);
+  }
+
+  @Override
+  protected ToolOutput openOutput() {
+    return format.open(call);
+  }
+
+  @Override
+  protected ExitStatus run() {
+    if (deviceOption != null) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "Registering and querying devices is not supported. Configure devices and levels in the"
+              + " CIB, and test them with 'rulemaker fence check'.");
+    }
+    if (cleanup || delaySeconds < 0) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+          "--cleanup and a negative --delay are not supported");
+    }
+    if (command == null) {
+      throw ExitStatus.USAGE.exception("Must specify a command");
+    }
+    return command.get();
+  }
+
+  private ExitStatus fence(String node, String action) {
+    long toleranceMs =
+        Durations.interval(tolerance)
+            .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid tolerance '%s'", tolerance));
+    call.process().requireOwnProcess();
+    Reply.State state = state();
+    long sinceMs = System.currentTimeMillis() - toleranceMs;
+    // A node that has rejoined since then must be fenced again.
+    boolean stillFenced = action.equals("on") || !state.members().contains(node);
+    if (toleranceMs > 0
+        && stillFenced
+        && FencingHistory.of(state, node, output)
+            .lastSuccess()
+            .filter(last -> last.action().equals(action) && last.atMs() >= sinceMs)
+            .isPresent()) {
+      return ExitStatus.OK;
+    }
+    return await(() -> apply(FencingChanges.fence(node, action)));
+  }
+
+  /** Runs a request after the delay, and stops waiting for it after the timeout. */
+  private ExitStatus await(Supplier<ExitStatus> request) {
+    Executor delayed = CompletableFuture.delayedExecutor(delaySeconds, TimeUnit.SECONDS);
+    try {
+      return CompletableFuture.supplyAsync(request, delayed)
+          .orTimeout((long) delaySeconds + timeoutSeconds, TimeUnit.SECONDS)
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException failure
+          ? failure
+          : ExitStatus.TIMEOUT.exception("No result within the timeout; fencing may still succeed");
+    }
+  }
+
+  private ExitStatus apply(Change change) {
+    call.live().admin().apply(change, ChangeOptions.DEFAULT.withForce(true));
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus printHistory(String node) {
+    FencingHistory history = FencingHistory.of(state(), node, output);
+    if (quiet && !output.isXml()) {
+      history.lastSuccess().ifPresent(event -> output.line("%d", event.atMs() / 1000));
+    } else {
+      history.print(verbose.length > 0);
+    }
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus printLast(String node) {
+    Reply.State state = state();
+    String name =
+        KnownNode.members(state.cib()).stream()
+            .filter(each -> byId && each.id().equals(node))
+            .map(KnownNode::name)
+            .findFirst()
+            .orElse(node);
+    FencingHistory.of(state, name, output).printLast(node);
+    return ExitStatus.OK;
+  }
+
+  private ExitStatus printDevices(String target) {
+    Cluster cluster = Cibs.observe(state().cib());
+    if (target == null) {
+      return printList(
+          "registered fence devices",
+          cluster.primitives().stream()
+              .filter(d -> d.config.fenceDevice())
+              .map(d -> d.id)
+              .toList());
+    }
+    Node node = cluster.nodes.named(target);
+    List<Primitive> devices =
+        node == null ? List.of() : new FenceDeviceCoverage(cluster).devicesTargeting(node);
+    return printList("fence devices", devices.stream().map(device -> device.id).toList());
+  }
+
+  private ExitStatus printAgents() {
+    call.process().requireOwnProcess();
+    try (InstalledAgents agents = InstalledAgents.standard()) {
+      return printList("installed fence devices", agents.list("stonith", null));
+    }
+  }
+
+  private ExitStatus printList(String title, List<String> entries) {
+    List<String> names = entries.stream().map(InstanceIds::stripInstanceNumber).distinct().toList();
+    XmlNode list = output.xml().add("list").set("name", title).set("count", names.size());
+    for (String name : names) {
+      output.line(name);
+      list.add("item").set("name", "device").text(name);
+    }
+    output.line("%d fence device%s found", names.size(), names.size() == 1 ? "" : "s");
+    return ExitStatus.OK;
+  }
+
+  private Reply.State state() {
+    return call.live().admin().state();
+  }
+}

@@ -1,0 +1,97 @@
+package io.rulemaker.tools.fencing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.tools.LiveCalls;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code stonith_admin} after n3 was powered off a minute ago and n2 could not be fenced. */
+class StonithAdminTest {
+  private final LiveCalls calls = new LiveCalls();
+  private final long fencedMs = System.currentTimeMillis() - 60_000;
+
+  @BeforeEach
+  void fence() {
+    calls.cluster.members = List.of("n1", "n2");
+    calls.cluster.fencings.add(new Reply.Fencing("n3", "off", "n1", fencedMs, "done", "", 5));
+    calls.cluster.fencings.add(new Reply.Fencing("n2", "off", "n1", fencedMs + 1, "failed", "", 5));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--fence n3, n3, off",
+    "--fence n3 --tolerance 5s --tag drbd, n3, off",
+    "--fence n2 --tolerance 1h, n2, off",
+    "--reboot n3 --tolerance 1h, n3, reboot",
+    "--unfence n3, n3, on"
+  })
+  void fences(String options, String node, String action) {
+    assertEquals(
+        List.of(new Command.FenceNow(node, action)), calls.commands("stonith_admin " + options));
+  }
+
+  @Test
+  void toleratesRecentFencingUnlessTheNodeHasRejoined() {
+    assertEquals(List.of(), calls.commands("stonith_admin -F n3 --tolerance 1h"));
+    calls.cluster.members = List.of("n1", "n2", "n3");
+    assertEquals(1, calls.commands("stonith_admin -F n3 --tolerance 1h").size());
+  }
+
+  @Test
+  void reportsRefusedFencing() {
+    calls.cluster.refusals.add(new Reply.Refused(Reply.Kind.INVALID, "no device"));
+
+    assertEquals(
+        new LiveCalls.Result(65, "stonith_admin: no device\n"), calls.run("stonith_admin -F n2"));
+  }
+
+  @Test
+  void confirmsThatNodeIsDown() {
+    assertEquals(List.of(new Command.ConfirmDown("n3")), calls.commands("stonith_admin -C n3"));
+  }
+
+  @Test
+  void printsHistory() {
+    assertLinesMatch(
+        List.of(
+            "turning off of n3 successful: .*", "turning off of n2 failed: .*", "2 events found"),
+        calls.output("stonith_admin -H * --verbose").lines().toList());
+    assertEquals(fencedMs / 1000 + "\n", calls.output("stonith_admin -H * -q"));
+    assertEquals("Node n2 has never been fenced\n", calls.output("stonith_admin -h n2"));
+    assertTrue(calls.output("stonith_admin -n -h 3").startsWith("Node 3 last fenced at: "));
+  }
+
+  @Test
+  void listsDevicesByTarget() {
+    calls
+        .cluster
+        .cib
+        .child("configuration")
+        .child("resources")
+        .add("primitive", "power")
+        .set("class", "stonith")
+        .set("type", "fence_ipmilan")
+        .add("instance_attributes", "power-parameters")
+        .addPair("power-hosts", "pcmk_host_list", "n2");
+
+    assertEquals("power\n1 fence device found\n", calls.output("stonith_admin -L"));
+    assertEquals("power\n1 fence device found\n", calls.output("stonith_admin -l n2"));
+    assertEquals("0 fence devices found\n", calls.output("stonith_admin -l n3"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-H * --cleanup", "-R power -a fence_ipmilan", "-F n2 --delay=-1"})
+  void rejectsUnsupportedRequest(String options) {
+    assertEquals(3, calls.run("stonith_admin " + options).code());
+    assertEquals(List.of(), calls.cluster.receivedCommands);
+  }
+}

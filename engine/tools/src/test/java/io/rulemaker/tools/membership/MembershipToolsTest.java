@@ -1,0 +1,92 @@
+package io.rulemaker.tools.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.tools.LiveCalls;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the membership reports of n1 while n3 is disconnected. */
+class MembershipToolsTest {
+  private final LiveCalls calls = new LiveCalls();
+
+  @BeforeEach
+  void loseNode() {
+    calls.cluster.members = List.of("n1", "n2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crm_node -n, n1",
+    "crm_node -i, 1",
+    "crm_node -q, 1",
+    "crm_node -N 2, n2",
+    "crm_node -p, 'n1 n2 '",
+    "crm_node -l, 1 n1 member|2 n2 member|3 n3 lost",
+    "crmadmin -D, Designated Controller is: n1",
+    "crmadmin -S n1 -t 5, Controller on n1 in state S_IDLE: ok",
+    "crmadmin -q -S n2, S_NOT_DC",
+    "crmadmin -Pq, running",
+    "corosync-cfgtool -sb, 'Local node ID 1, transport tcp|LINK ID 0 tcp|\taddr\t= n1|\tstatus\t= n31'",
+    "corosync-cmapctl -g runtime.members.3.status, runtime.members.3.status (str) = left",
+    "corosync-cmapctl -q nodelist.node.1.n totem, n2|2|demo"
+  })
+  void prints(String line, String expected) {
+    assertEquals(expected.replace('|', '\n') + "\n", calls.output(line));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crm_node -N 9, 68",
+    "crm_node -R n3, 64",
+    "crmadmin -S n3, 102",
+    "corosync-cfgtool -R, 1",
+    "corosync-cmapctl -g totem.token, 1",
+    "corosync-quorumtool -e 1, 1"
+  })
+  void fails(String line, int code) {
+    assertEquals(code, calls.run(line).code());
+    assertEquals(List.of(), calls.cluster.receivedCommands);
+  }
+
+  @Test
+  void removesFormerMember() {
+    calls.output("crm_node --force --remove 3");
+
+    assertEquals(List.of("n1", "n2"), Cibs.nodeNames(calls.cluster.cib));
+  }
+
+  @Test
+  void printsQuorumForParsers() {
+    String report = calls.output("corosync-quorumtool -p");
+
+    assertEquals(
+        """
+        Nodes:            2
+        Node ID:          1
+        Ring ID:          1.41
+        Quorate:          Yes
+
+        Votequorum information
+        ----------------------
+        Expected votes:   3
+        Highest expected: 3
+        Total votes:      2
+        Quorum:           2 \s
+        Flags:            Quorate\s
+
+        Membership information
+        ----------------------
+            Nodeid      Votes    Qdevice Name
+                 1          1         NR n1 (local)
+                 2          1         NR n2
+        """,
+        report.substring(report.indexOf("Nodes:")));
+    calls.cluster.quorate = false;
+    assertEquals(2, calls.run("corosync-quorumtool").code());
+  }
+}
