@@ -1,13 +1,14 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Two resources related by a constraint: either the two that it names, or adjacent members of its
- * sets.
+ * Two resources related by a constraint: either the two that it names, or members of its sets that
+ * directly follow each other.
  *
  * @param left the resource in {@code first} or {@code rsc}
  * @param leftRole the action or role of {@code left}; empty if there is none
@@ -23,7 +24,7 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     for (Element order : section.children("rsc_order")) {
       Reference first = new Reference(order.get("first"), order.get("first-action", "start"));
       Reference then = new Reference(order.get("then"), order.get("then-action", first.role()));
-      pairs.addAll(of(names, order, List.of(first, then), "action"));
+      pairs.addAll(of(names, order, List.of(first, then), "action", "start"));
     }
     return pairs;
   }
@@ -33,25 +34,46 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     for (Element xml : section.children("rsc_colocation")) {
       Reference dependent = new Reference(xml.get("rsc"), xml.get("rsc-role", ""));
       Reference primary = new Reference(xml.get("with-rsc"), xml.get("with-rsc-role", ""));
-      pairs.addAll(of(names, xml, List.of(dependent, primary), "role"));
+      pairs.addAll(of(names, xml, List.of(dependent, primary), "role", ""));
     }
     return pairs;
   }
 
   private static List<Pair> of(
-      ResourceNames names, Element constraint, List<Reference> direct, String roleAttribute) {
-    List<Reference> chain = new ArrayList<>(direct);
+      ResourceNames names,
+      Element constraint,
+      List<Reference> direct,
+      String roleAttribute,
+      String defaultRole) {
+    // Each stage is related to the next. The members of an unordered set form one stage.
+    List<List<Reference>> stages = new ArrayList<>(direct.stream().map(List::of).toList());
     for (Element set : names.sets(constraint)) {
-      String role = set.get(roleAttribute, "");
-      set.children("resource_ref").forEach(ref -> chain.add(new Reference(ref.id(), role)));
+      String role = set.get(roleAttribute, defaultRole);
+      List<Reference> members =
+          set.children("resource_ref").stream().map(ref -> new Reference(ref.id(), role)).toList();
+      if (Booleans.parse(set.get("sequential")).orElse(true)) {
+        members.forEach(member -> stages.add(List.of(member)));
+      } else {
+        stages.add(members);
+      }
     }
     List<Pair> pairs = new ArrayList<>();
-    for (int i = 1; i < chain.size(); i++) {
-      for (Resource left : names.resources(chain.get(i - 1).name())) {
-        for (Resource right : names.resources(chain.get(i).name())) {
-          pairs.add(
-              new Pair(constraint, left, chain.get(i - 1).role(), right, chain.get(i).role()));
+    for (int i = 1; i < stages.size(); i++) {
+      for (Reference left : stages.get(i - 1)) {
+        for (Reference right : stages.get(i)) {
+          pairs.addAll(between(names, constraint, left, right));
         }
+      }
+    }
+    return pairs;
+  }
+
+  private static List<Pair> between(
+      ResourceNames names, Element constraint, Reference left, Reference right) {
+    List<Pair> pairs = new ArrayList<>();
+    for (Resource one : names.resources(left.name())) {
+      for (Resource other : names.resources(right.name())) {
+        pairs.add(new Pair(constraint, one, left.role(), other, right.role()));
       }
     }
     return pairs;
