@@ -11,6 +11,7 @@ import io.rulemaker.tools.cib.CrmError;
 import io.rulemaker.tools.cib.CrmRule;
 import io.rulemaker.tools.cib.CrmShadow;
 import io.rulemaker.tools.cib.CrmVerify;
+import io.rulemaker.tools.cib.Iso8601;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.fencing.StonithAdmin;
@@ -40,6 +41,7 @@ public final class Tools {
     TOOLS.put("crm_rule", CrmRule::new);
     TOOLS.put("crm_shadow", CrmShadow::new);
     TOOLS.put("crm_verify", CrmVerify::new);
+    TOOLS.put("iso8601", Iso8601::new);
 
     // Status and simulation
     TOOLS.put("crm_mon", CrmMon::new);

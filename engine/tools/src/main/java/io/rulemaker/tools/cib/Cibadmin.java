@@ -191,7 +191,7 @@ public final class Cibadmin extends Tool {
               throw creationFailure(object, Failure.INVALID);
             }
             if (XmlEdits.existing(section, object) == null) {
-              section.add(object.copy());
+              XmlEdits.add(section, object);
             } else if (!object.isComment()) {
               throw creationFailure(object, Failure.EXISTS);
             }

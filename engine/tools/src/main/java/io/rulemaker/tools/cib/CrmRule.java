@@ -7,7 +7,6 @@ import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +58,7 @@ public final class CrmRule extends Tool {
     if (rules.isEmpty()) {
       throw ExitStatus.USAGE.exception("--check requires use of --rule=");
     }
-    if (call.process().variable("TZ").isPresent()) {
-      call.process().requireOwnProcess(); // The service has another default time zone.
-    }
-    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault()).withNano(0);
+    ZonedDateTime now = DateExpression.now(call.process());
     ZonedDateTime time =
         date == null
             ? now

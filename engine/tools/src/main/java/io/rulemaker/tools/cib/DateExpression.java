@@ -2,8 +2,10 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Dates;
+import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
@@ -102,6 +104,14 @@ record DateExpression(Element expression, ZonedDateTime time) {
 
   private ZonedDateTime date(String attribute) {
     return expression.has(attribute) ? parse(expression.get(attribute), time).orElse(null) : null;
+  }
+
+  /** Returns the current time in the caller's time zone. */
+  static ZonedDateTime now(CallingProcess process) {
+    if (process.variable("TZ").isPresent()) {
+      process.requireOwnProcess(); // The node service has another default time zone.
+    }
+    return ZonedDateTime.now(ZoneId.systemDefault()).withNano(0);
   }
 
   /** Parses an ISO 8601 date. Missing parts, such as the time zone, are taken from {@code now}. */

@@ -33,6 +33,16 @@ final class XmlEdits {
     return match.isPresent();
   }
 
+  /** Appends a copy of an object, in which increments start from zero. */
+  static void add(Element parent, Element object) {
+    Element added = parent.add(object.copy());
+    added.walk(
+        element ->
+            element
+                .copyWithoutChildren()
+                .forEachAttribute((name, value) -> element.set(name, evaluate(name, value, null))));
+  }
+
   private static void merge(Element target, Element input) {
     input.forEachAttribute(
         (name, value) -> target.set(name, evaluate(name, value, target.get(name))));

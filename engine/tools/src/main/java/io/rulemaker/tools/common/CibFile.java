@@ -115,6 +115,7 @@ public final class CibFile extends CibBackedCluster {
   }
 
   private void validateAndStore(Element changed) {
+    changed.getOrCreateChild("status");
     if (CibSchema.violation(changed).isPresent()) {
       printNumbered(changed);
       throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);

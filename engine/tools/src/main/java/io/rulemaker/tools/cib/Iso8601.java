@@ -1,0 +1,152 @@
+package io.rulemaker.tools.cib;
+
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+
+/** {@code iso8601}: parses and prints dates, durations and periods. */
+public final class Iso8601 extends Tool {
+  private static final Pattern OFFSET =
+      Pattern.compile("[ T]\\d[\\d:]* ?(Z|[-+](?:0\\d|1[0-7])(?::?[0-5]\\d)?)$");
+  private static final long SECONDS_FROM_YEAR_ONE_TO_1970 = 62_135_596_800L;
+
+  @Option(
+      names = {"-n", "--now"},
+      description = "Print the current time.")
+  private boolean now;
+
+  @Option(
+      names = {"-d", "--date"},
+      paramLabel = "DATE",
+      description = "Print a date.")
+  private String date;
+
+  @Option(
+      names = {"-p", "--period"},
+      paramLabel = "START/END",
+      description = "Print a period. One end may be a duration.")
+  private String period;
+
+  @Option(
+      names = {"-D", "--duration"},
+      paramLabel = "DURATION",
+      description = "Print a duration, and add it to the date.")
+  private String duration;
+
+  @Option(
+      names = {"-E", "--expected"},
+      paramLabel = "TEXT",
+      description = "Fail unless the resulting date is this text.")
+  private String expected;
+
+  @Option(
+      names = {"-s", "--seconds"},
+      description = "Print dates as seconds since the year 1.")
+  private boolean seconds;
+
+  @Option(
+      names = {"-S", "--epoch"},
+      description = "Print dates as seconds since 1970.")
+  private boolean epoch;
+
+  @Option(
+      names = {"-L", "--local"},
+      description = "Print dates in their own time zone instead of UTC.")
+  private boolean local;
+
+  @Option(
+      names = {"-O", "--ordinal"},
+      description = "Print dates as year and day of the year.")
+  private boolean ordinal;
+
+  @Option(
+      names = {"-W", "--week"},
+      description = "Print dates as year, week and day of the week.")
+  private boolean week;
+
+  @Option(
+      names = {"-V", "--verbose"},
+      description = "Accept the option; there is no debug output.")
+  private boolean[] verbose;
+
+  @Override
+  protected ExitStatus run() {
+    if (call.arguments().isEmpty()) {
+      throw ExitStatus.USAGE.exception("Specify a command; see 'iso8601 --help'.");
+    }
+    ZonedDateTime time = now ? DateExpression.now(call.process()) : null;
+    if (date != null && !now) {
+      time = parse(date).orElseThrow(() -> invalid("date/time", date));
+    }
+    if (time != null) {
+      output.line("%s: %s", now ? "Current date/time" : "Date", format(time));
+    }
+    if (duration != null) {
+      IsoDuration length =
+          IsoDuration.parse(duration).orElseThrow(() -> invalid("duration", duration));
+      output.line("Duration: " + length.describe());
+      time = time == null ? null : length.after(time);
+    }
+    if (period != null) {
+      output.line("Period: " + describePeriod().orElseThrow(() -> invalid("interval", period)));
+    }
+    if (time != null && duration != null) {
+      output.line("Duration ends at: " + format(time));
+    }
+    return time == null || expected == null || expected.equals(format(time))
+        ? ExitStatus.OK
+        : ExitStatus.ERROR;
+  }
+
+  private Optional<String> describePeriod() {
+    String[] ends = period.split("/", -1);
+    if (ends.length != 2) {
+      return Optional.empty();
+    }
+    Optional<ZonedDateTime> start =
+        parse(ends[0])
+            .or(
+                () ->
+                    parse(ends[1])
+                        .flatMap(
+                            end -> IsoDuration.parse(ends[0]).map(length -> length.before(end))));
+    return start.flatMap(
+        from ->
+            parse(ends[1])
+                .or(() -> IsoDuration.parse(ends[1]).map(length -> length.after(from)))
+                .map(to -> format(from) + " to " + format(to)));
+  }
+
+  private Optional<ZonedDateTime> parse(String text) {
+    Matcher offset = OFFSET.matcher(text);
+    return DateExpression.parse(text, DateExpression.now(call.process()))
+        .map(
+            time ->
+                offset.find() ? time.withZoneSameInstant(ZoneOffset.of(offset.group(1))) : time);
+  }
+
+  private String format(ZonedDateTime time) {
+    if (seconds || epoch) {
+      return Long.toString(time.toEpochSecond() + (seconds ? SECONDS_FROM_YEAR_ONE_TO_1970 : 0));
+    }
+    ZonedDateTime shown = local ? time : time.withZoneSameInstant(ZoneOffset.UTC);
+    DateTimeFormatter day =
+        week
+            ? DateTimeFormatter.ISO_WEEK_DATE
+            : ordinal ? DateTimeFormatter.ISO_ORDINAL_DATE : DateTimeFormatter.ISO_DATE;
+    String zone = shown.getOffset().getId();
+    return "%s %tT%s"
+        .formatted(day.format(shown.toLocalDate()), shown, zone.equals("Z") ? zone : " " + zone);
+  }
+
+  private static ToolException invalid(String kind, String text) {
+    return ExitStatus.INVALID_PARAM.exception("Invalid %s specified: %s", kind, text);
+  }
+}

@@ -1,0 +1,135 @@
+package io.rulemaker.tools.cib;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.tools.Tools;
+import io.rulemaker.tools.common.Invocation;
+import io.rulemaker.tools.common.LiveCluster;
+import io.rulemaker.tools.common.LocalProcess;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what {@code cibadmin} and {@code crm_shadow} do to a running cluster. */
+class LiveCibTest implements LiveCluster {
+  private static final String BAN = "<rsc_location id='ban' rsc='db' node='n2' score='-INFINITY'/>";
+
+  private final FakeCluster cluster = new FakeCluster();
+  private final Map<String, String> environment = new HashMap<>(Map.of("CIB_shadow_dir", "."));
+
+  @TempDir Path directory;
+
+  @Test
+  void createsAndDeletesAConstraint() {
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+    assertTrue(contains("id=\"ban\""));
+
+    run(108, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+    run(0, "cibadmin", "-D", "-X", "<rsc_location rsc='db' id='ban'/>");
+    assertFalse(contains("id=\"ban\""));
+  }
+
+  @Test
+  void rejectsAReplacementThatWouldDiscardANewerChange() {
+    String edited = run(0, "cibadmin", "-Q").replace("10.0.0.1", "10.0.0.2");
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+
+    run(103, "cibadmin", "-R", "-X", edited);
+
+    assertTrue(contains("id=\"ban\""));
+    assertFalse(contains("10.0.0.2"));
+  }
+
+  @Test
+  void acceptsAReplacementAfterAStatusUpdate() {
+    String edited = run(0, "cibadmin", "-Q").replace("10.0.0.1", "10.0.0.2");
+    cluster.cib.set("num_updates", "99");
+
+    run(0, "cibadmin", "-R", "-X", edited);
+
+    assertTrue(contains("10.0.0.2"));
+  }
+
+  @Test
+  void mergesAnUnversionedPatchWithANewerChange() {
+    String original = run(0, "cibadmin", "-Q");
+    String edited = original.replace("10.0.0.1", "10.0.0.2").replace("epoch=\"5\"", "epoch=\"6\"");
+    String versioned = run(1, "crm_diff", "-O", original, "-N", edited);
+    String unversioned = run(1, "crm_diff", "-u", "-O", original, "-N", edited);
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+
+    run(103, "cibadmin", "-P", "-X", versioned);
+    assertFalse(contains("10.0.0.2"));
+
+    run(0, "cibadmin", "-P", "-X", unversioned);
+    assertTrue(contains("10.0.0.2"));
+    assertTrue(contains("id=\"ban\""));
+  }
+
+  @Test
+  void rejectsChangesThatItCannotApply() {
+    String before = CibWriter.write(cluster.cib);
+
+    run(78, "cibadmin", "-D", "-X", "<primitive id='db'/>"); // A constraint refers to it.
+    run(3, "cibadmin", "-D", "-X", "<node_state id='1'/>");
+    run(3, "cibadmin", "-M", "-X", "<cib admin_epoch='admin_epoch++'/>");
+
+    assertEquals(before, CibWriter.write(cluster.cib));
+  }
+
+  @Test
+  void appliesAShadowCopyOnlyWhenItIsCommitted() {
+    run(0, "crm_shadow", "--batch", "--create", "next");
+    environment.put("CIB_shadow", "next");
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+    assertFalse(contains("id=\"ban\""));
+
+    run(0, "crm_shadow", "--commit", "next", "--force");
+
+    assertTrue(contains("id=\"ban\""));
+  }
+
+  private boolean contains(String text) {
+    return CibWriter.write(cluster.cib).contains(text);
+  }
+
+  private String run(int exitCode, String tool, String... arguments) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    LocalProcess process =
+        new LocalProcess(
+            directory,
+            environment,
+            InputStream.nullInputStream(),
+            new PrintStream(out),
+            new PrintStream(err));
+    assertEquals(
+        exitCode,
+        Tools.run(new Invocation(tool, List.of(arguments), process, this)),
+        () -> err.toString(UTF_8));
+    return out.toString(UTF_8);
+  }
+
+  @Override
+  public Admin admin() {
+    return new Admin(cluster, Caller.local());
+  }
+
+  @Override
+  public String localNode() {
+    return "n1";
+  }
+}
