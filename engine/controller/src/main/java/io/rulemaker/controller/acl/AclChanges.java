@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -46,13 +47,31 @@ final class AclChanges {
     }
     for (Element child : after.children()) {
       // A second element with the same ID counts as newly added.
-      String path =
-          known.contains(child) ? null : checkSubtreeWritable(child, kindAfter, grantedAfter);
+      String path = known.contains(child) ? null : checkAddition(child, kindAfter);
       if (path != null) {
         return path;
       }
     }
     return null;
+  }
+
+  /**
+   * Checks a new element. A meta attribute set that has only an ID and no permission of its own may
+   * be created in order to hold values that the user may write.
+   */
+  private String checkAddition(Element added, Kind inherited) {
+    boolean holdsValues =
+        added.is("meta_attributes")
+            && added.attributeCount() == 1
+            && added.has("id")
+            && !added.children().isEmpty()
+            && !grantedAfter.containsKey(added);
+    return (holdsValues ? added.children() : List.of(added))
+        .stream()
+            .map(element -> checkSubtreeWritable(element, inherited, grantedAfter))
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
   }
 
   private boolean sameOrder(Element before, Element after) {
