@@ -47,7 +47,9 @@ enum Implementation {
         process.destroyForcibly();
         throw new AssertionError("Did not exit: " + command);
       }
-      return new Result(process.exitValue(), text(out), text(err));
+      // XML output repeats the path by which the program was started.
+      String printed = text(out).replace("request=\"/usr/sbin/", "request=\"");
+      return new Result(process.exitValue(), printed, text(err));
     }
   },
 
