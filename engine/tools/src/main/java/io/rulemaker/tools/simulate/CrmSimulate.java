@@ -14,6 +14,8 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CallingProcess;
+import io.rulemaker.tools.common.CibFile;
+import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
@@ -96,8 +98,11 @@ public final class CrmSimulate extends Tool {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
           "--profile and --repeat are not supported; use 'rulemaker simulate --profile'");
     }
+    if (live) {
+      file = CibFile.selectedBy(call.process()).orElse(null);
+    }
     if (stages.inPlace && file == null) {
-      throw ExitStatus.USAGE.exception("--in-place requires --xml-file");
+      throw ExitStatus.USAGE.exception("--in-place requires a CIB file");
     }
     if (live && !call.isOnFile()) {
       Reply.State state = call.admin().state();
@@ -124,6 +129,7 @@ public final class CrmSimulate extends Tool {
     Scheduler scheduler = new Scheduler(EffectivePolicies.of(policies)).forSanitizedInput();
     SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, time);
     OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, this::write);
+    long now = Cibs.nowSeconds();
     Times times = Times.of(call.process());
     SimulationListener report =
         output.isXml()
@@ -134,8 +140,8 @@ public final class CrmSimulate extends Tool {
           new Simulation(
                   new SchedulerSession(scheduler),
                   request,
-                  List.of(outputs, report),
-                  Cibs.nowSeconds())
+                  List.of(new SavedCib(cib, now), outputs, report),
+                  now)
               .run(cib);
       outputs.finished(result.cib(), stages.inPlace ? Path.of(file) : null);
       return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;
@@ -144,7 +150,17 @@ public final class CrmSimulate extends Tool {
     }
   }
 
+  /** Gives a transition graph the attributes of Pacemaker 2.1. */
+  private static String olderGraph(String graph) {
+    return graph
+        .replaceAll(
+            " crm_feature_set=\"[^\"]*\"", " crm_feature_set=\"" + CibSchema.FEATURE_SET + "\"")
+        .replaceFirst(" fencing-timeout=", " stonith-timeout=")
+        .replaceFirst(" transition_id=\"1\"", " transition_id=\"0\"");
+  }
+
   private void write(Path path, String text) throws IOException {
-    call.process().writeFile(path.toString(), text.getBytes(StandardCharsets.UTF_8));
+    String content = path.equals(files.graph) ? olderGraph(text) : text;
+    call.process().writeFile(path.toString(), content.getBytes(StandardCharsets.UTF_8));
   }
 }

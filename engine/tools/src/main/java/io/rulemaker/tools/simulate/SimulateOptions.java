@@ -207,7 +207,7 @@ public final class SimulateOptions {
         names = {"-G", "--save-graph"},
         paramLabel = "FILE",
         description = "Save the transition graph (the planned actions and their order) as XML.")
-    Path graph;
+    public Path graph;
 
     @Option(
         names = {"-D", "--save-dotfile"},

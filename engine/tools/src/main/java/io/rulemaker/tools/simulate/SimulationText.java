@@ -24,6 +24,10 @@ import java.util.function.Consumer;
 final class SimulationText extends SimulationPrinter {
   private final SimulateOptions.DisplayOptions shown;
   private final Times times;
+  private final ToolOutput output;
+
+  /** Whether a section precedes, after which even quiet output has an empty line. */
+  private boolean separates;
 
   SimulationText(
       ToolOutput output, SimulateOptions.DisplayOptions shown, boolean fancy, Times times) {
@@ -34,6 +38,7 @@ final class SimulationText extends SimulationPrinter {
         isPlain(shown, fancy));
     this.shown = shown;
     this.times = times;
+    this.output = output;
   }
 
   private static boolean isPlain(SimulateOptions.DisplayOptions shown, boolean fancy) {
@@ -84,6 +89,33 @@ final class SimulationText extends SimulationPrinter {
   @Override
   protected String scoresTitle() {
     return super.scoresTitle().replace("Assignment", "Allocation");
+  }
+
+  @Override
+  public void modifying() {
+    super.modifying();
+    separates = true;
+  }
+
+  @Override
+  public ScoreListener scheduling() {
+    if (shown.scores || shown.utilization) {
+      separateQuietOutput();
+      separates = true;
+    }
+    return super.scheduling();
+  }
+
+  @Override
+  public void executing() {
+    separateQuietOutput();
+    super.executing();
+  }
+
+  private void separateQuietOutput() {
+    if (shown.quiet && separates) {
+      output.line("");
+    }
   }
 
   @Override

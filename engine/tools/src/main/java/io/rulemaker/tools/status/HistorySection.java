@@ -6,8 +6,10 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailureAttributes;
+import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.FailCounts;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.Comparator;
@@ -15,7 +17,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -54,10 +55,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
     XmlNode xml = null;
     for (Element history : state.descendants("lrm_resource")) {
       Primitive resource = byName.get(history.id());
-      if (resource != null
-          && view.selection()
-              .covers(Objects.requireNonNullElse(resource.enclosingBundle(), resource))
-          && isShown(resource, node, history)) {
+      if (resource != null && isSelected(resource) && isShown(resource, node, history)) {
         if (xml == null) {
           page.text.begin("Node: " + NodeSection.name(view, node));
           xml = list.add("node").set("name", node.name);
@@ -68,6 +66,11 @@ public record HistorySection(View view, Page page, boolean withOperations) {
     if (xml != null) {
       page.text.end();
     }
+  }
+
+  private boolean isSelected(Primitive resource) {
+    Resource root = resource.rootIncludingBundle();
+    return view.selection().covers(root instanceof Group ? resource : root);
   }
 
   private boolean isShown(Primitive resource, Node node, Element history) {

@@ -46,6 +46,10 @@ public final class ResourceText {
     List<Resource> listed =
         view.resources().stream()
             .filter(each -> !(view.shows(Show.BRIEF) && each instanceof Primitive))
+            .filter(
+                each ->
+                    !(each instanceof Bundle bundle)
+                        || bundle.replicas.stream().anyMatch(this::isListed))
             .filter(each -> view.shows(Show.IMPLICIT) || !each.config.internal())
             .toList();
     listed.forEach(resource -> write(resource, out));
@@ -99,8 +103,11 @@ public final class ResourceText {
     if (hidesInactive && inactive > 0 && Activity.isActive(group)) {
       flags.add(inactive + (inactive == 1 ? " member inactive" : " members inactive"));
     }
-    if (hidesInactive && !view.shows(Show.BRIEF) && view.selection().resources() == null) {
-      members = members.stream().filter(Activity::isActive).toList();
+    if (hidesInactive && !view.shows(Show.BRIEF)) {
+      members =
+          members.stream()
+              .filter(member -> Activity.isActive(member) || view.selection().singlesOut(member))
+              .toList();
     }
     if (members.isEmpty()) {
       return;
@@ -133,8 +140,7 @@ public final class ResourceText {
   }
 
   private void writeBundle(Bundle bundle, OutlineWriter out) {
-    List<Bundle.Replica> replicas =
-        bundle.replicas.stream().filter(replica -> !view.parts(replica).isEmpty()).toList();
+    List<Bundle.Replica> replicas = bundle.replicas.stream().filter(this::isListed).toList();
     if (replicas.isEmpty()) {
       return;
     }
@@ -160,6 +166,12 @@ public final class ResourceText {
       }
     }
     out.end();
+  }
+
+  private boolean isListed(Bundle.Replica replica) {
+    return view.shows(Show.IMPLICIT)
+        ? view.selection().hasNodeOf(replica.container())
+        : !view.parts(replica).isEmpty();
   }
 
   private String line(Bundle.Replica replica) {

@@ -69,6 +69,11 @@ public record Selection(Set<String> nodes, Set<String> resources) {
         || resources.contains(DisplayNames.shown(resource));
   }
 
+  /** Returns whether the resource was requested by name. */
+  boolean singlesOut(Resource resource) {
+    return resources != null && names(resource);
+  }
+
   /** Returns whether the resource or one of its parts is selected. */
   boolean namesPartOf(Resource resource) {
     return resources == null || resource.subtree().stream().anyMatch(this::names);

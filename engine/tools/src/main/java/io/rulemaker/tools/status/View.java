@@ -51,7 +51,7 @@ public record View(Cluster cluster, Selection selection, Set<Show> options) {
     return !Activity.isGone(resource)
         && (shows(Show.INACTIVE) || Activity.isActive(resource))
         && !(shows(Show.BY_NODE) && Activity.isFullyActive(resource))
-        && selection.hasNodeOf(resource)
+        && (shows(Show.BY_NODE) || selection.hasNodeOf(resource))
         && selection.namesPartOf(resource);
   }
 

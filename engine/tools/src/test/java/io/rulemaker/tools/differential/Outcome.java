@@ -36,6 +36,8 @@ record Outcome(List<Result> results, Map<String, String> files) {
   }
 
   private static String withoutTimes(String text) {
-    return text.replaceAll("cib-last-written=\"[^\"]*\"", "cib-last-written=\"TIME\"");
+    return text.replaceAll("(Last updated: |<last_update time=\")[^\"\n]*", "$1TIME")
+        .replaceAll("(last-rc-change=\"|last-failure-[^=\n]*=)\\d{10}", "$1TIME")
+        .replaceAll("cib-last-written=\"[^\"]*\"", "cib-last-written=\"TIME\"");
   }
 }

@@ -1,0 +1,118 @@
+package io.rulemaker.tools.simulate;
+
+import io.rulemaker.analysis.simulate.EffectiveTime;
+import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.tools.common.CibSchema;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gives the simulated CIB the form in which Pacemaker 2.1 saves it: a schema that its tools know,
+ * version counters that count each change, and its attributes in new status entries.
+ */
+final class SavedCib implements SimulationListener {
+  private static final String ORIGIN = "crm-debug-origin";
+  private static final String TOOL = "crm_simulate";
+
+  private final Element cib;
+  private final String schema;
+  private final String now;
+
+  /** The CIB before the requested change that is being applied; null if there is none. */
+  private Element before;
+
+  /** Creates a listener for a CIB that the simulation has not upgraded yet. */
+  SavedCib(Element cib, long clockSeconds) {
+    this.cib = cib;
+    boolean old = cib.get("validate-with", "").matches("pacemaker-[012]\\..*");
+    schema = old ? CibSchema.LATEST : cib.get("validate-with");
+    now = Long.toString(clockSeconds);
+  }
+
+  @Override
+  public void modified(String line) {
+    if (!line.startsWith("Injecting attribute")) { // which is part of an injected operation
+      countRequestedChange();
+      before = cib.copy();
+    }
+  }
+
+  @Override
+  public void input(Element input) {
+    countRequestedChange();
+    cib.set("validate-with", schema);
+    convertOperations();
+  }
+
+  @Override
+  public void executed(GraphAction action, String line) {
+    if (action.isResourceOperation()) {
+      count(1);
+    } else if (action.isFencing() && !"on".equals(action.meta().get("stonith_action"))) {
+      Element state = cib.child("status").child("node_state", "uname", action.node());
+      count(1 + (state == null ? 0 : state.children().size()));
+    }
+  }
+
+  @Override
+  public void revised(Cluster cluster, EffectiveTime time) {
+    convertOperations();
+  }
+
+  private void countRequestedChange() {
+    if (before == null) {
+      return;
+    }
+    boolean changed = !before.contentEquals(cib);
+    boolean statusChanged = !before.child("status").contentEquals(cib.child("status"));
+    boolean configured = !before.child("configuration").contentEquals(cib.child("configuration"));
+    if (configured) {
+      cib.set("epoch", Long.toString(CibVersion.of(cib).epoch() + 1)).set("num_updates", "0");
+    }
+    if (statusChanged || (changed && !configured)) {
+      count(1);
+    }
+    cib.child("status").children("node_state").forEach(this::countNodeChange);
+    before = null;
+  }
+
+  /** Counts the creation of a node's state, and each part that was removed from it. */
+  private void countNodeChange(Element state) {
+    Element old = before.child("status").child("node_state", "id", state.id());
+    if (old == null || !old.copyWithoutChildren().contentEquals(state.copyWithoutChildren())) {
+      count(old == null ? 1 : Math.max(0, old.children().size() - state.children().size()));
+      if (old == null) {
+        moveToEnd(state, List.of("in_ccm", "crmd", "join", "expected"));
+      }
+      state.set(ORIGIN, TOOL);
+    }
+  }
+
+  private void count(int updates) {
+    cib.set("num_updates", Long.toString(CibVersion.of(cib).numUpdates() + updates));
+  }
+
+  private void convertOperations() {
+    for (Element entry : cib.child("status").descendants("lrm_rsc_op")) {
+      if (now.equals(entry.get("last-rc-change"))
+          && entry.get("transition-key", "").contains(":xxxxxxxx-")) {
+        List<String> names = new ArrayList<>();
+        entry.set("on_node", null).forEachAttribute((name, value) -> names.add(name));
+        names.removeAll(List.of("id", "operation_key", "operation", ORIGIN, "crm_feature_set"));
+        entry.set(ORIGIN, TOOL).set("crm_feature_set", CibSchema.FEATURE_SET);
+        moveToEnd(entry, names);
+      }
+    }
+  }
+
+  private static void moveToEnd(Element element, List<String> attributes) {
+    for (String name : attributes) {
+      String value = element.get(name);
+      element.set(name, null).set(name, value);
+    }
+  }
+}
