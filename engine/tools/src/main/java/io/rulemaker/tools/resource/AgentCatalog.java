@@ -4,6 +4,7 @@ import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
+import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.ToolOutput;
@@ -38,7 +39,8 @@ final class AgentCatalog {
     print(
         names,
         output.xml().add("list").set("name", "standards").set("count", names.size()),
-        "item");
+        "item",
+        "Standards");
   }
 
   private static boolean hasSystemd() {
@@ -65,7 +67,8 @@ final class AgentCatalog {
             .add("providers")
             .set("standard", agent == null ? "ocf" : null)
             .set("for", agent),
-        "provider");
+        "provider",
+        "Providers");
   }
 
   void agents(String specification) {
@@ -80,7 +83,8 @@ final class AgentCatalog {
     print(
         names,
         output.xml().add("agents").set("standard", parts[0]).set("provider", provider),
-        "agent");
+        "agent",
+        "Agents");
   }
 
   private static List<String> names(String standard, String provider) {
@@ -102,9 +106,10 @@ final class AgentCatalog {
     }
   }
 
-  private void print(List<String> names, XmlNode list, String tag) {
+  private void print(List<String> names, XmlNode list, String tag, String title) {
+    OutlineWriter out = request.list(title);
     for (String name : names) {
-      output.line(name);
+      out.item(name);
       list.add(tag).text(name);
     }
   }

@@ -72,18 +72,25 @@ final class ConstraintTree {
 
   private void printLocations(Resource resource, int depth) {
     List<String> lines = new ArrayList<>();
-    for (LocationPreference location : reversed(request.cluster().locations)) {
-      for (Node node :
-          location.resource() == resource ? reversed(request.cluster().nodes) : List.<Node>of()) {
+    Cluster cluster = request.cluster();
+    List<LocationPreference> locations =
+        cluster.locations.stream()
+            .filter(
+                each ->
+                    each.resource() == resource
+                        && !each.id().equals(cluster.options().healthStrategy))
+            .toList();
+    for (LocationPreference location : reversed(locations)) {
+      String id = displayId(location, locations);
+      for (Node node : reversed(cluster.nodes)) {
         if (location.scores().containsKey(node)) {
           String score = Score.text(location.scores().get(node));
           lines.add(
-              "Node %s (score=%s, id=%s, rsc=%s)"
-                  .formatted(node.name, score, location.id(), resource.id));
+              "Node %s (score=%s, id=%s, rsc=%s)".formatted(node.name, score, id, resource.id));
           xml.add("rsc_location")
               .set("node", node.name)
               .set("rsc", resource.id)
-              .set("id", location.id())
+              .set("id", id)
               .set("score", score);
         }
       }
@@ -92,6 +99,22 @@ final class ConstraintTree {
       line(depth, "Locations:");
       lines.forEach(text -> line(depth + 1, text));
     }
+  }
+
+  /** Returns the ID of the rule that produced a preference, or else that of its constraint. */
+  private String displayId(LocationPreference location, List<LocationPreference> all) {
+    long position =
+        all.stream()
+            .takeWhile(each -> each != location)
+            .filter(each -> each.id().equals(location.id()))
+            .count();
+    return MoveConstraints.locations(request.cluster().cib.child("configuration")).stream()
+        .filter(constraint -> location.id().equals(constraint.id()))
+        .flatMap(constraint -> constraint.children("rule").stream())
+        .skip(position)
+        .findFirst()
+        .map(rule -> rule.get("id-ref", rule.id()))
+        .orElse(location.id());
   }
 
   private void printColocations(Resource resource, boolean asPrimary, int depth) {

@@ -87,7 +87,8 @@ record DigestReport(Request request) {
         .flatMap(history -> history.children("lrm_rsc_op").stream())
         .min(
             Comparator.comparing((Element op) -> !op.has("op-restart-digest"))
-                .thenComparing(op -> !op.get("interval", "0").equals("0")));
+                .thenComparing(op -> !op.get("interval", "0").equals("0"))
+                .thenComparing(op -> !"start".equals(op.get("operation"))));
   }
 
   private Map<String, String> parameters(

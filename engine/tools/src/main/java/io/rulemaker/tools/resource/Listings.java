@@ -63,8 +63,9 @@ record Listings(Request request) {
             .add("list")
             .set("name", "resource names")
             .set("count", primitives.size());
+    OutlineWriter out = request.list("Resource Names");
     for (Primitive primitive : primitives) {
-      request.output.line(primitive.id);
+      out.item("resource", primitive.id);
       list.add("item").set("name", "resource").text(primitive.id);
     }
   }
@@ -100,8 +101,7 @@ record Listings(Request request) {
     XmlNode xml = request.output.xml().add("resource_config");
     String text = CibWriter.write(definition);
     View view = View.of(request.cluster(), Show.PENDING);
-    OutlineWriter out = new OutlineWriter(request.output::line, !request.options.fancy);
-    out.begin("Resource Config");
+    OutlineWriter out = request.list("Resource Config");
     new ResourceText(view).write(resource, out);
     new ResourceXml(view).add(resource, xml);
     out.note("Resource XML:");
@@ -114,19 +114,21 @@ record Listings(Request request) {
     String id = request.options.resource;
     Clone clone = named.enclosingClone();
     boolean allInstances =
-        named instanceof Primitive && clone != null && !named.isUnique() && !id.equals(named.id);
+        clone != null && id.equals(named.seen.historyName()) && !id.equals(named.id);
     Resource resource = allInstances ? clone : named;
     List<Node> nodes = Request.activeNodes(resource);
     XmlNode xml = request.output.xml().add("nodes").set("resource", id);
     if (nodes.isEmpty() && !request.options.quiet && !request.output.isXml()) {
       request.output.error("resource %s is NOT running".formatted(id));
     }
+    OutlineWriter out = nodes.isEmpty() ? null : request.list("Nodes");
     for (Node node : ConstraintTree.reversed(nodes)) {
       boolean promoted =
           resource.primitives().stream()
               .anyMatch(part -> part.role() == Role.PROMOTED && part.seen.activeOn.contains(node));
       xml.add("node").set("state", promoted ? "promoted" : null).text(node.name);
-      request.output.line(
+      out.item(
+          "node",
           request.options.quiet
               ? node.name
               : "resource %s is running on: %s%s"

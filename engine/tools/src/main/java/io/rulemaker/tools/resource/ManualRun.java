@@ -169,7 +169,7 @@ final class ManualRun {
     }
     AgentName name = primitive.config.agent();
     agent = new AgentId(name.agentClass(), name.provider(), name.type());
-    instance = named.enclosingClone() != null && !named.isUnique() ? options.resource : resource.id;
+    instance = options.resource;
     parameters.putAll(Parameters.of(request.cluster(), primitive, null));
     meta.putAll(primitive.config.meta());
     meta.putAll(

@@ -124,7 +124,6 @@ final class Moves {
         : List.of();
   }
 
-  /** Returns the role of a new constraint, as the schema of the CIB spells it. */
   private String role() {
     return promotedOnly ? "Promoted" : "Started";
   }

@@ -1,7 +1,9 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Prints the recorded operations, by node and resource. */
@@ -46,6 +49,7 @@ record OperationListing(Request request) {
       request.resource();
     }
     XmlNode list = null;
+    OutlineWriter out = null;
     for (Element state : request.cluster().nodeStates()) {
       Node node = request.cluster().nodes.withId(state.id());
       if (node == null
@@ -56,12 +60,20 @@ record OperationListing(Request request) {
       for (Element history : state.descendants("lrm_resource")) {
         if (options.resource == null || options.resource.equals(history.id())) {
           for (Element entry : entries(history, activeOnly)) {
-            list = list == null ? request.output.xml().add("operations") : list;
-            print(entry, node, list.add("operation"));
+            if (list == null) {
+              list = request.output.xml().add("operations");
+              out = request.list("Resource Operations");
+            }
+            out.item(describe(entry, node, list.add("operation")));
           }
         }
       }
     }
+  }
+
+  private static String agentText(AgentName agent) {
+    return "%s:%s:%s"
+        .formatted(agent.agentClass(), Objects.toString(agent.provider(), ""), agent.type());
   }
 
   private static List<Element> entries(Element history, boolean activeOnly) {
@@ -90,7 +102,8 @@ record OperationListing(Request request) {
     return start < stop ? List.of() : entries.subList(Math.max(start, 0), entries.size());
   }
 
-  private void print(Element entry, Node node, XmlNode xml) {
+  /** Describes an operation in the attributes of an element, and returns it as text. */
+  private String describe(Element entry, Node node, XmlNode xml) {
     String id = entry.parent().id();
     String key = entry.get("operation_key", entry.id());
     String status = statusText(entry.get("op-status", "-1"));
@@ -101,7 +114,9 @@ record OperationListing(Request request) {
         .set("status", status);
     Optional<Resource> resource = Request.find(request.cluster(), id);
     resource.ifPresent(
-        found -> xml.set("rsc", Listings.displayId(found)).set("agent", found.config.agent()));
+        found ->
+            xml.set("rsc", Listings.displayId(found))
+                .set("agent", agentText(found.config.agent())));
     String times = "";
     if (entry.has("last-rc-change")) {
       String time =
@@ -111,14 +126,14 @@ record OperationListing(Request request) {
       xml.set("last-rc-change", time).set("exec-time", entry.get("exec-time"));
       times = ", last-rc-change='%s', exec=%sms".formatted(time, entry.get("exec-time"));
     }
-    request.output.line(
-        "%s: %s (node=%s, call=%s, rc=%s%s): %s",
-        resource.map(new Listings(request)::summary).orElse("Unknown resource " + id),
-        key,
-        node.name,
-        entry.get("call-id"),
-        entry.get("rc-code"),
-        times,
-        status);
+    return "%s: %s (node=%s, call=%s, rc=%s%s): %s"
+        .formatted(
+            resource.map(new Listings(request)::summary).orElse("Unknown resource " + id),
+            key,
+            node.name,
+            entry.get("call-id"),
+            entry.get("rc-code"),
+            times,
+            status);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Node;
@@ -17,25 +18,29 @@ record Reasons(Request request) {
     Node node = request.node().orElse(null);
     XmlNode xml = request.output.xml().add("reason");
     if (resource != null) {
-      boolean running = describe(resource, node);
+      boolean running = describe(resource, node, new OutlineWriter(request.output::line, true));
       xml.set("running", node == null ? running : null)
           .set("running_on", node != null && running ? node.name : null);
       check(resource, node, xml);
       return;
     }
     XmlNode list = xml.add("resources");
+    OutlineWriter out = request.list("Resource Reasons");
     for (Resource each : node == null ? request.cluster().resources : node.active) {
-      XmlNode entry = list.add("resource").set("id", each.id).set("running", describe(each, node));
+      XmlNode entry =
+          list.add("resource").set("id", each.id).set("running", describe(each, node, out));
       check(each, node, entry.set("host", node == null ? null : node.name));
     }
   }
 
-  private boolean describe(Resource resource, Node node) {
+  private boolean describe(Resource resource, Node node, OutlineWriter out) {
     List<Node> active = Request.activeNodes(resource);
     boolean running = node == null ? !active.isEmpty() : active.contains(node);
-    request.output.line(
-        "Resource %s is %srunning%s",
-        resource.id, running ? "" : "not ", node == null ? "" : " on host " + node.name);
+    out.item(
+        "reason",
+        "Resource %s is %srunning%s"
+            .formatted(
+                resource.id, running ? "" : "not ", node == null ? "" : " on host " + node.name));
     return running;
   }
 

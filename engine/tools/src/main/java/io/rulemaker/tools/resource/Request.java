@@ -3,6 +3,7 @@ package io.rulemaker.tools.resource;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Bundle;
@@ -67,6 +68,7 @@ final class Request {
   Cluster cluster() {
     if (cluster == null) {
       cluster = Cibs.observe(cib());
+      node(); // Every command rejects an unknown node.
     }
     return cluster;
   }
@@ -85,19 +87,20 @@ final class Request {
   }
 
   static Optional<Resource> find(Cluster cluster, String id) {
-    return Optional.ofNullable(cluster.resource(id))
-        .or(
-            () ->
-                cluster.resources.stream()
-                    .flatMap(top -> top.subtree().stream())
-                    .flatMap(
-                        part ->
-                            part instanceof Bundle bundle && bundle.inner() != null
-                                ? bundle.inner().subtree().stream()
-                                : Stream.of(part))
-                    .filter(
-                        part -> id.equals(configuredId(part)) || id.equals(part.seen.historyName()))
-                    .findFirst());
+    return cluster.resources.stream()
+        .flatMap(top -> top.subtree().stream())
+        .flatMap(
+            part ->
+                part instanceof Bundle bundle && bundle.inner() != null
+                    ? bundle.inner().subtree().stream()
+                    : Stream.of(part))
+        .filter(
+            part ->
+                id.equals(part.id)
+                    || id.equals(configuredId(part))
+                    || id.equals(part.seen.historyName()))
+        .findFirst()
+        .or(() -> Optional.ofNullable(cluster.resource(id)));
   }
 
   /** Returns the resource of {@code -r} for a command that cannot act on a single instance. */
@@ -123,6 +126,13 @@ final class Request {
 
   Node requiredNode() {
     return node().orElseThrow(() -> ExitStatus.USAGE.exception("Must supply a node name with -N"));
+  }
+
+  /** Begins a list, which has its title and bullets only with {@code --text-fancy}. */
+  OutlineWriter list(String title) {
+    OutlineWriter out = new OutlineWriter(output::line, !options.fancy);
+    out.begin(title);
+    return out;
   }
 
   /** Prints a line unless {@code --quiet} is given. */
