@@ -17,7 +17,7 @@ import java.util.Set;
 final class PatchBuilder {
   static final List<String> VERSION = List.of("admin_epoch", "epoch", "num_updates");
 
-  private final List<Element> deletions = new ArrayList<>();
+  private final Map<Element, Element> deletions = new IdentityHashMap<>();
   private final List<Element> changes = new ArrayList<>();
   private final boolean attributeOrderMatters;
 
@@ -40,7 +40,9 @@ final class PatchBuilder {
       from.set(field, source.get(field, "1"));
       to.set(field, target.get(field, "1"));
     }
-    builder.deletions.forEach(patch::add);
+    source
+        .findAll(builder.deletions::containsKey)
+        .forEach(deleted -> patch.add(builder.deletions.get(deleted)));
     builder.changes.forEach(patch::add);
     return Optional.of(patch);
   }
@@ -81,7 +83,8 @@ final class PatchBuilder {
               .findFirst()
               .orElse(null);
       if (match == null) {
-        deletions.add(
+        deletions.put(
+            child,
             change("delete", child)
                 .set("position", child.isComment() ? Integer.toString(position) : null));
       } else {
