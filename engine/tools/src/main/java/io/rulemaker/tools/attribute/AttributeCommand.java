@@ -1,10 +1,12 @@
 package io.rulemaker.tools.attribute;
 
+import io.rulemaker.admin.Admin;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.Retry;
+import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +15,8 @@ import java.util.function.Predicate;
 
 /** Queries, updates or deletes the pairs that a selector matches, and reports the result. */
 final class AttributeCommand {
-  static final String NOT_FOUND = "Error performing operation: No such device or address";
+  static final String NO_SUCH_OBJECT = "No such device or address";
+  static final String NOT_FOUND = "Error performing operation: " + NO_SUCH_OBJECT;
 
   private final Invocation call;
   private final ToolOutput output;
@@ -26,7 +29,7 @@ final class AttributeCommand {
     this.call = call;
     this.output = output;
     this.quiet = options.quiet;
-    this.cib = call.admin().state().cib().copy();
+    this.cib = read(call.admin());
     KnownNode node =
         section.needsNode() ? TargetNode.find(cib, TargetNode.name(call, options.node)) : null;
     this.selector = options.selector(section, node);
@@ -38,6 +41,18 @@ final class AttributeCommand {
     this.quiet = other.quiet;
     this.cib = other.cib;
     this.selector = other.selector.named(name);
+  }
+
+  private static Element read(Admin admin) {
+    try {
+      return admin.state().cib().copy();
+    } catch (ToolException e) {
+      throw failed(e);
+    }
+  }
+
+  private static ToolException failed(ToolException cause) {
+    return cause.status().exception("Error performing operation: " + cause.getMessage());
   }
 
   /** Returns one command for each existing attribute whose name satisfies a condition. */
@@ -85,7 +100,24 @@ final class AttributeCommand {
       throw ExitStatus.MULTIPLE.exception(
           "Please choose from one of the matches below and supply the 'id' with --attr-id");
     } else {
+      store(value);
+    }
+  }
+
+  private void store(String value) {
+    try {
       edit("Set ", document -> selector.set(document, value));
+    } catch (ToolException e) {
+      String set = selector.find(cib).isEmpty() ? selector.newSetId() : selector.setId();
+      output.error(
+          "Error setting %s=%s (section=%s, set=%s): %s"
+              .formatted(
+                  selector.name(),
+                  value,
+                  selector.section(),
+                  Objects.toString(set, "<null>"),
+                  e.getMessage()));
+      throw failed(e);
     }
   }
 

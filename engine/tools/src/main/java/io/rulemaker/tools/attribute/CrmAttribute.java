@@ -19,6 +19,9 @@ import picocli.CommandLine.Option;
 public final class CrmAttribute extends AttributeTool {
   @Mixin private final OutputOptions format = new OutputOptions();
 
+  @Option(names = "--text-fancy", description = "Has no effect, because the output has no lists.")
+  boolean fancy;
+
   @Option(
       names = {"-P", "--pattern"},
       paramLabel = "REGEX",
@@ -36,6 +39,11 @@ public final class CrmAttribute extends AttributeTool {
       paramLabel = "VALUE",
       description = "Print this value if a query finds none.")
   private String defaultValue;
+
+  @Option(
+      names = {"-!", "--inhibit-policy-engine"},
+      description = "Accepted for compatibility; the scheduler runs after every change.")
+  boolean inhibitScheduler;
 
   private String name;
   private String promoted;
@@ -103,7 +111,7 @@ public final class CrmAttribute extends AttributeTool {
       return perform(command, defaultValue);
     }
     if (!isChange) {
-      command.query(names(), defaultValue);
+      command.query(names(), command.find(any -> true).isEmpty() ? defaultValue : null);
     } else if (section == Section.STATUS) {
       command.forNames(names()).forEach(each -> perform(each, null));
     } else {

@@ -36,13 +36,17 @@ record PairSelector(
     pair.set("name", name).set("value", Increment.apply(pair.get("value"), value));
   }
 
+  /** Returns the ID of the set to which a new pair is added. */
+  String newSetId() {
+    return setId != null ? setId : section.defaultSetId(node) + (utilization ? "-utilization" : "");
+  }
+
   private Element create(Element cib) {
-    String set =
-        setId != null ? setId : section.defaultSetId(node) + (utilization ? "-utilization" : "");
+    String set = newSetId();
     Element owner =
         section
             .owner(cib, node)
-            .orElseThrow(() -> ExitStatus.NOSUCH.exception(AttributeCommand.NOT_FOUND));
+            .orElseThrow(() -> ExitStatus.NOSUCH.exception(AttributeCommand.NO_SUCH_OBJECT));
     String pairId = id != null ? id : (set + "-" + name).replaceAll("[:#]", ".");
     return child(cib, child(cib, owner, setTag(), set), "nvpair", pairId);
   }

@@ -73,13 +73,19 @@ public abstract class Tool {
 
   private ExitStatus parseAndRun() {
     CommandLine parser = parser();
+    if (parser.getCommandSpec().findOption('h') == null) {
+      parser
+          .getCommandSpec()
+          .addOption(
+              CommandLine.Model.OptionSpec.builder("-h").usageHelp(true).hidden(true).build());
+    }
     try {
       parser.parseArgs(call.arguments().toArray(new String[0]));
     } catch (ParameterException e) {
       output.error(call.tool() + ": " + describe(e));
       return ExitStatus.USAGE;
     }
-    if (help) {
+    if (help || parser.isUsageHelpRequested()) {
       call.process().print(parser.getUsageMessage(CommandLine.Help.Ansi.OFF));
       return ExitStatus.OK;
     }

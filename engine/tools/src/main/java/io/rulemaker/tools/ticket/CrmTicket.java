@@ -1,9 +1,11 @@
 package io.rulemaker.tools.ticket;
 
+import io.rulemaker.admin.Admin;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Retry;
 import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.function.Consumer;
@@ -126,9 +128,17 @@ public final class CrmTicket extends Tool {
       throw ExitStatus.USAGE.exception(
           command == null ? "Must supply a command" : "Cannot combine a change with this command");
     }
-    cib = call.admin().state().cib();
+    cib = read(call.admin());
     tickets = new TicketView(cib);
     return command == null ? modify(update) : command.get();
+  }
+
+  private static Element read(Admin admin) {
+    try {
+      return admin.state().cib();
+    } catch (ToolException e) {
+      throw e.status().exception("Could not get local CIB: " + e.getMessage());
+    }
   }
 
   private ExitStatus list(UnaryOperator<String> line) {
