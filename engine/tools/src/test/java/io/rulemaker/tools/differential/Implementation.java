@@ -33,7 +33,7 @@ enum Implementation {
       Path out = directory.resolveSibling("out");
       Path err = directory.resolveSibling("err");
       List<String> command = new ArrayList<>(step.words());
-      command.set(0, program(step.tool()).toString());
+      command.add(0, "/usr/bin/env"); // XML results repeat the name by which a tool was called.
       ProcessBuilder builder =
           new ProcessBuilder(command)
               .directory(directory.toFile())
@@ -47,9 +47,7 @@ enum Implementation {
         process.destroyForcibly();
         throw new AssertionError("Did not exit: " + command);
       }
-      // XML output repeats the path by which the program was started.
-      String printed = text(out).replace("request=\"/usr/sbin/", "request=\"");
-      return new Result(process.exitValue(), printed, text(err));
+      return new Result(process.exitValue(), text(out), text(err));
     }
   },
 
