@@ -26,7 +26,7 @@ record ScoreXml(XmlNode list, boolean scores, boolean utilization) implements Sc
     if (scores) {
       list.add("promotion_score")
           .set("id", instance.id)
-          .set("score", Score.text(score))
+          .set("score", Score.text(node == null ? 0 : score))
           .set("node", node == null ? null : node.name);
     }
   }

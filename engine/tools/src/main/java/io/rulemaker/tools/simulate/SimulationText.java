@@ -83,7 +83,10 @@ final class SimulationText extends SimulationPrinter {
 
   @Override
   protected ScoreListener scores(Consumer<String> lines) {
-    return super.scores(line -> lines.accept(phaseNames(line)));
+    return super.scores(
+        line ->
+            lines.accept(
+                phaseNames(line).replaceFirst(" score \\(inactive\\): .*", " score on none: 0")));
   }
 
   @Override
