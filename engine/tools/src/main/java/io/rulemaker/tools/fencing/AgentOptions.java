@@ -10,6 +10,8 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +54,11 @@ final class AgentOptions {
 
   ExitStatus validate(
       CallingProcess process, ToolOutput output, long timeoutSeconds, boolean quiet) {
+    if (!Files.isExecutable(program(process))) {
+      output.line("Validation of %1$s failed\nAgent %1$s not found", agent);
+      output.xml().add("validate").set("agent", agent).set("valid", false);
+      return ExitStatus.NOSUCH;
+    }
     Map<String, String> input = new LinkedHashMap<>(parameters);
     for (String name : inherited) {
       input.put(
@@ -83,13 +90,17 @@ final class AgentOptions {
     }
   }
 
-  private Result run(CallingProcess caller, Map<String, String> input, long timeoutSeconds) {
+  private Path program(CallingProcess caller) {
     if (agent == null || !agent.matches("fence_[\\w.-]+")) {
       throw ExitStatus.USAGE.exception("Specify a fence_* agent with --agent");
     }
     caller.requireOwnProcess();
+    return Path.of("/usr/sbin", agent);
+  }
+
+  private Result run(CallingProcess caller, Map<String, String> input, long timeoutSeconds) {
     try {
-      Process process = new ProcessBuilder("/usr/sbin/" + agent).start();
+      Process process = new ProcessBuilder(program(caller).toString()).start();
       CompletableFuture<String> out = read(process.getInputStream());
       CompletableFuture<String> err = read(process.getErrorStream());
       try (PrintStream in =
