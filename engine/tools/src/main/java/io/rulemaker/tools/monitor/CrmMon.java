@@ -204,6 +204,7 @@ public final class CrmMon extends Tool {
             view, page, status.state().fencings(), display.showsFullFenceHistory(isXml()));
     new SummarySection(view, page, sections).write();
     StatusSections.write(view, page, sections);
+    fencing.writeXml(sections);
     if (sections.contains(Section.FENCING_FAILED)) {
       fencing.writeFailed();
     }
@@ -213,6 +214,6 @@ public final class CrmMon extends Tool {
     if (sections.contains(Section.BANS)) {
       new ResourceSection(view, page).writeBans(display.banPrefix());
     }
-    fencing.write(sections);
+    fencing.writeOthers(sections);
   }
 }

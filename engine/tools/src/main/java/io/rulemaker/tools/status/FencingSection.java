@@ -22,12 +22,16 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
     list("Failed Fencing Actions", Set.of(Section.FENCING_FAILED));
   }
 
-  /** Writes the other operations as text, and all selected operations as XML. */
-  public void write(Set<Section> sections) {
+  /** Writes the other operations as text. */
+  public void writeOthers(Set<Section> sections) {
     Set<Section> others = EnumSet.of(Section.FENCING_PENDING, Section.FENCING_SUCCEEDED);
     others.retainAll(sections);
     boolean succeeded = others.contains(Section.FENCING_SUCCEEDED);
     list(succeeded ? "Fencing History" : "Pending Fencing Actions", others);
+  }
+
+  /** Writes all selected operations as XML. */
+  public void writeXml(Set<Section> sections) {
     List<Reply.Fencing> events = events(sections);
     if (!events.isEmpty()) {
       XmlNode list = page.xml.add("fence_history");

@@ -61,6 +61,14 @@ class LiveStatusTest implements LiveCluster {
   }
 
   @Test
+  void putsTheFencingHistoryWhereTheApiSchemaExpectsIt() {
+    cluster.fencings.add(new Reply.Fencing("n2", "reboot", "n1", 2000, "done", "", 0));
+    cluster.cib.getOrCreateChild("status").getOrCreateChild("tickets").add("ticket_state", "site");
+    String printed = run(0, "crm_mon", "--output-as=xml");
+    assertTrue(printed.contains("</fence_history>\n  <tickets>"), printed);
+  }
+
+  @Test
   void rejectsDaemonMode() {
     assertTrue(run(3, "crm_mon", "--daemonize").contains("not supported"));
   }
