@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -25,6 +26,16 @@ final class AclDocument {
 
   /** The maximum number of descendant steps ({@code //}) in an XPath expression. */
   private static final int MAX_DESCENDANT_STEPS = 4;
+
+  /**
+   * Matches text that ends with a step, so that a following slash continues a path. After anything
+   * else, such as an operator, a slash starts at the root.
+   */
+  private static final Pattern ENDS_WITH_STEP =
+      Pattern.compile(
+          "(?:[\\])]" // a predicate or a group
+              + "|[\\[(/@,=|] *\\*" // a wildcard, as opposed to a multiplication
+              + "|(?<![\\w.-])(?:\\.|(?!(?:and|or|div|mod)\\z)[A-Za-z_][\\w.-]*+(?<!-)))\\z");
 
   private final Element cib;
   private Document translated;
@@ -88,6 +99,9 @@ final class AclDocument {
    * can rescan the whole document for each element.
    */
   static boolean hasLinearCost(String path) {
+    if (path.length() > MAX_LENGTH) {
+      return false;
+    }
     int depth = 0;
     boolean quoted = false;
     char quote = 0;
@@ -110,11 +124,16 @@ final class AclDocument {
         }
       } else if (path.startsWith("::", i)
           || path.startsWith("..", i) && !path.startsWith("../@", i)
-          || depth > 0 && c == '/' && (i == 0 || "[( ,=|".indexOf(path.charAt(i - 1)) >= 0)) {
+          || depth > 0 && c == '/' && !continuesPath(path, i)) {
         return false;
       }
     }
-    return path.length() <= MAX_LENGTH;
+    return true;
+  }
+
+  private static boolean continuesPath(String path, int slash) {
+    return path.startsWith("../@", slash - 2)
+        || ENDS_WITH_STEP.matcher(path).region(0, slash).find();
   }
 
   private Document translated() throws ParserConfigurationException {
