@@ -95,6 +95,9 @@ public final class CrmAttribute extends AttributeTool {
 
   @Override
   protected ExitStatus run() {
+    if (pattern != null) {
+      call.process().requireOwnProcess(); // A match can take exponential time.
+    }
     if (promoted != null && name == null) {
       name = "master-" + resourceOrCaller(promoted).orElseThrow(CrmAttribute::noResource);
     }

@@ -8,6 +8,7 @@ import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** {@code crm_diff}: compares two XML documents, or applies a patch to one. */
@@ -71,6 +72,9 @@ public final class CrmDiff extends Tool {
   protected ExitStatus run() {
     if (standardInput) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception("--stdin is not supported");
+    }
+    if (Stream.of(originalFile, newFile, patchFile).anyMatch(CibXml::isCompressed)) {
+      call.process().requireOwnProcess(); // This is impossible after reading the first file.
     }
     if (patchFile != null && unversioned) {
       output.error("warning: -u/--no-version ignored with -p/--patch");

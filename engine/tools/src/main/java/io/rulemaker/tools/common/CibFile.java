@@ -35,6 +35,7 @@ public final class CibFile extends CibBackedCluster {
   /** Opens a CIB file for the given user. */
   public CibFile(String path, CallingProcess process, String user) {
     super(path);
+    process.requireOwnProcess(); // The file decides how much time and memory its evaluation takes.
     this.path = path;
     this.process = process;
     this.view = new UserView(user);

@@ -15,10 +15,19 @@ import java.util.regex.Pattern;
 public final class CibXml {
   private static final Pattern COMMENT_OR_APOSTROPHE = Pattern.compile("(?s)<!--.*?-->|'");
 
+  // The first bytes of compressed data. No XML document starts with either.
+  private static final byte GZIP = 0x1f;
+  private static final byte BZIP2 = 'B';
+
   private CibXml() {}
 
-  /** Parses a document, or returns empty if it is malformed. */
+  /** Parses an uncompressed document, or returns empty if it is malformed. */
   public static Optional<Element> parse(byte[] content) {
+    boolean compressed = content.length > 0 && (content[0] == GZIP || content[0] == BZIP2);
+    return compressed ? Optional.empty() : decompressAndParse(content);
+  }
+
+  private static Optional<Element> decompressAndParse(byte[] content) {
     try {
       return Optional.of(CibReader.readWithComments(new ByteArrayInputStream(content), "input"));
     } catch (CibException e) {
@@ -34,10 +43,19 @@ public final class CibXml {
   /** Reads a file, or standard input if the path is null. Returns empty on any failure. */
   public static Optional<Element> read(String path, CallingProcess process) {
     try {
+      if (isCompressed(path)) {
+        process.requireOwnProcess(); // A few bytes can expand to fill the node service's memory.
+        return decompressAndParse(process.readFile(path));
+      }
       return parse(path == null ? process.readStandardInput() : process.readFile(path));
     } catch (IOException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns whether a path, which may be null, names a file that {@link #read} decompresses. */
+  public static boolean isCompressed(String path) {
+    return path != null && (path.endsWith(".bz2") || path.endsWith(".gz"));
   }
 
   /** Returns a document as text. Like Pacemaker, escapes apostrophes outside comments. */

@@ -18,7 +18,11 @@ public final class Invocation {
     this.tool = tool;
     this.arguments = List.copyOf(arguments);
     this.process = process;
-    this.live = live;
+    this.live =
+        process
+            .variable("CIB_user")
+            .<LiveCluster>map(user -> new OnBehalfOf(user, live))
+            .orElse(live);
   }
 
   /** Returns the name under which the tool was called. */

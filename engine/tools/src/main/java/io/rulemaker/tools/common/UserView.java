@@ -39,9 +39,14 @@ record UserView(String user) {
     }
   }
 
+  /** Returns whether the ACLs of a CIB apply to the user. */
+  boolean isRestricted(Element cib) {
+    return !AccessControl.isExempt(user)
+        && Booleans.parse(Cibs.properties(cib.copy()).get("enable-acl")).orElse(false);
+  }
+
   private Optional<AccessControl> access(Element cib) {
-    if (AccessControl.isExempt(user)
-        || !Booleans.parse(Cibs.properties(cib.copy()).get("enable-acl")).orElse(false)) {
+    if (!isRestricted(cib)) {
       return Optional.empty();
     }
     return Optional.of(
