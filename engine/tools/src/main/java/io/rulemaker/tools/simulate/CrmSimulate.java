@@ -143,7 +143,8 @@ public final class CrmSimulate extends Tool {
                   List.of(new SavedCib(cib, now), outputs, report),
                   now)
               .run(cib);
-      outputs.finished(result.cib(), stages.inPlace ? Path.of(file) : null);
+      boolean changesShadow = live && call.process().variable("CIB_shadow").isPresent();
+      outputs.finished(result.cib(), stages.inPlace || changesShadow ? Path.of(file) : null);
       return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;
     } catch (CibException e) {
       throw ExitStatus.CONFIG.exception(e.getMessage());
