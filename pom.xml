@@ -277,11 +277,6 @@
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
-        <artifactId>rulemaker-compat</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-cli</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -11,7 +11,6 @@
   <name>Rulemaker cli</name>
 
   <modules>
-    <module>compat</module>
     <module>commands</module>
     <module>dist</module>
   </modules>
