@@ -61,7 +61,8 @@ final class AclChanges {
    */
   private String checkAddition(Element added, Kind inherited) {
     boolean holdsValues =
-        added.is("meta_attributes")
+        !isExplicitlyDenied(added)
+            && added.is("meta_attributes")
             && added.attributeCount() == 1
             && added.has("id")
             && !added.children().isEmpty()
@@ -72,6 +73,16 @@ final class AclChanges {
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
+  }
+
+  /** Returns whether the nearest permission above an element denies access. */
+  private boolean isExplicitlyDenied(Element element) {
+    for (Element ancestor = element.parent(); ancestor != null; ancestor = ancestor.parent()) {
+      if (grantedAfter.containsKey(ancestor)) {
+        return !grantedAfter.get(ancestor).mayRead();
+      }
+    }
+    return false;
   }
 
   private boolean sameOrder(Element before, Element after) {

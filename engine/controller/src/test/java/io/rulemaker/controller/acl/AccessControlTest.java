@@ -128,6 +128,23 @@ class AccessControlTest {
   }
 
   @Test
+  void createsSetForWritableValueUnlessResourceIsDenied() {
+    String grant = "<acl_permission id='w3' kind='write' xpath=\"//nvpair[@name='priority']\"/>";
+    String deny = "<acl_permission id='w4' kind='deny' reference='db'/>";
+    String set =
+        "<meta_attributes id='m'><nvpair id='p' name='priority' value='1'/></meta_attributes>";
+    for (String permissions : List.of(grant, grant + deny)) {
+      String cib = CIB.replace("<acl_role id='watcher'>", "<acl_role id='watcher'>" + permissions);
+      String changed = cib.replace("</instance_attributes>", "</instance_attributes>" + set);
+
+      Optional<String> refused =
+          AccessControl.of(read(cib), "ann", List.of()).refused(read(cib), read(changed));
+
+      assertEquals(permissions.contains(deny), refused.isPresent(), permissions);
+    }
+  }
+
+  @Test
   void rejectsUnauthorizedAdditionRemovalAndReordering() {
     AccessControl bob = of("bob");
     String added = "<primitive id='new' class='lsb' type='x'/>";
