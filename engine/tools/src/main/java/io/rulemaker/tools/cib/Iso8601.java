@@ -78,6 +78,7 @@ public final class Iso8601 extends Tool {
 
   @Override
   protected ExitStatus run() {
+    call.process().requireOwnProcess(); // for the caller's time zone
     if (call.arguments().isEmpty()) {
       throw ExitStatus.USAGE.exception("Specify a command; see 'iso8601 --help'.");
     }
