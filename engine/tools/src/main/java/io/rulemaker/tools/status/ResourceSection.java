@@ -22,7 +22,9 @@ public record ResourceSection(View view, Page page) {
     if (byNode && !inactive) {
       return;
     }
-    new ResourceXml(view).addAll(page.xml.add("resources"));
+    if (!view.cluster().resources.isEmpty()) {
+      new ResourceXml(view).addAll(page.xml.add("resources"));
+    }
     boolean wasWritten = page.isWritten();
     page.begin(
         byNode ? "Inactive Resources" : inactive ? "Full List of Resources" : "Active Resources");
