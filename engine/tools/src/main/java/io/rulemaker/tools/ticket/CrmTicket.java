@@ -174,7 +174,7 @@ public final class CrmTicket extends Tool {
     if (update.grants() || update.revokes()) {
       requireForce(update.grants() ? GRANT_WARNING : REVOKE_WARNING);
     }
-    store(update, document -> update.applyTo(document, ticket));
+    store("modify", update, document -> update.applyTo(document, ticket));
     return ExitStatus.OK;
   }
 
@@ -190,15 +190,22 @@ public final class CrmTicket extends Tool {
     if (!TicketView.states(cib, ticket).isEmpty()) {
       TicketUpdate update = new TicketUpdate();
       update.removals.addAll(tickets.attributes(ticket).keySet());
-      store(update, document -> TicketView.states(document, ticket).forEach(Element::detach));
+      store(
+          "clean up",
+          update,
+          document -> TicketView.states(document, ticket).forEach(Element::detach));
       output.line("Cleaned up " + ticket);
     }
     return ExitStatus.OK;
   }
 
-  private void store(TicketUpdate update, Consumer<Element> editor) {
+  private void store(String verb, TicketUpdate update, Consumer<Element> editor) {
     if (call.isOnFile()) {
-      call.file().orElseThrow().edit(editor);
+      try {
+        call.file().orElseThrow().edit(editor);
+      } catch (ToolException e) {
+        throw e.status().exception("Could not %s ticket: %s", verb, e.getMessage());
+      }
     } else {
       Retry.apply(call.admin(), update.change(ticket));
     }
