@@ -1,10 +1,7 @@
 package io.rulemaker.node;
 
-import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.StartedResourceStore;
-import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -50,7 +47,8 @@ import io.rulemaker.node.safety.RestartGuard;
 import io.rulemaker.node.safety.SbdGuard;
 import io.rulemaker.node.safety.StorageProbe;
 import io.rulemaker.node.tools.AgentTools;
-import io.rulemaker.node.tools.ToolCommands;
+import io.rulemaker.node.tools.ServiceTools;
+import io.rulemaker.node.tools.ToolServer;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
@@ -59,8 +57,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,7 +89,7 @@ public final class NodeService {
   private final AlertRunner alerts;
   private final TimelineRecorder timeline;
   private final LocalServer server;
-  private final AgentTools tools;
+  private final ToolServer tools;
   private final LocalWorker worker;
   private final SbdGuard sbd;
   private final StorageProbe storageProbe;
@@ -175,7 +171,7 @@ public final class NodeService {
       // that service's files are modified.
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
-      this.tools = agentTools();
+      this.tools = toolServer(gate);
       StartedResourceStore started = new StartedFiles(config.runtimePath("started"), config.node());
       restartGuard.admit(
           executor ? () -> ExecutorNode.usesStorageFencing(document) : current::usesStorageFencing,
@@ -235,15 +231,16 @@ public final class NodeService {
     return new AttributePublisher(config.node(), attribute, loop);
   }
 
-  private AgentTools agentTools() throws IOException {
-    Caller agent = new Caller("an agent", Caller.Role.OPERATOR);
-    Admin admin = new Admin(loop.connection(), agent, decisions.requests());
-    Executor background =
-        Executors.newSingleThreadExecutor(task -> new DaemonThread(task, "dampened-attributes"));
-    return new AgentTools(
+  private ToolServer toolServer(AccessGate gate) throws IOException {
+    AgentTools.install(
         config.data().resolve(AgentTools.DIRECTORY),
-        config.runtimePath("tools"),
-        new ToolCommands(config.node(), admin, background)::run);
+        config.socket(),
+        System.getenv().getOrDefault("RULEMAKER_LAUNCHER", "rulemaker"));
+    return new ToolServer(
+        config.runtimePath(ToolServer.SOCKET_SUFFIX),
+        config.socketGroup(),
+        ToolServer.CALL_TIMEOUT,
+        new ServiceTools(config.node(), gate::local, decisions.requests()));
   }
 
   /**

@@ -6,24 +6,18 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.GroupPrincipal;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,17 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
-
-  /**
-   * The maximum number of connections for root. All other users share a second limit of the same
-   * size.
-   */
-  static final int MAX_CLIENTS = 64;
-
-  /** The connection limit for each user other than root. */
-  static final int MAX_CLIENTS_PER_USER = 16;
-
-  private static final String ROOT = "root";
 
   private static final long CHECK_INTERVAL_MS = 1_000;
 
@@ -71,38 +54,11 @@ public final class LocalServer implements AutoCloseable {
     this.path = path;
     this.node = node;
     this.members = members;
-    try {
-      removeStaleSocket(path);
-      Files.createDirectories(path.toAbsolutePath().getParent());
-      this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-      server.bind(UnixDomainSocketAddress.of(path));
-      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw----"));
-      if (group != null) {
-        GroupPrincipal principal =
-            path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group);
-        Files.getFileAttributeView(path, PosixFileAttributeView.class).setGroup(principal);
-      }
-      server.configureBlocking(false);
-      this.selector = Selector.open();
-      server.register(selector, SelectionKey.OP_ACCEPT);
-    } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
-      throw new IOException("cannot open socket '" + path + "': " + e.getMessage(), e);
-    }
+    this.server = LocalSockets.listen(path, group);
+    server.configureBlocking(false);
+    this.selector = Selector.open();
+    server.register(selector, SelectionKey.OP_ACCEPT);
     this.thread = new DaemonThread(this::serve, "local-socket");
-  }
-
-  /** Removes the socket file of a killed service; fails if a service is still listening. */
-  private static void removeStaleSocket(Path path) throws IOException {
-    if (!Files.exists(path)) {
-      return;
-    }
-    try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-      probe.connect(UnixDomainSocketAddress.of(path));
-    } catch (IOException e) {
-      Files.delete(path);
-      return;
-    }
-    throw new IOException("a node service is already running; stop it first");
   }
 
   public void start() {
@@ -155,8 +111,9 @@ public final class LocalServer implements AutoCloseable {
       return;
     }
     try {
-      String user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-      if (!canAcceptClient(user, clients().stream().map(ClientConnection::user).toList())) {
+      String user = LocalSockets.peerUser(channel);
+      if (!LocalSockets.canAcceptClient(
+          user, clients().stream().map(ClientConnection::user).toList())) {
         LOG.warn(
             "Rejected a local connection from user '{}': too many concurrent connections", user);
         channel.close();
@@ -175,19 +132,6 @@ public final class LocalServer implements AutoCloseable {
       channel.close();
       throw new IOException("cannot serve a local client: " + e.getMessage(), e);
     }
-  }
-
-  /**
-   * Returns whether a user may open another connection, given the owners of the existing
-   * connections.
-   */
-  static boolean canAcceptClient(String user, List<String> connected) {
-    long own = connected.stream().filter(user::equals).count();
-    if (user.equals(ROOT)) {
-      return own < MAX_CLIENTS;
-    }
-    long others = connected.stream().filter(each -> !each.equals(ROOT)).count();
-    return own < MAX_CLIENTS_PER_USER && others < MAX_CLIENTS;
   }
 
   private List<ClientConnection> clients() {
@@ -235,7 +179,7 @@ public final class LocalServer implements AutoCloseable {
   private boolean hasBufferCapacity(String user) {
     long totalBytes = 0;
     for (ClientConnection client : clients()) {
-      if (client.user().equals(ROOT) == user.equals(ROOT)) {
+      if (client.user().equals(LocalSockets.ROOT) == user.equals(LocalSockets.ROOT)) {
         totalBytes += client.bufferedBytes();
       }
     }

@@ -193,7 +193,7 @@ class LocalServerTest {
   void recoversAfterConnectionLimitIsExceeded() throws Exception {
     List<SocketChannel> many = new ArrayList<>();
     try {
-      for (int i = 0; i < LocalServer.MAX_CLIENTS + 10; i++) {
+      for (int i = 0; i < LocalSockets.MAX_CLIENTS + 10; i++) {
         many.add(rawClient());
       }
     } finally {
@@ -221,18 +221,18 @@ class LocalServerTest {
 
   @Test
   void enforcesPerUserConnectionLimits() {
-    List<String> ofJoe = Collections.nCopies(LocalServer.MAX_CLIENTS_PER_USER, "joe");
-    assertFalse(LocalServer.canAcceptClient("joe", ofJoe));
-    assertTrue(LocalServer.canAcceptClient("ann", ofJoe));
+    List<String> ofJoe = Collections.nCopies(LocalSockets.MAX_CLIENTS_PER_USER, "joe");
+    assertFalse(LocalSockets.canAcceptClient("joe", ofJoe));
+    assertTrue(LocalSockets.canAcceptClient("ann", ofJoe));
     List<String> ofMany = new ArrayList<>();
-    for (int i = 0; i < LocalServer.MAX_CLIENTS; i++) {
+    for (int i = 0; i < LocalSockets.MAX_CLIENTS; i++) {
       ofMany.add("user" + i);
     }
-    assertFalse(LocalServer.canAcceptClient("ann", ofMany));
-    assertTrue(LocalServer.canAcceptClient("root", ofMany));
-    List<String> ofRoot = Collections.nCopies(LocalServer.MAX_CLIENTS, "root");
-    assertFalse(LocalServer.canAcceptClient("root", ofRoot));
-    assertTrue(LocalServer.canAcceptClient("joe", ofRoot));
+    assertFalse(LocalSockets.canAcceptClient("ann", ofMany));
+    assertTrue(LocalSockets.canAcceptClient("root", ofMany));
+    List<String> ofRoot = Collections.nCopies(LocalSockets.MAX_CLIENTS, "root");
+    assertFalse(LocalSockets.canAcceptClient("root", ofRoot));
+    assertTrue(LocalSockets.canAcceptClient("joe", ofRoot));
   }
 
   @Test

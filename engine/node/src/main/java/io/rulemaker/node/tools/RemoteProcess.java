@@ -1,0 +1,220 @@
+package io.rulemaker.node.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rulemaker.tools.common.CallingProcess;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ProtocolException;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/**
+ * A caller at the other end of a socket. The client accesses files and streams on request, so a
+ * tool never does that with the privileges of the service.
+ *
+ * <p>A frame is a type letter, a 32-bit length and that many bytes, in which NUL separates fields.
+ * The client sends its command line (A) and environment (V). Then the service sends:
+ *
+ * <ul>
+ *   <li>O or E: print to standard output or standard error
+ *   <li>I, R or W: read standard input, read a file or write a file; the client answers with data
+ *       (D), or with an error number and its text (F)
+ *   <li>X: exit with this code
+ *   <li>P: start over in a process of your own
+ * </ul>
+ *
+ * <p>If the connection fails, methods throw {@link UncheckedIOException}, so that a tool does not
+ * mistake the failure for a problem with a file.
+ */
+final class RemoteProcess implements CallingProcess, AutoCloseable {
+  private static final String SEPARATOR = "\0";
+  private static final String ENOENT = "2";
+  private static final String EACCES = "13";
+
+  private final DataInputStream in;
+  private final DataOutputStream out;
+  private final Semaphore inputBudget;
+  private final Map<String, String> environment = new HashMap<>();
+  private int reservedBytes;
+  private boolean repeatable = true;
+
+  /** Ends a call that must start over in the caller's own process. */
+  static final class OwnProcessRequired extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** Ends a call whose input does not fit in the budget. */
+  static final class InputTooLarge extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private record Frame(char type, byte[] content) {
+    List<String> fields() {
+      return List.of(new String(content, UTF_8).split(SEPARATOR, -1));
+    }
+  }
+
+  /** Creates a caller that holds one permit of the budget for each byte received, until closed. */
+  RemoteProcess(ByteChannel channel, Semaphore inputBudget) {
+    this.in = new DataInputStream(Channels.newInputStream(channel));
+    this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
+    this.inputBudget = inputBudget;
+  }
+
+  /** Receives the start of a call, and returns the name of the tool followed by its arguments. */
+  List<String> receiveCommandLine() {
+    List<String> words = receive("A").fields();
+    for (String assignment : receive("V").fields()) {
+      String[] parts = assignment.split("=", 2);
+      if (parts.length == 2 && !parts[1].isEmpty()) {
+        environment.put(parts[0], parts[1]);
+      }
+    }
+    return words;
+  }
+
+  /** Makes the client exit. */
+  void exit(int code) {
+    close(); // before the caller can make its next call
+    send('X', bytes(Integer.toString(code)));
+    flush();
+  }
+
+  /** Makes the client run the tool in its own process. */
+  void startOver() {
+    send('P');
+    flush();
+  }
+
+  @Override
+  public Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.get(name));
+  }
+
+  @Override
+  public byte[] readFile(String path) throws IOException {
+    send('R', bytes(requireValid(path)));
+    return answer(path);
+  }
+
+  @Override
+  public byte[] readStandardInput() throws IOException {
+    send('I');
+    return answer("standard input");
+  }
+
+  @Override
+  public void writeFile(String path, byte[] content) throws IOException {
+    send('W', bytes(requireValid(path) + SEPARATOR), content);
+    answer(path);
+  }
+
+  @Override
+  public void print(String text) {
+    send('O', bytes(text));
+  }
+
+  @Override
+  public void printError(String text) {
+    send('E', bytes(text));
+  }
+
+  @Override
+  public Path requireOwnProcess() {
+    if (!repeatable) {
+      throw new IllegalStateException("cannot start over after input or output");
+    }
+    throw new OwnProcessRequired();
+  }
+
+  @Override
+  public void close() {
+    inputBudget.release(reservedBytes);
+    reservedBytes = 0;
+  }
+
+  private static String requireValid(String path) throws NoSuchFileException {
+    if (path.contains(SEPARATOR)) {
+      throw new NoSuchFileException(path);
+    }
+    return path;
+  }
+
+  private byte[] answer(String path) throws IOException {
+    flush();
+    Frame frame = receive("DF");
+    if (frame.type() == 'D') {
+      return frame.content();
+    }
+    String[] error = frame.fields().get(0).split(" ", 2);
+    throw switch (error[0]) {
+      case ENOENT -> new NoSuchFileException(path);
+      case EACCES -> new AccessDeniedException(path);
+      default -> new FileSystemException(path, null, error[error.length - 1]);
+    };
+  }
+
+  private Frame receive(String expectedTypes) {
+    try {
+      char type = (char) in.readUnsignedByte();
+      if (expectedTypes.indexOf(type) < 0) {
+        throw new ProtocolException("unexpected frame type " + (int) type);
+      }
+      int length = in.readInt();
+      if (length < 0 || !inputBudget.tryAcquire(length)) {
+        throw new InputTooLarge();
+      }
+      reservedBytes += length;
+      byte[] content = in.readNBytes(length);
+      if (content.length < length) {
+        throw new EOFException("incomplete frame");
+      }
+      return new Frame(type, content);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void send(char type, byte[]... parts) {
+    repeatable = false;
+    int length = 0;
+    for (byte[] part : parts) {
+      length += part.length;
+    }
+    try {
+      out.writeByte(type);
+      out.writeInt(length);
+      for (byte[] part : parts) {
+        out.write(part);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void flush() {
+    try {
+      out.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
+  }
+}

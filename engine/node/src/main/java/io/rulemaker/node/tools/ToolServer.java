@@ -1,0 +1,163 @@
+package io.rulemaker.node.tools;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.node.channel.LiveClient;
+import io.rulemaker.node.channel.LocalSockets;
+import io.rulemaker.tools.common.CallingProcess;
+import io.rulemaker.tools.common.ExitStatus;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves calls of the low-level tools on a Unix socket, each on its own thread. The kernel
+ * identifies the caller. The permissions and limits are those of the main socket; a caller above
+ * the connection limit is told to run the tool in its own process.
+ */
+public final class ToolServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ToolServer.class);
+
+  /** The suffix that the client appends to the path of the main socket. */
+  public static final String SOCKET_SUFFIX = "tool";
+
+  /** The time after which a client is disconnected. The client's own limit is slightly longer. */
+  public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
+
+  private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
+
+  private final Path path;
+  private final Duration timeout;
+  private final Handler handler;
+  private final ServerSocketChannel server;
+  private final Map<SocketChannel, String> users = new ConcurrentHashMap<>();
+  private final Semaphore rootInput = new Semaphore(LiveClient.FRAME_LIMIT_BYTES);
+  private final Semaphore otherInput = new Semaphore(LiveClient.FRAME_LIMIT_BYTES);
+  private final ExecutorService calls =
+      Executors.newCachedThreadPool(task -> new DaemonThread(task, "tool-call"));
+  private final ScheduledThreadPoolExecutor deadlines =
+      new ScheduledThreadPoolExecutor(1, task -> new DaemonThread(task, "tool-deadlines"));
+
+  /** Runs one call. */
+  @FunctionalInterface
+  public interface Handler {
+    /** Runs the tool that the first word names for a system user, and returns its exit code. */
+    int run(String user, List<String> words, CallingProcess process);
+  }
+
+  /** Opens the socket for root and the given group, which may be null. */
+  public ToolServer(Path path, String group, Duration timeout, Handler handler) throws IOException {
+    this.path = path;
+    this.timeout = timeout;
+    this.handler = handler;
+    this.server = LocalSockets.listen(path, group);
+    deadlines.setRemoveOnCancelPolicy(true);
+  }
+
+  public void start() {
+    new DaemonThread(this::listen, "tool-socket").start();
+  }
+
+  private void listen() {
+    while (server.isOpen()) {
+      try {
+        admit(server.accept());
+      } catch (IOException e) {
+        if (server.isOpen()) {
+          LOG.error("Cannot accept a tool call on socket '{}': {}", path, e.getMessage());
+          LockSupport.parkNanos(ACCEPT_RETRY_DELAY.toNanos());
+        }
+      }
+    }
+  }
+
+  private void admit(SocketChannel channel) {
+    try {
+      String user = LocalSockets.peerUser(channel);
+      if (LocalSockets.canAcceptClient(user, List.copyOf(users.values()))) {
+        users.put(channel, user);
+        calls.execute(() -> serve(channel, user));
+        return;
+      }
+      new RemoteProcess(channel, inputBudget(user)).startOver();
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("Cannot admit a tool call: {}", e.toString());
+    }
+    users.remove(channel);
+    disconnect(channel);
+  }
+
+  private Semaphore inputBudget(String user) {
+    return user.equals(LocalSockets.ROOT) ? rootInput : otherInput;
+  }
+
+  private void serve(SocketChannel channel, String user) {
+    Future<?> deadline =
+        deadlines.schedule(() -> expire(channel, user), timeout.toMillis(), TimeUnit.MILLISECONDS);
+    try (RemoteProcess process = new RemoteProcess(channel, inputBudget(user))) {
+      call(user, process);
+    } catch (UncheckedIOException e) {
+      LOG.debug("Lost the tool connection of user '{}': {}", user, e.getMessage());
+    } finally {
+      deadline.cancel(false);
+      users.remove(channel);
+      disconnect(channel);
+    }
+  }
+
+  private void call(String user, RemoteProcess process) {
+    try {
+      process.exit(handler.run(user, process.receiveCommandLine(), process));
+    } catch (RemoteProcess.OwnProcessRequired e) {
+      process.startOver();
+    } catch (RemoteProcess.InputTooLarge e) {
+      process.printError(
+          "The input exceeds the node service's limit of %d MB for all concurrent calls.\n"
+              .formatted(LiveClient.FRAME_LIMIT_BYTES >> 20));
+      process.exit(ExitStatus.DATAERR.code());
+    } catch (UncheckedIOException e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError e) {
+      LOG.error("Internal error in a tool that user '{}' called", user, e);
+      process.printError("Internal error; see the log of the node service.\n");
+      process.exit(ExitStatus.SOFTWARE.code());
+    }
+  }
+
+  private void expire(SocketChannel channel, String user) {
+    LOG.warn("Closed the tool connection of user '{}' after {} s", user, timeout.toSeconds());
+    disconnect(channel);
+  }
+
+  private static void disconnect(SocketChannel channel) {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      LOG.debug("Cannot close a tool connection: {}", e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+    calls.shutdown();
+    deadlines.shutdownNow();
+    users.keySet().forEach(ToolServer::disconnect);
+    Files.deleteIfExists(path);
+  }
+}
