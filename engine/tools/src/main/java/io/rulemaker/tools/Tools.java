@@ -14,6 +14,8 @@ import io.rulemaker.tools.cib.CrmVerify;
 import io.rulemaker.tools.cib.Iso8601;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.daemon.DaemonMetadata;
+import io.rulemaker.tools.daemon.Pacemakerd;
 import io.rulemaker.tools.fencing.StonithAdmin;
 import io.rulemaker.tools.membership.CorosyncCfgtool;
 import io.rulemaker.tools.membership.CorosyncCmapctl;
@@ -65,6 +67,14 @@ public final class Tools {
     TOOLS.put("crm_node", CrmNode::new);
     TOOLS.put("crmadmin", Crmadmin::new);
     TOOLS.put("stonith_admin", StonithAdmin::new);
+  }
+
+  static {
+    // Queries to the programs of the daemons
+    TOOLS.put("pacemakerd", Pacemakerd::new);
+    for (String daemon : List.of("based", "controld", "fenced", "schedulerd")) {
+      TOOLS.put("pacemaker-" + daemon, DaemonMetadata::new);
+    }
   }
 
   private Tools() {}

@@ -1,0 +1,34 @@
+package io.rulemaker.tools.daemon;
+
+import io.rulemaker.common.Version;
+import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Reports the version and features, which pcs and crmsh check. It starts no daemon. */
+@Command(description = "Print the Pacemaker version that the tools reproduce.")
+public final class Pacemakerd extends Tool {
+  private static final String FEATURE_SET = "3.16.1";
+
+  @Option(
+      names = {"-F", "--features"},
+      description = "Print the version and the supported features.")
+  private boolean features;
+
+  @Override
+  protected ExitStatus run() {
+    if (!features) {
+      throw notADaemon();
+    }
+    output.line("Pacemaker %s (Build: %s)", PACEMAKER_VERSION, Version.text());
+    output.line(" Supporting v%s: systemd", FEATURE_SET);
+    return ExitStatus.OK;
+  }
+
+  static ToolException notADaemon() {
+    return ExitStatus.UNIMPLEMENT_FEATURE.exception(
+        "Starting this daemon is not supported; run 'systemctl start rulemaker'");
+  }
+}
