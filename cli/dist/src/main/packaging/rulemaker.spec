@@ -4,7 +4,7 @@ Release: 1
 Summary: Cluster resource manager with rule-based policies
 License: not stated
 AutoReqProv: no
-Requires: bash coreutils grep util-linux
+Requires: bash coreutils grep /usr/bin/perl perl(strict) util-linux
 Recommends: resource-agents fence-agents
 %global debug_package %{nil}
 %global _binary_payload w6.gzdio
@@ -17,14 +17,14 @@ migrating them across cluster nodes, and by fencing failed nodes. It reads
 Pacemaker configurations. The package includes its own Java runtime.
 
 %package commands
-Summary: Pacemaker-compatible commands for Rulemaker
+Summary: Pacemaker-compatible tools for Rulemaker
 BuildArch: noarch
-Requires: rulemaker
-Conflicts: crmsh pcs pacemaker-cli corosync
+Requires: rulemaker pacemaker-schemas
+Conflicts: pacemaker pacemaker-cli corosync
 
 %description commands
-Provides crm, pcs, crm_mon, crm_resource and related commands for a Rulemaker
-cluster. Unsupported commands print the Rulemaker alternative.
+Provides cibadmin, crm_mon, crm_resource and the other low-level tools for a
+Rulemaker cluster.
 
 %install
 cp -a %{tree}/. %{buildroot}

@@ -19,6 +19,7 @@ import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.channel.LocalServer;
+import io.rulemaker.node.config.CorosyncFile;
 import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
@@ -79,6 +80,7 @@ public final class NodeService {
   private final ServiceManager manager = new ServiceManager(System.getenv());
   private final NodeConfig config;
   private final MembersFile membersFile;
+  private final CorosyncFile corosyncFile;
   private final CurrentConfiguration current;
   private final FileConfigurationStore store;
   private final MemberLoop loop;
@@ -118,7 +120,9 @@ public final class NodeService {
     Optional<Members> stored = document == null ? Optional.empty() : Members.of(document.cib());
     this.config = stored.map(written::withMembers).orElse(written);
     this.membersFile = new MembersFile(file, written);
-    stored.ifPresent(membersFile::write);
+    this.corosyncFile =
+        new CorosyncFile(written.data().resolve(CorosyncFile.NAME), written.cluster());
+    stored.ifPresent(this::writeMembers);
     SbdGuard.requireSeparateWatchdog(config.watchdog());
 
     Participant member = participant(document);
@@ -206,6 +210,11 @@ public final class NodeService {
     } catch (StoreException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     }
+  }
+
+  private void writeMembers(Members members) {
+    membersFile.write(members);
+    corosyncFile.write(members);
   }
 
   private Participant participant(MemberDocument document) {
@@ -350,7 +359,7 @@ public final class NodeService {
       disk.store(request);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
       network.setMembers(update.members());
-      timers.after(0, () -> membersFile.write(update.members()));
+      timers.after(0, () -> writeMembers(update.members()));
     } else if (output instanceof MemberOutput.SetFailureTimeout change) {
       useFailureTimeout(change.timeout());
     } else if (output instanceof MemberOutput.Publish publish) {
