@@ -73,9 +73,7 @@ class DrbdHandlerLabTest {
         LiveCluster.start(
             "drbd", LabPlan.numbered(2), FENCE, "/usr/lib/ocf/resource.d/pacemaker/Stateful");
     for (String host : List.of("node1", "node2")) {
-      for (String name : List.of("cibadmin", "crm_diff", "crm_mon", "crm_node", "crmadmin")) {
-        install(cluster, host, name, "#!/bin/sh\nexec rulemaker " + name + " \"$@\"\n");
-      }
+      cluster.installTools(host);
       install(cluster, host, "drbdsetup", DRBDSETUP);
       install(cluster, host, "logger", "#!/bin/sh\nexec cat >> /tmp/handler.log\n");
     }
@@ -112,7 +110,8 @@ class DrbdHandlerLabTest {
 
   private static boolean isBanned(LiveCluster cluster) throws LabException {
     return cluster
-        .command("node1", "crm_mon", "--as-xml")
+        .lab()
+        .run("node1", "crm_mon", "--as-xml")
         .contains("<ban id=\"" + CONSTRAINT + "\" resource=\"ms\" node=\"node2\"");
   }
 }

@@ -236,7 +236,12 @@ class HostileLabTest {
       }
     }
     assertUnharmed("commands with missing fields");
-    assertRejected("web1", "tool", "attrd_updater", "-N", "web3", "-n", "pingd", "-U", "100");
+    cluster.installTools("web1");
+    assertEquals(
+        "rejected\n",
+        cluster
+            .lab()
+            .script("web1", "attrd_updater -N web3 -n pingd -U 100 2> /dev/null || echo rejected"));
     assertUnharmed("an attribute for an unknown node");
   }
 

@@ -103,6 +103,11 @@ final class LiveCluster implements AutoCloseable {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
+  /** Puts the low-level tools of a host's running service on its {@code PATH}. */
+  void installTools(String host) throws LabException {
+    lab().script(host, "cp -P /var/lib/rulemaker/tools/* /usr/local/sbin");
+  }
+
   Lab lab() {
     return cluster.lab();
   }

@@ -78,13 +78,13 @@ class PackageLabTest {
     lab.script(
         host,
         """
-        apt-get install --yes /shared/commands.deb
+        apt-get install --yes /shared/commands.deb pcs crmsh
         crm_mon -1 | grep 'Online: .* web1 '
         pcs property set maintenance-mode=true
         crm configure show | grep maintenance-mode=true
         crm_simulate -sL
         """);
-    lab.run(host, "dpkg", "--purge", "rulemaker-commands", "rulemaker");
+    lab.run(host, "dpkg", "--purge", "--force-depends", "rulemaker-commands", "rulemaker");
     assertEquals(before, lab.script(host, LIST_FILES));
     assertEquals("", lab.script(host, "pgrep -a java || true"));
   }
