@@ -122,7 +122,8 @@ public final class NodeService {
     this.membersFile = new MembersFile(file, written);
     this.corosyncFile =
         new CorosyncFile(written.data().resolve(CorosyncFile.NAME), written.cluster());
-    stored.ifPresent(this::writeMembers);
+    stored.ifPresent(membersFile::write);
+    corosyncFile.write(stored.orElseGet(this::configuredMembers));
     SbdGuard.requireSeparateWatchdog(config.watchdog());
 
     Participant member = participant(document);
@@ -210,6 +211,10 @@ public final class NodeService {
     } catch (StoreException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     }
+  }
+
+  private Members configuredMembers() {
+    return Members.first(config.quorum().members(), config.members(), config.quorum().twoNode());
   }
 
   private void writeMembers(Members members) {

@@ -44,6 +44,7 @@ public record CorosyncFile(Path file, String cluster) {
     members.all().forEach((name, member) -> nodes.append(node(name, member)));
     String text = TEMPLATE.formatted(cluster, nodes, members.isTwoNodeQuorum() ? 1 : 0);
     try {
+      DurableFile.createDirectories(file.getParent());
       DurableFile.write(file, text.getBytes(UTF_8), Access.PUBLIC);
     } catch (IOException e) {
       LOG.warn("Cannot write {}; pcs may use an outdated node list: {}", file, e.getMessage());
