@@ -22,9 +22,26 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   static final Comparator<CibVersion> BY_CONFIGURATION =
       Comparator.comparingLong(CibVersion::adminEpoch).thenComparingLong(CibVersion::epoch);
 
+  /**
+   * Returns the CIB as the reproduced Pacemaker release would present it. crmsh needs an installed
+   * schema, and DRBD's fence handlers do not understand membership timestamps.
+   */
   @Override
   public Element read() {
-    return admin.state().cib().copy();
+    Element cib = admin.state().cib().copy();
+    cib.set("validate-with", CibSchema.LATEST).set("crm_feature_set", CibSchema.FEATURE_SET);
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      replaceTimestamp(state, "in_ccm", "true", "false");
+      replaceTimestamp(state, "crmd", "online", "offline");
+    }
+    return cib;
+  }
+
+  private static void replaceTimestamp(Element state, String attribute, String up, String down) {
+    String since = state.get(attribute, "");
+    if (since.matches("\\d+")) {
+      state.set(attribute, since.equals("0") ? down : up);
+    }
   }
 
   @Override
