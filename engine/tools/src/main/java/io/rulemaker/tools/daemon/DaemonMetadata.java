@@ -2,6 +2,7 @@ package io.rulemaker.tools.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.common.Version;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.XmlNode;
@@ -30,6 +31,10 @@ public final class DaemonMetadata extends Tool {
   protected ExitStatus run() {
     if (action == null) {
       throw Pacemakerd.notADaemon();
+    }
+    if (action.equals("version") && call.tool().equals("pacemaker-controld")) {
+      output.line("CRM Version: %s (%s)", PACEMAKER_VERSION, Version.text());
+      return ExitStatus.OK;
     }
     if (!action.equals("metadata")) {
       throw ExitStatus.USAGE.exception("Invalid argument '%s': expected 'metadata'", action);

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.daemon;
 
 import io.rulemaker.common.Version;
+import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
@@ -10,8 +11,6 @@ import picocli.CommandLine.Option;
 /** Reports the version and features, which pcs and crmsh check. It starts no daemon. */
 @Command(description = "Print the Pacemaker version that the tools reproduce.")
 public final class Pacemakerd extends Tool {
-  private static final String FEATURE_SET = "3.16.1";
-
   @Option(
       names = {"-F", "--features"},
       description = "Print the version and the supported features.")
@@ -23,7 +22,7 @@ public final class Pacemakerd extends Tool {
       throw notADaemon();
     }
     output.line("Pacemaker %s (Build: %s)", PACEMAKER_VERSION, Version.text());
-    output.line(" Supporting v%s: systemd", FEATURE_SET);
+    output.line(" Supporting v%s: systemd", CibSchema.FEATURE_SET);
     return ExitStatus.OK;
   }
 

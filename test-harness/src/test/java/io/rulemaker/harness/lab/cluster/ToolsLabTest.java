@@ -34,7 +34,9 @@ class ToolsLabTest {
     cluster =
         LiveCluster.start("tools", LabPlan.numbered(1), AGENTS + "Stateful", AGENTS + "attribute");
     cluster.installTools(HOST);
-    cluster.configure(CONFIGURATION);
+    cluster.lab().write(HOST, "/tmp/tools.crm", "644", CONFIGURATION);
+    String file = cluster.lab().file(HOST, "/tmp/tools.crm").toString();
+    cluster.command(HOST, "configure", "load", file, "--force");
     cluster.settle();
   }
 
