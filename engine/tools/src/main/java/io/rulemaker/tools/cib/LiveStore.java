@@ -22,13 +22,17 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   static final Comparator<CibVersion> BY_CONFIGURATION =
       Comparator.comparingLong(CibVersion::adminEpoch).thenComparingLong(CibVersion::epoch);
 
-  /**
-   * Returns the CIB as the reproduced Pacemaker release would present it. crmsh needs an installed
-   * schema, and DRBD's fence handlers do not understand membership timestamps.
-   */
   @Override
   public Element read() {
-    Element cib = admin.state().cib().copy();
+    return presented(admin.state().cib());
+  }
+
+  /**
+   * Returns a copy of a CIB as the reproduced Pacemaker release would present it. crmsh needs an
+   * installed schema, and DRBD's fence handlers do not understand membership timestamps.
+   */
+  private static Element presented(Element original) {
+    Element cib = original.copy();
     cib.set("validate-with", CibSchema.LATEST).set("crm_feature_set", CibSchema.FEATURE_SET);
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       replaceTimestamp(state, "in_ccm", "true", "false");
@@ -88,7 +92,7 @@ record LiveStore(Admin admin, String tool) implements CibStore {
         context ->
             context.editUnvalidated(
                 (draft, state) -> {
-                  Element changed = CibXml.withoutComments(edit.apply(state.cib()));
+                  Element changed = CibXml.withoutComments(edit.apply(presented(state.cib())));
                   requireAcceptable(state.cib(), changed);
                   draft.result().removeChildren(section -> true);
                   changed

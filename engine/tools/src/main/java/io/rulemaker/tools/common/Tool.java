@@ -60,7 +60,10 @@ public abstract class Tool {
     } catch (ToolException e) {
       status = report(e);
     } catch (AdminException e) {
-      ExitStatus equivalent = ExitStatus.of(e.kind().exitCode()).orElse(ExitStatus.ERROR);
+      ExitStatus equivalent =
+          e.kind() == AdminException.Kind.DENIED
+              ? ExitStatus.INSUFFICIENT_PRIV
+              : ExitStatus.of(e.kind().exitCode()).orElse(ExitStatus.ERROR);
       status = report(equivalent.exception(e.getMessage()));
     }
     return output.finish(status);
