@@ -19,6 +19,7 @@ class DrbdHandlerLabTest {
   private static final String FENCE = "/usr/lib/drbd/crm-fence-peer.9.sh";
   private static final String UNFENCE = "/usr/lib/drbd/crm-unfence-peer.9.sh";
   private static final String CONSTRAINT = "drbd-fence-by-handler-r0-ms";
+  private static final String RULE = "drbd-fence-by-handler-r0-rule-ms";
   private static final int PEER_IS_OUTDATED = 4;
   private static final int PEER_WAS_FENCED = 7;
 
@@ -112,6 +113,6 @@ class DrbdHandlerLabTest {
     return cluster
         .lab()
         .run("node1", "crm_mon", "--as-xml")
-        .contains("<ban id=\"" + CONSTRAINT + "\" resource=\"ms\" node=\"node2\"");
+        .contains("<ban id=\"" + RULE + "\" resource=\"ms\" node=\"node2\"");
   }
 }
