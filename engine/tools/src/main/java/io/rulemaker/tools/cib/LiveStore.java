@@ -11,6 +11,7 @@ import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.ToolException;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * Applies the operations of {@code cibadmin} to the running cluster. Only the configuration can be
@@ -34,6 +35,8 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   private static Element presented(Element original) {
     Element cib = original.copy();
     cib.set("validate-with", CibSchema.LATEST).set("crm_feature_set", CibSchema.FEATURE_SET);
+    List.of("crm_config", "nodes", "resources", "constraints")
+        .forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       replaceTimestamp(state, "in_ccm", "true", "false");
       replaceTimestamp(state, "crmd", "online", "offline");

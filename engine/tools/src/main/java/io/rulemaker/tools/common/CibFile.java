@@ -40,7 +40,7 @@ public final class CibFile extends CibBackedCluster {
     this.process = process;
     this.view = new UserView(user);
     document =
-        CibXml.read(path.equals("-") ? null : path, process)
+        CibXml.read(path, process)
             .filter(root -> root.is("cib"))
             .orElseThrow(
                 () ->

@@ -40,14 +40,15 @@ public final class CibXml {
     return parse(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Reads a file, or standard input if the path is null. Returns empty on any failure. */
+  /** Reads a file, or standard input if the path is null or "-". Returns empty on failure. */
   public static Optional<Element> read(String path, CallingProcess process) {
     try {
       if (isCompressed(path)) {
         process.requireOwnProcess(); // A few bytes can expand to fill the node service's memory.
         return decompressAndParse(process.readFile(path));
       }
-      return parse(path == null ? process.readStandardInput() : process.readFile(path));
+      boolean piped = path == null || path.equals("-");
+      return parse(piped ? process.readStandardInput() : process.readFile(path));
     } catch (IOException e) {
       return Optional.empty();
     }
