@@ -51,7 +51,7 @@ public final class CrmVerify extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Print each problem.")
+      description = "Print each error; specify three times to also print warnings.")
   private boolean[] verbose = {};
 
   @Override
@@ -88,7 +88,10 @@ public final class CrmVerify extends Tool {
     List<Problem> problems =
         ConfigurationVerifier.verify(Cibs.upgraded(CibXml.withoutComments(cib)));
     if (verbose.length > 0) {
-      problems.forEach(problem -> call.process().printError(problem + "\n"));
+      // crmsh passes -VV and displays every line as an error.
+      problems.stream()
+          .filter(problem -> verbose.length > 2 || problem.severity() == Problem.Severity.ERROR)
+          .forEach(problem -> call.process().printError(problem + "\n"));
     }
     if (problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
       throw invalid();
