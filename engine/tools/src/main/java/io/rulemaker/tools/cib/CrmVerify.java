@@ -108,7 +108,9 @@ public final class CrmVerify extends Tool {
   private Element read() {
     if (live) {
       try {
-        return call.file().map(CibFile::read).orElseGet(() -> call.admin().state().cib().copy());
+        return call.file()
+            .map(CibFile::read)
+            .orElseGet(() -> new LiveStore(call.admin(), call.tool()).read());
       } catch (ToolException e) {
         throw ExitStatus.NOINPUT.exception("CIB query failed: Input file not available");
       }

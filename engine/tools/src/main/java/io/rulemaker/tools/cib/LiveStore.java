@@ -6,6 +6,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
@@ -33,7 +34,7 @@ record LiveStore(Admin admin, String tool) implements CibStore {
    * installed schema, and DRBD's fence handlers do not understand membership timestamps.
    */
   private static Element presented(Element original) {
-    Element cib = original.copy();
+    Element cib = CibSchema.withoutExtensions(original);
     cib.set("validate-with", CibSchema.LATEST).set("crm_feature_set", CibSchema.FEATURE_SET);
     List.of("crm_config", "nodes", "resources", "constraints")
         .forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
@@ -97,10 +98,12 @@ record LiveStore(Admin admin, String tool) implements CibStore {
                 (draft, state) -> {
                   Element changed = CibXml.withoutComments(edit.apply(presented(state.cib())));
                   requireAcceptable(state.cib(), changed);
+                  Element former = draft.result().copy();
                   draft.result().removeChildren(section -> true);
                   changed
                       .childrenOf("configuration")
                       .forEach(section -> draft.result().add(section.copy()));
+                  ConfiguredPolicies.keep(former, draft.result());
                   return "Changed the configuration with " + tool;
                 }),
         ChangeOptions.DEFAULT);
@@ -119,9 +122,7 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   /** Validates a configuration, except for the sections that only Rulemaker has. */
   private static boolean conforms(Element cib) {
     Element candidate = Cibs.with(Sections.emptyCib(CibSchema.LATEST, 1), Cibs.configuration(cib));
-    Element configuration = candidate.child("configuration");
-    configuration.removeChildren(section -> CibSchema.EXTENSIONS.contains(section.name()));
-    return CibSchema.violation(candidate).isEmpty();
+    return CibSchema.violation(CibSchema.withoutExtensions(candidate)).isEmpty();
   }
 
   @Override

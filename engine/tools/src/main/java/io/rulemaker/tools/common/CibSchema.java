@@ -51,7 +51,26 @@ public final class CibSchema {
           "alerts");
 
   /** The sections that only Rulemaker has. */
-  public static final Set<String> EXTENSIONS = Set.of("policies", "integrations");
+  private static final Set<String> EXTENSIONS = Set.of("policies", "integrations");
+
+  /** The attributes of the root element in Pacemaker's schema. */
+  private static final Set<String> ROOT_ATTRIBUTES =
+      Set.of(
+          "validate-with",
+          "crm_feature_set",
+          "admin_epoch",
+          "epoch",
+          "num_updates",
+          "have-quorum",
+          "dc-uuid",
+          "no-quorum-panic",
+          "execution-date",
+          "cib-last-written",
+          "update-origin",
+          "update-client",
+          "update-user",
+          "remote-tls-port",
+          "remote-clear-port");
 
   private static final Path DIRECTORY = Path.of("/usr/share/pacemaker");
   private static final String NAMES = "pacemaker-(1\\.[023]|[23]\\.(\\d|10)|4\\.0|next)";
@@ -64,6 +83,19 @@ public final class CibSchema {
   private static final Map<String, Optional<Schema>> COMPILED = new ConcurrentHashMap<>();
 
   private CibSchema() {}
+
+  /**
+   * Returns a copy of a live CIB without the sections and root attributes that only Rulemaker has.
+   * Clients save the CIB and pass it to other tools, which would reject it otherwise.
+   */
+  public static Element withoutExtensions(Element cib) {
+    Element copy = cib.copy();
+    cib.forEachAttribute(
+        (name, value) -> copy.set(name, ROOT_ATTRIBUTES.contains(name) ? value : null));
+    copy.getOrCreateChild("configuration")
+        .removeChildren(section -> EXTENSIONS.contains(section.name()));
+    return copy;
+  }
 
   /** Returns the first reason why a CIB is not valid, or empty if it is valid. */
   public static Optional<String> violation(Element cib) {

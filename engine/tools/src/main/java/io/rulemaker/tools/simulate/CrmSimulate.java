@@ -106,7 +106,7 @@ public final class CrmSimulate extends Tool {
     }
     if (live && !call.isOnFile()) {
       Reply.State state = call.admin().state();
-      return simulate(state.cib(), state.policies());
+      return simulate(CibSchema.withoutExtensions(state.cib()), state.policies());
     }
     Element cib = live ? call.admin().state().cib() : read();
     return simulate(cib, ConfiguredPolicies.enabled(cib));

@@ -9,13 +9,16 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.LiveCluster;
 import io.rulemaker.tools.common.LocalProcess;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +43,23 @@ class LiveCibTest implements LiveCluster {
     run(108, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
     run(0, "cibadmin", "-D", "-X", "<rsc_location rsc='db' id='ban'/>");
     assertFalse(contains("id=\"ban\""));
+  }
+
+  @Test
+  void presentsACibThatTheToolsAcceptAsAFile() throws IOException {
+    cluster.cib.set("nodes-up", "n1 n2").set("update-reason", "Loaded site.crm");
+    cluster.cib.child("configuration").add(new Element("integrations")).add("integration", "mail");
+
+    Files.writeString(directory.resolve("cib.xml"), run(0, "cibadmin", "-Q"));
+    run(0, "crm_verify", "-L");
+    run(0, "crm_simulate", "-L", "-S", "-O", "simulated.xml");
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+
+    assertTrue(contains("<integration id=\"mail\""));
+    for (String file : List.of("cib.xml", "simulated.xml")) {
+      environment.put("CIB_file", file);
+      assertTrue(run(0, "crm_mon", "--as-xml").contains("id=\"db\""));
+    }
   }
 
   @Test

@@ -36,20 +36,23 @@ class DrbdHandlerLabTest {
       #!/bin/sh
       echo "exists resource name:r0 role:Primary suspended:no"
       echo "exists device name:r0 volume:0 minor:0 disk:UpToDate client:no quorum:yes"
-      echo "exists peer-device name:r0 peer-node-id:1 volume:0 replication:Off peer-disk:$PEER_DISK"
+      echo "exists peer-device name:r0 peer-node-id:$((1 - DRBD_MY_NODE_ID)) volume:0 replication:Off peer-disk:$PEER_DISK"
       echo "exists -"
       """;
 
   @Test
   void fenceHandlerBansPeerThatIsAlreadyFenced() throws LabException {
     try (LiveCluster cluster = start()) {
-      cluster.lab().powerOff("node2");
-      cluster.await("node2 is fenced", () -> cluster.status().path("fencings").size() > 0);
+      // The survivor becomes the leader, and then presents the CIB that it has stored.
+      String leader = cluster.lab().run("node1", "crmadmin", "--dc_lookup", "--quiet").strip();
+      int survivor = leader.equals("node1") ? 1 : 0;
+      cluster.lab().powerOff(leader);
+      cluster.await("the leader is fenced", () -> cluster.status().path("fencings").size() > 0);
       cluster.settle();
 
-      expect(PEER_WAS_FENCED, cluster, 0, FENCE, "DUnknown", "0x1");
+      expect(PEER_WAS_FENCED, cluster, survivor, FENCE, "DUnknown", "0x" + (1 << survivor));
 
-      assertTrue(isBanned(cluster));
+      assertTrue(isBanned(cluster, leader));
     }
   }
 
@@ -65,7 +68,7 @@ class DrbdHandlerLabTest {
       assertEquals(placed, cluster.command("node1", "configure", "show", CONSTRAINT));
 
       expect(0, cluster, 0, UNFENCE, "UpToDate", "0x3");
-      assertFalse(isBanned(cluster));
+      assertFalse(isBanned(cluster, "node2"));
     }
   }
 
@@ -109,10 +112,10 @@ class DrbdHandlerLabTest {
     assertEquals(exitCode, actual.isEmpty() ? 0 : Integer.parseInt(actual), log);
   }
 
-  private static boolean isBanned(LiveCluster cluster) throws LabException {
+  private static boolean isBanned(LiveCluster cluster, String node) throws LabException {
     return cluster
         .lab()
-        .run("node1", "crm_mon", "--as-xml")
-        .contains("<ban id=\"" + RULE + "\" resource=\"ms\" node=\"node2\"");
+        .run(node.equals("node1") ? "node2" : "node1", "crm_mon", "--as-xml")
+        .contains("<ban id=\"" + RULE + "\" resource=\"ms\" node=\"" + node + "\"");
   }
 }
