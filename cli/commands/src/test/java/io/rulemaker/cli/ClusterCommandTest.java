@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.store.DocumentFile;
+import io.rulemaker.node.archive.ArchiveReader;
+import io.rulemaker.node.archive.ArchiveWriter;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
@@ -390,5 +393,67 @@ class ClusterCommandTest {
       System.setIn(original);
     }
     assertTrue(err.toString().contains("'typed'"), err.toString());
+  }
+
+  /**
+   * Backs up s1, destroys it, and returns a copy of the backup with one entry added or replaced.
+   */
+  private String craftedBackup(String entry, String content) throws Exception {
+    Path genuine = directory.resolve("genuine.tar.gz");
+    assertEquals(ExitCodes.OK, run("s1", "backup", genuine.toString()), () -> err.toString());
+    assertEquals(ExitCodes.OK, run("s1", "destroy", "--yes"), () -> err.toString());
+    Path crafted = directory.resolve("crafted.tar.gz");
+    try (ArchiveWriter archive = new ArchiveWriter(crafted)) {
+      ArchiveReader.read(
+          genuine,
+          (name, size, modifiedMs, in) -> archive.add(name, new String(in.readAllBytes(), UTF_8)));
+      archive.add(entry, content);
+      archive.complete();
+    }
+    return crafted.toString();
+  }
+
+  private void assertNothingIsRestored(String archive, int exitCode) throws Exception {
+    assertEquals(exitCode, run("s1", "restore", archive), () -> err.toString());
+    try (Stream<Path> files = Files.list(config("s1").getParent())) {
+      assertEquals(List.of(), files.toList());
+    }
+    assertFalse(Files.exists(data()));
+  }
+
+  @Test
+  void restoreWritesOutsideTheConfigurationDirectoryOnlyIfAllowed() throws Exception {
+    Path outside = Files.createDirectory(directory.resolve("outside"));
+    Path victim = Files.writeString(outside.resolve("victim"), "original");
+    String archive = craftedBackup("files" + victim, "replaced");
+
+    assertNothingIsRestored(archive, ExitCodes.BAD_INPUT);
+    assertEquals("original", Files.readString(victim));
+
+    assertEquals(ExitCodes.OK, run("s1", "restore", archive, "--allow", outside.toString()));
+    assertEquals("replaced", Files.readString(victim));
+  }
+
+  @Test
+  void restoreRejectsParentReferences() throws Exception {
+    String entry = "files" + config("s1").resolveSibling("../victim");
+    assertNothingIsRestored(craftedBackup(entry, "x"), ExitCodes.BAD_INPUT);
+  }
+
+  @Test
+  void archiveCannotChooseTheConfigurationDirectory() throws Exception {
+    String archive = craftedBackup("config", directory.resolve("node.yaml").toString());
+    assertNothingIsRestored(archive, ExitCodes.BAD_INPUT);
+  }
+
+  @Test
+  void restoreValidatesNodeYamlBeforeItWrites() throws Exception {
+    String archive = craftedBackup("files" + config("s1"), "node: s1");
+    assertNothingIsRestored(archive, ExitCodes.BAD_CONFIGURATION);
+  }
+
+  @Test
+  void restoreValidatesTheConfigurationBeforeItWrites() throws Exception {
+    assertNothingIsRestored(craftedBackup("document", "corrupt"), ExitCodes.BAD_INPUT);
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.cli.cluster;
 
 import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Output;
@@ -15,16 +16,19 @@ import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /** Restores this host as a member from an archive written by {@link BackupCommand}. */
 @Command(
@@ -38,7 +42,19 @@ import picocli.CommandLine.Parameters;
     })
 public final class RestoreCommand implements Callable<Integer> {
 
+  private static final int MAX_FILES = 10_000;
+  private static final int MAX_BYTES = 128 << 20;
+
   @Mixin private Output output;
+  @ParentCommand private ClusterCommand cluster;
+
+  @Option(
+      names = "--allow",
+      paramLabel = "DIR",
+      description =
+          "Also restore the files below this directory (default: only those in the directory of"
+              + " node.yaml). Repeatable.")
+  private List<Path> allowed = new ArrayList<>();
 
   @Option(
       names = "--node",
@@ -49,72 +65,92 @@ public final class RestoreCommand implements Callable<Integer> {
   @Parameters(paramLabel = "ARCHIVE", description = "Backup archive created by 'cluster backup'.")
   private Path archive;
 
+  private long totalBytes;
+
   @Override
   public Integer call() throws CommandFailure {
     output.rejectXml();
-    Map<String, byte[]> parts = new LinkedHashMap<>();
-    try {
-      ArchiveReader.read(
-          archive, (name, size, changedMs, content) -> parts.put(name, content.readAllBytes()));
-    } catch (IOException e) {
-      throw AdminException.cannotRead(archive, e);
-    }
-    if (!parts.containsKey(BackupCommand.CONFIG)) {
-      throw INVALID_INPUT.exception("'%s' was not created by 'rulemaker cluster backup'.", archive);
-    }
-    Path file = Path.of(text(parts, BackupCommand.CONFIG));
+    Path file = cluster.file().toAbsolutePath().normalize();
     if (Files.exists(file)) {
       throw ClusterFiles.exists(file);
     }
+    Map<String, byte[]> entries = readEntries(file);
+    Map<Path, byte[]> files = files(entries, file.getParent());
+    String yaml = new String(files.getOrDefault(file, new byte[0]), UTF_8);
     if (node != null) {
-      String yaml = text(parts, BackupCommand.FILES + file);
-      parts.put(
-          BackupCommand.FILES + file,
-          yaml.replaceFirst("(?m)^node:.*$", "node: " + node).getBytes(StandardCharsets.UTF_8));
+      yaml = yaml.replaceFirst("(?m)^node:.*$", Matcher.quoteReplacement("node: " + node));
     }
+    NodeConfig config = NodeConfigReader.parse(file, yaml);
     try {
-      for (Map.Entry<String, byte[]> part : parts.entrySet()) {
-        if (part.getKey().startsWith(BackupCommand.FILES + "/")) {
-          write(Path.of(part.getKey().substring(BackupCommand.FILES.length())), part.getValue());
-        }
-      }
-      NodeConfig config = config(file);
-      if (parts.containsKey(BackupCommand.DOCUMENT)) {
+      if (entries.containsKey(BackupCommand.DOCUMENT)) {
         ClusterFiles.storeInitialDocument(
-            config.data(), DocumentFile.read(parts.get(BackupCommand.DOCUMENT)).restored());
+            config.data(), DocumentFile.read(entries.get(BackupCommand.DOCUMENT)).restored());
       }
-      output.progress("This host is " + config.node() + " of cluster " + config.cluster() + ".");
-      output.progress("Start it: systemctl enable --now rulemaker");
-      output.progress(
-          "It votes after it has caught up. If most or all members were restored, start them and"
-              + " then run: rulemaker cluster recover");
-      output.show(Map.of("node", config.node(), "cluster", config.cluster()));
-      return ExitCodes.OK;
+      files.put(file, yaml.getBytes(UTF_8));
+      for (Map.Entry<Path, byte[]> each : files.entrySet()) {
+        DurableFile.createDirectories(each.getKey().getParent());
+        DurableFile.write(each.getKey(), each.getValue(), Access.PRIVATE);
+      }
     } catch (IOException e) {
-      throw CANNOT_WRITE.exception(e, "Cannot restore the backup: " + e);
+      throw CANNOT_WRITE.exception(e, "Cannot restore the backup: %s", e);
     } catch (DocumentFile.CorruptFileException e) {
       throw INVALID_INPUT.exception(e, "'%s' is corrupt: %s", archive, e.getMessage());
     }
+    output.progress("This host is " + config.node() + " of cluster " + config.cluster() + ".");
+    output.progress("Start it: systemctl enable --now rulemaker");
+    output.progress(
+        "It votes after it has caught up. If most or all members were restored, start them and"
+            + " then run: rulemaker cluster recover");
+    output.show(Map.of("node", config.node(), "cluster", config.cluster()));
+    return ExitCodes.OK;
   }
 
-  private static NodeConfig config(Path file) throws CommandFailure, IOException {
+  /** Reads the archive, and checks that it is a backup of the given {@code node.yaml}. */
+  private Map<String, byte[]> readEntries(Path file) {
+    Map<String, byte[]> entries = new LinkedHashMap<>();
     try {
-      return NodeConfigReader.read(file);
-    } catch (CommandFailure e) {
-      Files.delete(file); // Remove node.yaml so that the restore can be retried.
-      throw e;
+      ArchiveReader.read(
+          archive,
+          (name, size, changedMs, content) -> {
+            totalBytes += size;
+            if (size > MAX_BYTES || totalBytes > MAX_BYTES || entries.size() == MAX_FILES) {
+              throw new IOException(
+                  "it exceeds %d files or %d MiB".formatted(MAX_FILES, MAX_BYTES >> 20));
+            }
+            entries.put(name, content.readAllBytes());
+          });
+    } catch (IOException e) {
+      throw AdminException.cannotRead(archive, e);
     }
+    if (!entries.containsKey(BackupCommand.CONFIG)) {
+      throw INVALID_INPUT.exception("'%s' was not created by 'rulemaker cluster backup'.", archive);
+    }
+    String original = new String(entries.get(BackupCommand.CONFIG), UTF_8);
+    if (!original.equals(file.toString())) {
+      throw INVALID_INPUT.exception(
+          "'%s' is a backup of '%s', not of '%s'. Specify that path with --config.",
+          archive, original.replaceAll("\\p{Cc}", "?"), file);
+    }
+    return entries;
   }
 
-  private static String text(Map<String, byte[]> parts, String name) {
-    return new String(parts.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8);
-  }
-
-  private static void write(Path file, byte[] content) throws IOException {
-    if (!file.normalize().equals(file)) {
-      throw new IOException("unsafe path '" + file + "' in the archive");
+  /** Returns the files to write. The operator, not the archive, decides where they may go. */
+  private Map<Path, byte[]> files(Map<String, byte[]> entries, Path directory) {
+    List<Path> roots = new ArrayList<>(List.of(directory));
+    allowed.forEach(root -> roots.add(root.toAbsolutePath().normalize()));
+    Map<Path, byte[]> files = new LinkedHashMap<>();
+    for (String name : entries.keySet()) {
+      if (name.startsWith(BackupCommand.FILES + "/")) {
+        Path path = Path.of(name.substring(BackupCommand.FILES.length()));
+        if (roots.stream().noneMatch(path::startsWith)) {
+          throw INVALID_INPUT.exception(
+              "Nothing was restored: '%s' is outside '%s'. If you expect this file, specify its"
+                  + " directory with --allow.",
+              path, directory);
+        }
+        files.put(path, entries.get(name));
+      }
     }
-    DurableFile.createDirectories(file.getParent());
-    DurableFile.write(file, content, Access.PRIVATE);
+    return files;
   }
 }

@@ -5,12 +5,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Reads archives written by {@link ArchiveWriter}. */
 public final class ArchiveReader {
+  /** Matches a name that leads out of the archive's directory, or has a control character. */
+  private static final Pattern UNSAFE_NAME = Pattern.compile("^/|(^|/)\\.\\.(/|$)|\\p{Cc}");
+
   private ArchiveReader() {}
 
   /** A callback that receives the files of an archive. */
@@ -25,6 +29,9 @@ public final class ArchiveReader {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(archive));
         TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(in))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        if (UNSAFE_NAME.matcher(entry.getName()).find()) {
+          throw new IOException("unsafe path '" + entry.getName().replaceAll("\\p{Cc}", "?") + "'");
+        }
         if (entry.isFile()) {
           files.accept(entry.getName(), entry.getSize(), entry.getModTime().getTime(), tar);
         }

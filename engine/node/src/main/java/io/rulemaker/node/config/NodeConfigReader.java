@@ -122,6 +122,16 @@ public final class NodeConfigReader {
     }
   }
 
+  /** Validates text that is about to be written to a file that only its owner can read. */
+  public static NodeConfig parse(Path file, String text) throws ConfigException {
+    try {
+      YamlFile yaml = new YamlFile(file.toString(), text);
+      return new NodeConfigReader(file, yaml).check(yaml.bind(Written.class));
+    } catch (YamlException e) {
+      throw new ConfigException(e.getMessage(), e);
+    }
+  }
+
   private NodeConfig check(Written written) throws YamlException {
     String node = name("/node", written.node());
     Bus bus = bus(written.bus());
@@ -254,7 +264,8 @@ public final class NodeConfigReader {
 
   private boolean isWorldReadable() throws YamlException {
     try {
-      return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+      return Files.exists(file)
+          && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException e) {
       throw yaml.error("", "cannot read the file permissions: " + e.getMessage());
     }
