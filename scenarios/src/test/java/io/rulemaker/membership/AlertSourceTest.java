@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.alert.AlertEvent;
-import io.rulemaker.controller.alert.AlertEvent.Kind;
+import io.rulemaker.controller.port.AlertEvent;
+import io.rulemaker.controller.port.AlertEvent.Kind;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;

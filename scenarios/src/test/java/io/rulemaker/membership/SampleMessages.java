@@ -3,7 +3,9 @@ package io.rulemaker.membership;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.ResilienceSummary;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
@@ -122,6 +124,8 @@ final class SampleMessages {
       return true;
     } else if (kind == Element.class) {
       return element(name);
+    } else if (kind == AnalysisResult.class) {
+      return of(ResilienceSummary.class);
     } else if (kind.isEnum()) {
       return kind.getEnumConstants()[0];
     }

@@ -5,7 +5,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.QuorumCounter;
-import io.rulemaker.controller.alert.AlertEvent;
+import io.rulemaker.controller.port.AlertEvent;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;

@@ -108,6 +108,20 @@ class ArchitectureTest {
   }
 
   @Test
+  void membershipDoesNotDependOnAnalysisOrPresentation() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rulemaker.membership..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                "io.rulemaker.controller.report..",
+                "io.rulemaker.controller.alert..",
+                "io.rulemaker.analysis.."))
+        .check(product);
+  }
+
+  @Test
   void packagesAreFreeOfCycles() {
     slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(product);
   }

@@ -27,6 +27,8 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
@@ -50,7 +52,7 @@ public final class WireFormat {
   /** The schema version that is written, and the highest that can be read. */
   public static final int SCHEMA = 1;
 
-  /** The sealed message hierarchies, whose subtypes must all have unique simple names. */
+  /** The message types and sealed hierarchies of them. All simple names must be unique. */
   static final List<Class<?>> KINDS =
       List.of(
           Event.class,
@@ -59,7 +61,9 @@ public final class WireFormat {
           Reply.class,
           MemberMessage.class,
           WitnessMessage.class,
-          Recording.class);
+          Recording.class,
+          Incidents.class,
+          ResilienceSummary.class);
 
   static final Map<String, Class<? extends Message>> TYPES = types();
 

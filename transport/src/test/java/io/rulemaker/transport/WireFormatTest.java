@@ -20,6 +20,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
@@ -105,14 +106,9 @@ class WireFormatTest {
         new Command.GetRecording(129, 7),
         new Command.GetVersions("0.7"),
         new Command.GetIncidents("2026-11-21T12:00:00Z"),
-        new Reply.Incidents(
-            new Timeline(
-                5,
-                9,
-                List.of(new TimelineEvent(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
-                List.of(new ExecutedAction(6, 9, "web1", "", "fence", "")),
-                List.of(new RunPeriod("web", "web2", 9, Timeline.ONGOING, Timeline.ONGOING))),
-            List.of()),
+        INCIDENTS,
+        new Reply.Analyzed(INCIDENTS),
+        FINDINGS.survival(),
         new Reply.Versions(
             List.of(
                 new Reply.StoredVersion(
@@ -183,6 +179,16 @@ class WireFormatTest {
               Map.of("web3", 2),
               List.of("why"),
               0);
+
+  private static final Incidents INCIDENTS =
+      new Incidents(
+          new Timeline(
+              5,
+              9,
+              List.of(new TimelineEvent(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
+              List.of(new ExecutedAction(6, 9, "web1", "", "fence", "")),
+              List.of(new RunPeriod("web", "web2", 9, Timeline.ONGOING, Timeline.ONGOING))),
+          List.of());
 
   private static final Reply.Findings FINDINGS =
       new Reply.Findings(

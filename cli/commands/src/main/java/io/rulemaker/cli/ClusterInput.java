@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
@@ -129,7 +130,7 @@ final class ClusterInput {
   private Element readLive() {
     Reply.State state = session.admin().state();
     activePolicies = state.policies();
-    runtimeFacts = state.surroundings();
+    runtimeFacts = Survival.runtimeFacts(state);
     return state.cib();
   }
 

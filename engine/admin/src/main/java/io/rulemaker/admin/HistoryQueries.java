@@ -10,6 +10,7 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
 import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
@@ -82,9 +83,10 @@ public final class HistoryQueries {
    * Returns an incident and its timeline. If the ID is null, returns all incidents and the timeline
    * of the last day.
    */
-  public Reply.Incidents incidents(String id) {
+  public Incidents incidents(String id) {
     Reply reply = connection.ask(new Command.GetIncidents(id));
-    if (reply instanceof Reply.Incidents incidents) {
+    if (reply instanceof Reply.Analyzed analyzed
+        && analyzed.result() instanceof Incidents incidents) {
       return incidents;
     }
     AdminException failure = AdminException.of(reply);

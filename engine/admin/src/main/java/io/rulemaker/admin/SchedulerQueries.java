@@ -7,6 +7,7 @@ import static java.util.Comparator.comparing;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
@@ -90,7 +91,7 @@ public final class SchedulerQueries {
 
   /** Returns the latest analysis of which failures the cluster would survive. */
   public ResilienceSummary resilience() {
-    ResilienceSummary summary = connection.state().findings().survival();
+    ResilienceSummary summary = Survival.summary(connection.state());
     if (summary == null) {
       throw new AdminException(TRY_AGAIN, "The failure analysis is still running.");
     }

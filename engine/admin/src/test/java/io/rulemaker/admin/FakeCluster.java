@@ -25,6 +25,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.status.StatusDocument;
@@ -165,9 +166,9 @@ public final class FakeCluster implements LiveConnection {
    * The timeline and incidents that the member reports. By default, they describe a power failure
    * of n3.
    */
-  public Reply.Incidents account = lossOfN3();
+  public Incidents account = lossOfN3();
 
-  private static Reply.Incidents lossOfN3() {
+  private static Incidents lossOfN3() {
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long atMs = 1_795_000_000_000L;
     builder.runs(atMs, Map.of("vip", Set.of("n3"), "apache", Set.of("n3"), "st", Set.of("n2")));
@@ -205,7 +206,7 @@ public final class FakeCluster implements LiveConnection {
               new OperationResult(0, ExecutionStatus.DONE, "", "", 1_100)));
     }
     Timeline timeline = builder.build();
-    return new Reply.Incidents(
+    return new Incidents(
         timeline,
         IncidentFinder.in(timeline).stream()
             .map(each -> each.withRemedy("node online n2"))
@@ -261,7 +262,7 @@ public final class FakeCluster implements LiveConnection {
     if (command instanceof Command.GetIncidents cmd) {
       receivedCommands.remove(command);
       return cmd.incident() == null || cmd.incident().equals(account.incidents().get(0).id())
-          ? account
+          ? new Reply.Analyzed(account)
           : new Reply.Refused(Reply.Kind.INVALID, "there is no such incident");
     }
     if (command instanceof Command.GetVersions cmd) {

@@ -243,7 +243,7 @@ public sealed interface Command extends Message {
 
   /**
    * Requests the human-readable history of the cluster. The receiving service responds with {@link
-   * Reply.Incidents}.
+   * Reply.Analyzed}.
    *
    * @param incident the incident to return, with its timeline; null for the incidents of the last
    *     day

@@ -2,9 +2,9 @@ package io.rulemaker.membership;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
-import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.rules.PolicySource;
 import java.util.Collections;
 import java.util.List;
@@ -94,7 +94,7 @@ public sealed interface MemberInput {
       implements MemberInput {}
 
   /** The predicted impact of each failure, computed from a {@link MemberOutput.SaveInput}. */
-  record SurvivalFound(ResilienceSummary survival) implements MemberInput {}
+  record SurvivalFound(AnalysisResult survival) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
   record LocalEvent(Event event) implements MemberInput {}

@@ -5,7 +5,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.alert.AlertEvent;
+import io.rulemaker.controller.port.AlertEvent;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;

@@ -3,12 +3,9 @@ package io.rulemaker.membership;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.PeerLink;
-import io.rulemaker.controller.report.Incident;
-import io.rulemaker.controller.report.ResilienceSummary;
-import io.rulemaker.controller.report.RuntimeFacts;
-import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.rules.PolicySource;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,13 +121,6 @@ public sealed interface Reply extends Message {
           Voting.NONE);
     }
 
-    /** Returns the cluster's number of networks, failure detection time and fencing duration. */
-    public RuntimeFacts surroundings() {
-      ResilienceSummary survival = findings.survival();
-      RuntimeFacts facts = survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
-      return facts.with(Fencing.averageMs(fencings));
-    }
-
     /** Returns a copy in which the reporting member is the given node. */
     public State on(String other) {
       return new State(
@@ -177,7 +167,7 @@ public sealed interface Reply extends Message {
    * @param shadow what policies in shadow mode would have done; null if unknown
    * @param survival the predicted impact of each failure; null if unknown
    */
-  record Findings(Shadow shadow, ResilienceSummary survival) {
+  record Findings(Shadow shadow, AnalysisResult survival) {
     public static final Findings NONE = new Findings(null, null);
   }
 
@@ -196,22 +186,10 @@ public sealed interface Reply extends Message {
     }
   }
 
-  /**
-   * The human-readable history of the cluster.
-   *
-   * @param incidents the incidents, ongoing ones first, then newest first
-   * @param sinceMs when this member began recording the history, in ms since the Unix epoch; events
-   *     shortly before that time may be missing. 0 if the history is complete.
-   */
-  record Incidents(Timeline timeline, List<Incident> incidents, long sinceMs) implements Reply {
-    public Incidents {
-      Require.present(timeline, "timeline");
-      incidents = Require.all(incidents, "incidents");
-    }
-
-    /** Creates a history that is known to be complete. */
-    public Incidents(Timeline timeline, List<Incident> incidents) {
-      this(timeline, incidents, 0);
+  /** The result of an analysis that the client requested. */
+  record Analyzed(AnalysisResult result) implements Reply {
+    public Analyzed {
+      Require.present(result, "result");
     }
   }
 

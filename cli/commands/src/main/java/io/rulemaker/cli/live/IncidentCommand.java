@@ -5,7 +5,7 @@ import static io.rulemaker.controller.report.Incident.seconds;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.Incident;
-import io.rulemaker.membership.Reply;
+import io.rulemaker.controller.report.Incidents;
 import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,7 +24,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
       name = "list",
       description = "List incidents, newest first, with ongoing ones at the top.")
   static void list(@Mixin LiveSession session) {
-    Reply.Incidents reply = session.admin().history().incidents(null);
+    Incidents reply = session.admin().history().incidents(null);
     List<Incident> incidents = reply.incidents();
     warnIfIncomplete(session, reply);
     session.output.show(
@@ -54,7 +54,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
               paramLabel = "INCIDENT",
               description = "Incident ID, as shown by 'incident list'.")
           String id) {
-    Reply.Incidents reply = session.admin().history().incidents(id);
+    Incidents reply = session.admin().history().incidents(id);
     List<Incident> incidents = reply.incidents();
     if (incidents.isEmpty()) {
       throw NOT_FOUND.exception(noIncidents(reply));
@@ -65,7 +65,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
   }
 
   /** Warns if this member was down recently and may therefore have missed the latest incident. */
-  private static void warnIfIncomplete(LiveSession session, Reply.Incidents reply) {
+  private static void warnIfIncomplete(LiveSession session, Incidents reply) {
     boolean upToDate = reply.incidents().stream().anyMatch(each -> each.toMs() >= reply.sinceMs());
     if (!upToDate && !reply.incidents().isEmpty()) {
       session.output.console.error(
@@ -75,7 +75,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
     }
   }
 
-  private static String noIncidents(Reply.Incidents reply) {
+  private static String noIncidents(Incidents reply) {
     return reply.sinceMs() == 0
         ? "No incidents: this member has not joined the cluster yet."
         : "No incidents since this member joined at "

@@ -14,6 +14,7 @@ import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -299,7 +300,7 @@ Fencing History:
         atMs + 5_000,
         new Event.MembershipChanged("n1", List.of(), List.of("n3"), List.of(), false));
     Timeline timeline = builder.build().until(atMs + 9_000);
-    cluster.account = new Reply.Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000);
+    cluster.account = new Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000);
     assertEquals(
         """
         2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip down since 11:06:44Z (no quorum)

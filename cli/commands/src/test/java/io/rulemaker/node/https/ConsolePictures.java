@@ -3,8 +3,8 @@ package io.rulemaker.node.https;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
-import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
@@ -64,7 +64,7 @@ class ConsolePictures extends HttpsTest {
   }
 
   /** Returns the timeline and incidents of a host failure, produced by replaying a scenario. */
-  private static Reply.Incidents outage() throws Exception {
+  private static Incidents outage() throws Exception {
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long beginMs = 1_795_000_000_000L;
     Replay.run(
@@ -76,6 +76,6 @@ class ConsolePictures extends HttpsTest {
           }
         });
     Timeline timeline = builder.build();
-    return new Reply.Incidents(timeline, IncidentFinder.in(timeline));
+    return new Incidents(timeline, IncidentFinder.in(timeline));
   }
 }

@@ -69,7 +69,7 @@ public record SurvivalWarnings(Reply.State state, Element configuration)
   private static FailureReport report(
       Reply.State state, Element cib, long now, PolicySet policies) {
     try {
-      return new FailureReport(cib, now, policies, state.surroundings());
+      return new FailureReport(cib, now, policies, Survival.runtimeFacts(state));
     } catch (CibException e) {
       throw new IllegalStateException("Cannot read a CIB that passed validation", e);
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.admin.change;
 
 import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
@@ -34,7 +35,7 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, boolea
             Cibs.upgraded(state.cib()),
             now,
             EffectivePolicies.of(state.policies()),
-            state.surroundings());
+            Survival.runtimeFacts(state));
     for (Event event : events) {
       Element after =
           event instanceof Event.ConfigurationChanged change

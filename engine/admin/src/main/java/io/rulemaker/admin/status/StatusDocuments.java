@@ -3,6 +3,7 @@ package io.rulemaker.admin.status;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.StatusXml;
 import io.rulemaker.cib.CibVersion;
@@ -60,7 +61,7 @@ public final class StatusDocuments {
     state.notes().forEach(json.putArray("notes")::add);
     json.set("voting", mapper.valueToTree(state.voting()));
     json.set("links", LinkStatus.of(state).document());
-    ResilienceSummary survival = state.findings().survival();
+    ResilienceSummary survival = Survival.summary(state);
     if (survival != null) {
       json.putObject("survival")
           .put("version", survival.version())

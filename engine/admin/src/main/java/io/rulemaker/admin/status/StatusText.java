@@ -1,5 +1,6 @@
 package io.rulemaker.admin.status;
 
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.StatusReport;
@@ -171,7 +172,7 @@ public record StatusText(
     out.item(
         healthy ? "Healthy" : "Transition", state.settled() ? "no pending actions" : "in progress");
     policyState(out, policies);
-    ResilienceSummary survival = state.findings().survival();
+    ResilienceSummary survival = Survival.summary(state);
     if (survival != null) {
       out.item("Survives any single failure", survival.answer());
     }

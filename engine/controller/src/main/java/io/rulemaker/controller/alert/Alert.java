@@ -1,6 +1,7 @@
 package io.rulemaker.controller.alert;
 
-import io.rulemaker.controller.alert.AlertEvent.Kind;
+import io.rulemaker.controller.port.AlertEvent;
+import io.rulemaker.controller.port.AlertEvent.Kind;
 import java.util.Map;
 import java.util.Set;
 

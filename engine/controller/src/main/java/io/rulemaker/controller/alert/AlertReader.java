@@ -3,7 +3,7 @@ package io.rulemaker.controller.alert;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
-import io.rulemaker.controller.alert.AlertEvent.Kind;
+import io.rulemaker.controller.port.AlertEvent.Kind;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.config.NvSets;

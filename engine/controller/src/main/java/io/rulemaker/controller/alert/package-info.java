@@ -1,2 +1,2 @@
-/** Alerts (L-36): the events passed to alert agents, and the selection of agents for each event. */
+/** Alerts (L-36): the configured alert agents, and the selection of agents for each event. */
 package io.rulemaker.controller.alert;

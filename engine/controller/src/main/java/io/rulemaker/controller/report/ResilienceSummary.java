@@ -1,6 +1,7 @@
 package io.rulemaker.controller.report;
 
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.port.AnalysisResult;
 import java.util.List;
 
 /**
@@ -20,7 +21,8 @@ public record ResilienceSummary(
     int simulatedFailures,
     int unsurvivedFailures,
     List<String> idle,
-    List<FailureForecast> forecasts) {
+    List<FailureForecast> forecasts)
+    implements AnalysisResult {
 
   public ResilienceSummary {
     Require.present(version, "version");

@@ -1,5 +1,5 @@
 /**
- * Plain records with the results of analyses. Members replicate them and pass them to clients
- * without depending on the code that computes them.
+ * Plain records with the results of analyses. Members handle them only as an opaque {@link
+ * io.rulemaker.controller.port.AnalysisResult}.
  */
 package io.rulemaker.controller.report;

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
-import io.rulemaker.controller.alert.AlertEvent.Kind;
+import io.rulemaker.controller.port.AlertEvent;
+import io.rulemaker.controller.port.AlertEvent.Kind;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.EventChanges;
@@ -77,7 +77,7 @@ public final class StatusPublisher {
   }
 
   /** Records the predicted impact of each failure. */
-  public void survival(ResilienceSummary update) {
+  public void survival(AnalysisResult update) {
     findings = new Reply.Findings(known().shadow(), update);
   }
 

@@ -12,6 +12,7 @@ import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
@@ -124,10 +125,10 @@ public final class TimelineRecorder implements AutoCloseable {
   private void resume() {
     List<Path> files = files();
     newestIncidentId = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
-    Reply.Incidents oldest = null;
+    Incidents oldest = null;
     for (Path file : files) {
       try {
-        Reply.Incidents stored = read(file);
+        Incidents stored = read(file);
         Incident incident = stored.incidents().get(0);
         if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           ongoing.put(incident.id(), incident);
@@ -206,7 +207,7 @@ public final class TimelineRecorder implements AutoCloseable {
       }
       boolean reported = ongoing.containsKey(incident.id());
       Incident report = reported ? incident : incident.withRemedy(remedy(incident));
-      save(new Reply.Incidents(excerpt(now, report), List.of(report)));
+      save(new Incidents(excerpt(now, report), List.of(report)));
       if (report.ongoing()) {
         ongoing.put(report.id(), report);
       } else {
@@ -266,7 +267,7 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  private void save(Reply.Incidents report) throws IOException {
+  private void save(Incidents report) throws IOException {
     DurableFile.createDirectories(directory);
     Path file = directory.resolve(report.incidents().get(0).id() + ".json");
     try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
@@ -301,8 +302,8 @@ public final class TimelineRecorder implements AutoCloseable {
     return file.getFileName().toString().replace(".json", "");
   }
 
-  private Reply.Incidents read(Path file) throws IOException {
-    return json.readValue(file.toFile(), Reply.Incidents.class);
+  private Incidents read(Path file) throws IOException {
+    return json.readValue(file.toFile(), Incidents.class);
   }
 
   /** Handles a request for the timeline or for incidents. */
@@ -330,18 +331,18 @@ public final class TimelineRecorder implements AutoCloseable {
     current.forEach(each -> incidents.put(each.id(), each));
     List<Incident> ongoingFirst =
         incidents.values().stream().sorted(Comparator.comparing(each -> !each.ongoing())).toList();
-    return new Reply.Incidents(now, ongoingFirst, sinceMs);
+    return new Reply.Analyzed(new Incidents(now, ongoingFirst, sinceMs));
   }
 
   private Reply findIncident(String id, Timeline now, List<Incident> current) throws IOException {
     for (Incident incident : current) {
       if (incident.id().equals(id)) {
-        return new Reply.Incidents(excerpt(now, incident), List.of(incident));
+        return new Reply.Analyzed(new Incidents(excerpt(now, incident), List.of(incident)));
       }
     }
     Path file = directory.resolve(id + ".json");
     return id.matches(ID_PATTERN) && Files.exists(file)
-        ? read(file)
+        ? new Reply.Analyzed(read(file))
         : new Reply.Refused(
             Reply.Kind.INVALID, "incident '" + id + "' not found; see 'rulemaker incident list'");
   }

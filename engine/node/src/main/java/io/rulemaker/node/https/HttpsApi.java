@@ -18,6 +18,7 @@ import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
@@ -102,7 +103,7 @@ record HttpsApi(
    * Returns the timeline of the incident named in the path, or of the last day if the path names no
    * incident.
    */
-  private Reply.Incidents timeline(Exchange http) {
+  private Incidents timeline(Exchange http) {
     // ACLs do not apply, because timelines contain no resource parameters.
     Admin admin = new Admin(member.forUser(null).connection(), http.user().caller());
     return admin.history().incidents(http.pathParameter("incident"));

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
@@ -15,6 +16,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -151,8 +153,9 @@ final class Metrics {
         gauge(
             "single_loss_exceptions",
             "Number of single failures that would cause an outage or a split brain.");
-    if (state.findings().survival() != null) {
-      outages.value(state.findings().survival().unsurvivedFailures());
+    ResilienceSummary survival = Survival.summary(state);
+    if (survival != null) {
+      outages.value(survival.unsurvivedFailures());
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
@@ -119,10 +120,11 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
     runner.onSaved(new MemberOutput.SaveInput(1, "pe-input", -1, CibReader.parse(RUNNING, "test")));
     MemberInput.SurvivalFound reported =
         (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
-    assertEquals("0.5", reported.survival().version());
+    ResilienceSummary summary = (ResilienceSummary) reported.survival();
+    assertEquals("0.5", summary.version());
     assertEquals(
         List.of("web"),
-        reported.survival().forecasts().get(0).stopped().stream().toList(),
+        summary.forecasts().get(0).stopped().stream().toList(),
         "the policy bans web from n2");
   }
 }

@@ -11,6 +11,7 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -125,8 +126,8 @@ class TimelineRecorderTest {
     }
   }
 
-  private static Reply.Incidents incidents(TimelineRecorder timelineRecorder, String id) {
-    return assertInstanceOf(
-        Reply.Incidents.class, timelineRecorder.query(new Command.GetIncidents(id)));
+  private static Incidents incidents(TimelineRecorder timelineRecorder, String id) {
+    Reply reply = timelineRecorder.query(new Command.GetIncidents(id));
+    return (Incidents) assertInstanceOf(Reply.Analyzed.class, reply).result();
   }
 }

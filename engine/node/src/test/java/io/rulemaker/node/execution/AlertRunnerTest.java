@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.controller.alert.Alert;
-import io.rulemaker.controller.alert.AlertEvent;
-import io.rulemaker.controller.alert.AlertEvent.Kind;
+import io.rulemaker.controller.port.AlertEvent;
+import io.rulemaker.controller.port.AlertEvent.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
-package io.rulemaker.controller.alert;
+package io.rulemaker.controller.port;
 
-import io.rulemaker.controller.report.Incident;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
@@ -32,20 +30,8 @@ public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
     variables = Map.copyOf(variables);
   }
 
-  /** Creates the event for an incident, with its summary, ID and suggested remedy. */
-  public static AlertEvent of(Incident incident) {
-    Map<String, String> variables = new HashMap<>();
-    variables.put("incident", incident.id());
-    variables.put("desc", incident.account());
-    variables.put("node", incident.subject());
-    if (incident.remedy() != null) {
-      variables.put("remedy", incident.remedy());
-    }
-    return new AlertEvent(Kind.INCIDENT, incident.toMs(), variables);
-  }
-
   /** Returns the attribute name of an attribute event, or null for other kinds. */
-  String attribute() {
+  public String attribute() {
     return variables.get("attribute_name");
   }
 }
