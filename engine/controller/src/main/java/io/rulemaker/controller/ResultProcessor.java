@@ -39,7 +39,10 @@ final class ResultProcessor {
 
   void handleOperation(OperationFinished event, Step step) {
     GraphAction action = controller.actionInFlight(event.key());
-    if (action != null && action.isResourceOperation()) {
+    // Keys are predictable, so a node must not be able to complete the action of another node.
+    if (action != null
+        && action.isResourceOperation()
+        && event.request().node().equals(action.node())) {
       handleResult(action, event, step);
     } else {
       handleUnsolicitedResult(event, step);

@@ -96,6 +96,18 @@ class ControllerTest extends ControllerSteps {
     assertEquals(List.of(), open);
   }
 
+  /** A compromised executor can guess the key of an action that runs on another node. */
+  @Test
+  void resultFromAnotherNodeDoesNotCompleteAction() {
+    cluster(false);
+    PerformOperation probe = open.get(0);
+    PerformOperation other = open.get(1);
+
+    step(new Event.OperationFinished(probe.key(), other.node(), other.request(), expected(other)));
+
+    assertTrue(controller.isAwaitingResult(probe));
+  }
+
   @Test
   void recordsOperationAsPendingUntilItCompletes() {
     cluster(false);

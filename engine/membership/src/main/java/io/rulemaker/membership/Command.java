@@ -18,6 +18,27 @@ public sealed interface Command extends Message {
         && request.node().equals(node);
   }
 
+  /** Returns the node that this command changes, or null if it does not change a single node. */
+  default String targetNode() {
+    if (this instanceof Dampen request) {
+      return request.change().node();
+    } else if (this instanceof FenceNow request) {
+      return request.node();
+    } else if (this instanceof ConfirmDown confirmation) {
+      return confirmation.node();
+    }
+    return this instanceof SubmitEvent submitted ? nodeOf(submitted.event()) : null;
+  }
+
+  private static String nodeOf(Event event) {
+    if (event instanceof Event.AttributeChanged change) {
+      return change.node();
+    } else if (event instanceof Event.HistoryCleared cleared) {
+      return cleared.node();
+    }
+    return event instanceof Event.ShutdownRequested request ? request.node() : null;
+  }
+
   /**
    * A command from a user who may be restricted by access control lists (L-37). The service that
    * receives the command identifies the user; the leader checks the ACLs when it executes the

@@ -9,6 +9,7 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,9 @@ import java.util.Optional;
  */
 public final class Access {
   private static final String ACL_HINT = "; see the acls section of the configuration";
+
+  /** The attributes that hold digests of parameters, including hidden ones. */
+  private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
   private final String user;
   private final Element cib;
@@ -91,6 +95,15 @@ public final class Access {
     Element configuration = after.child("configuration");
     configuration.detach();
     return configuration;
+  }
+
+  /** Removes the parameter digests, which could be used to confirm a guessed password. */
+  public static void removeDigests(Element status) {
+    status.walk(
+        element -> {
+          DIGESTS.forEach(digest -> element.set(digest, null));
+          element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
+        });
   }
 
   /** Returns the part of the CIB that a command changes; empty if no ACL can permit the command. */

@@ -74,7 +74,7 @@ public final class CommandHandler {
       executeOnBehalf(delegated, client);
       return;
     }
-    String node = nodeOf(command);
+    String node = command.targetNode();
     if (node != null && !isKnownClusterNode(node)) {
       client.accept(
           invalid(
@@ -131,29 +131,6 @@ public final class CommandHandler {
 
   private static Reply invalid(String reason) {
     return new Reply.Refused(Kind.INVALID, reason);
-  }
-
-  /** Returns the node that a command targets, or null if it does not target a single node. */
-  private static String nodeOf(Command command) {
-    if (command instanceof Command.Dampen request) {
-      return request.change().node();
-    } else if (command instanceof Command.FenceNow request) {
-      return request.node();
-    } else if (command instanceof Command.ConfirmDown confirmation) {
-      return confirmation.node();
-    } else if (command instanceof Command.SubmitEvent submitted) {
-      return nodeOf(submitted.event());
-    }
-    return null;
-  }
-
-  private static String nodeOf(Event event) {
-    if (event instanceof Event.AttributeChanged change) {
-      return change.node();
-    } else if (event instanceof Event.HistoryCleared cleared) {
-      return cleared.node();
-    }
-    return event instanceof Event.ShutdownRequested request ? request.node() : null;
   }
 
   private void inject(Event event, Consumer<Reply> client) {

@@ -2,6 +2,8 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.configuration.ExecutorAccess;
 import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -11,6 +13,8 @@ import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Handles the messages that a leader receives from its followers and executors. */
 public final class FollowerMessageHandler {
@@ -77,13 +81,21 @@ public final class FollowerMessageHandler {
     } else if (message instanceof MemberMessage.ForwardRequest request) {
       if ((registered.has(sender) || term.followers().has(sender))
           && forwarded.isNew(sender, request)) {
-        commands.handle(
-            request.command(),
-            reply -> out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply)));
+        handleCommand(sender, request);
       }
     } else if (term.followers().has(sender)) {
       handleFollowerMessage(sender, message);
     }
+  }
+
+  private void handleCommand(String sender, MemberMessage.ForwardRequest request) {
+    Consumer<Reply> client =
+        reply -> out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
+    Optional<Reply> denial =
+        term.followers().has(sender)
+            ? Optional.empty()
+            : ExecutorAccess.denial(sender, request.command());
+    denial.ifPresentOrElse(client, () -> commands.handle(request.command(), client));
   }
 
   private void handleHeartbeatResponse(String sender, MemberMessage.HeartbeatResponse response) {

@@ -6,6 +6,7 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
+import io.rulemaker.membership.configuration.ExecutorAccess;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -114,7 +115,7 @@ record MessageHandler(
         && request.command() instanceof Command.Query
         && state.leadership().executors().isRegistered(sender)) {
       // Executors have no copy of the status, so the leader answers their queries.
-      Reply reply = clients.clusterState(Voting.NONE);
+      Reply reply = ExecutorAccess.readable(clients.clusterState(Voting.NONE));
       out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
     } else {
       state.leadership().messages().handle(sender, message);

@@ -45,7 +45,10 @@ public final class HostReports {
   private final TaskTimer timers;
   private final ClusterLink link;
   private final AtomicLong lastRequestId = new AtomicLong(FIRST_REQUEST_ID);
-  private final Map<Long, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
+  private final Map<Pending, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
+
+  /** A request to another host. Only that host may answer it. */
+  private record Pending(String node, long id) {}
 
   /**
    * Creates the report service. {@code isMember} restricts remote requests for this host's report
@@ -72,9 +75,10 @@ public final class HostReports {
       return;
     }
     long id = lastRequestId.incrementAndGet();
-    callbacks.put(id, callback);
+    Pending pending = new Pending(request.node(), id);
+    callbacks.put(pending, callback);
     Reply timeout = new Reply.Refused(Kind.NO_LEADER, request.node() + " did not respond");
-    timers.after(TIMEOUT_MS, () -> complete(id, timeout));
+    timers.after(TIMEOUT_MS, () -> complete(pending, timeout));
     link.send(request.node(), new ForwardRequest(id, request));
   }
 
@@ -89,14 +93,14 @@ public final class HostReports {
       return true;
     }
     if (message instanceof ForwardResponse response && response.id() > FIRST_REQUEST_ID) {
-      complete(response.id(), response.reply());
+      complete(new Pending(sender, response.id()), response.reply());
       return true;
     }
     return false;
   }
 
-  private void complete(long id, Reply reply) {
-    Consumer<Reply> client = callbacks.remove(id);
+  private void complete(Pending pending, Reply reply) {
+    Consumer<Reply> client = callbacks.remove(pending);
     if (client != null) {
       client.accept(reply);
     }

@@ -6,6 +6,7 @@ import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.HostCommand;
@@ -30,9 +31,6 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
 
   private static final List<String> SECTIONS =
       List.of("crm_config", "nodes", "resources", "constraints");
-
-  /** The attributes that hold digests of all parameters, including hidden ones. */
-  private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
   /** Creates a gate that looks up the groups of users on this machine. */
   public AccessGate(MemberAccess members, Clock clock) {
@@ -179,12 +177,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
       return state.with(part, state.notes());
     }
     PolicyRecord.NONE.writeTo(part);
-    status.walk(AccessGate::removeDigests);
+    Access.removeDigests(status);
     return state.with(part, List.of()).withoutDetails();
-  }
-
-  private static void removeDigests(Element element) {
-    DIGESTS.forEach(digest -> element.set(digest, null));
-    element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
   }
 }

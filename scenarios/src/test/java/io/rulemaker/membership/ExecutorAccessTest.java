@@ -1,0 +1,87 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.ScriptedCluster.Machine;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Verifies that an executor acts only for itself. */
+class ExecutorAccessTest {
+  private final ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
+  private final Machine leader = cluster.machine("a");
+  private final Machine executor = cluster.machine("x");
+
+  private Element configuration() {
+    return leader.state().cib().child("configuration").copy();
+  }
+
+  @Test
+  void deniesCommandsThatAffectOtherNodes() {
+    Element before = configuration();
+    Element changed = configuration();
+    changed.child("resources").removeChildren(resource -> resource.id().equals("db"));
+    Command change = new Command.ChangeConfiguration(null, changed, "delete db", "x");
+    Event.AttributeChanged foreign = new Event.AttributeChanged("b", "forged", "1");
+    List<Command> commands =
+        List.of(
+            change,
+            new Command.OnBehalfOf("root", List.of(), change),
+            new Command.ConfirmChange(),
+            new Command.EnablePolicy("p.drl"),
+            new Command.FenceNow("b", "off"),
+            new Command.ConfirmDown("b"),
+            new Command.RemoveMember("b"),
+            new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of()))),
+            new Command.GetRecording(0, 0),
+            new Command.Dampen(foreign, 0),
+            new Command.SubmitEvent(foreign),
+            new Command.SubmitEvent(new Event.ShutdownRequested("b")),
+            new Command.SubmitEvent(new Event.HistoryCleared("db", "y", false)),
+            new Command.SubmitEvent(new Event.HistoryCleared("db", null, false)));
+
+    for (Command command : commands) {
+      assertTrue(executor.answer(command).isRefused(Reply.Kind.DENIED), command::toString);
+    }
+
+    cluster.settle();
+    assertTrue(before.contentEquals(configuration()));
+    assertEquals(List.of(), cluster.fenced);
+    assertFalse(ScriptedCluster.text(leader.state().cib()).contains("forged"));
+  }
+
+  @Test
+  void setsItsOwnAttributes() {
+    Command own = new Command.SubmitEvent(new Event.AttributeChanged("x", "load", "low"));
+
+    assertInstanceOf(Reply.Done.class, executor.answer(own));
+
+    cluster.settle();
+    assertTrue(ScriptedCluster.text(leader.state().cib()).contains("\"low\""));
+  }
+
+  @Test
+  void readsTheStatusButNoParameters() {
+    Element configuration = configuration();
+    for (Element resource : configuration.child("resources").children("primitive")) {
+      resource
+          .add("instance_attributes", resource.id() + "-login")
+          .addPair(resource.id() + "-login-pin", "pin", "hunter2");
+    }
+    leader.answer(new Command.ChangeConfiguration(null, configuration, "add pins", "the test"));
+    cluster.settle();
+    assertTrue(ScriptedCluster.text(leader.state().cib()).contains("hunter2"));
+
+    String visible =
+        ScriptedCluster.text(((Reply.State) executor.answer(new Command.Query())).cib());
+
+    assertTrue(visible.contains("db_last_0"), visible);
+    assertFalse(visible.contains("hunter2"), visible);
+    assertFalse(visible.contains("digest"), visible);
+  }
+}
