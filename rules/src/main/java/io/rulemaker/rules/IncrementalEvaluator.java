@@ -80,6 +80,13 @@ public final class IncrementalEvaluator {
     return supplementary;
   }
 
+  /** Like {@link #derive}, but does not keep the session. */
+  Conclusions deriveOnce(Collection<?> facts) {
+    Conclusions conclusions = derive(facts);
+    close();
+    return conclusions;
+  }
+
   /**
    * Updates the tracked facts. Adds the new facts to {@code added} and returns the removed facts.
    */
@@ -129,7 +136,7 @@ public final class IncrementalEvaluator {
     List<Object> facts = tracked.values().stream().map(each -> each.fact).toList();
     if (session == null || !reversible) {
       List<Object> all = facts.stream().map(f -> isClockFact(f) ? later.apply(f) : f).toList();
-      return recordsOf(new IncrementalEvaluator(policies, sessions, factOrder).derive(all));
+      return recordsOf(new IncrementalEvaluator(policies, sessions, factOrder).deriveOnce(all));
     }
     List<Object> present = facts.stream().filter(IncrementalEvaluator::isClockFact).toList();
     List<Object> future = present.stream().map(later).toList();

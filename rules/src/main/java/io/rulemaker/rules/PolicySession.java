@@ -1,12 +1,15 @@
 package io.rulemaker.rules;
 
 import io.rulemaker.rules.event.ClusterEvent;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -27,8 +30,10 @@ import org.kie.api.runtime.rule.FactHandle;
 import org.kie.api.time.SessionPseudoClock;
 
 /**
- * Evaluates rules incrementally, updating the conclusions as the facts change. Must be closed after
- * use. Not thread-safe.
+ * Evaluates rules incrementally, updating the conclusions as the facts change. Not thread-safe.
+ *
+ * <p>Drools keeps every session that has used {@code insertLogical} in a global map until it is
+ * disposed of. That happens on {@link #close}, or after this object has become unreachable.
  *
  * <p>The session has a pseudo clock, which follows the {@code DecisionTime} and the events among
  * its facts.
@@ -37,7 +42,10 @@ public final class PolicySession implements AutoCloseable {
   /** Session options that stop a knowledge base from retaining its sessions in memory. */
   private static final KieSessionConfiguration CONFIGURATION = configuration();
 
+  private static final Cleaner CLEANER = Cleaner.create();
+
   private final KieSession session;
+  private final Cleaner.Cleanable disposal;
   private final Supplier<Consumer<Runnable>> newLimits;
   private Consumer<Runnable> limits;
   private final Conclusions conclusions = new Conclusions();
@@ -45,9 +53,6 @@ public final class PolicySession implements AutoCloseable {
 
   /** The time of the latest event in the session, in ms since 1970. */
   private long latestEventMs = Long.MIN_VALUE;
-
-  /** The facts that the firing rule matched; null if justifications are not needed. */
-  private List<Object> matched;
 
   /**
    * Creates a session with no facts.
@@ -64,12 +69,23 @@ public final class PolicySession implements AutoCloseable {
     this.session = base.newKieSession(CONFIGURATION, null);
     this.newLimits = limits;
     this.limits = limits.get();
+    this.disposal = CLEANER.register(this, session::dispose);
+    mirrorConclusions(session, conclusions, derivations, keepMatches);
+  }
+
+  /** This method is static so that the listeners do not keep the enclosing object reachable. */
+  private static void mirrorConclusions(
+      KieSession session,
+      Conclusions conclusions,
+      Function<Rule, Derivation> derivations,
+      boolean keepMatches) {
+    AtomicReference<List<Object>> matched = new AtomicReference<>();
     session.addEventListener(
         new DefaultRuleRuntimeEventListener() {
           @Override
           public void objectInserted(ObjectInsertedEvent event) {
             if (event.getRule() != null) {
-              conclusions.add(event.getObject(), derivations.apply(event.getRule()), matched);
+              conclusions.add(event.getObject(), derivations.apply(event.getRule()), matched.get());
             }
           }
 
@@ -83,8 +99,8 @@ public final class PolicySession implements AutoCloseable {
           new DefaultAgendaEventListener() {
             @Override
             public void beforeMatchFired(BeforeMatchFiredEvent event) {
-              matched =
-                  event.getMatch().getObjects().stream().filter(Record.class::isInstance).toList();
+              matched.set(
+                  event.getMatch().getObjects().stream().filter(Record.class::isInstance).toList());
             }
           });
     }
@@ -126,6 +142,7 @@ public final class PolicySession implements AutoCloseable {
           }
           session.fireAllRules();
         });
+    Reference.reachabilityFence(this);
   }
 
   private void insert(Object fact) {
@@ -174,6 +191,6 @@ public final class PolicySession implements AutoCloseable {
 
   @Override
   public void close() {
-    session.dispose();
+    disposal.clean();
   }
 }

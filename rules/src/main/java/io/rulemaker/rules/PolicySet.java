@@ -260,7 +260,7 @@ public final class PolicySet {
    * @throws PolicyFailure if a rule fails
    */
   public Conclusions deriveUser(Collection<?> facts) {
-    return user == null ? new Conclusions() : newUserEvaluator().derive(facts);
+    return user == null ? new Conclusions() : newUserEvaluator().deriveOnce(facts);
   }
 
   /**
