@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.archive.ArchiveWriter;
@@ -87,23 +88,20 @@ public final class ReportCommand implements Callable<Integer> {
     Path archive = file == null ? Path.of(name + ".tar.gz") : file;
     List<String> missing = new ArrayList<>();
     List<String> hosts = hosts();
-    Path part = archive.resolveSibling(archive.getFileName() + ".part");
-    try {
-      try (ArchiveWriter out = new ArchiveWriter(archive)) {
-        for (String host : hosts) {
-          String problem = fetch(host, fromMs, toMs, part);
-          if (problem == null) {
-            out.addAll(name + "/" + host, part);
-          } else {
-            missing.add(host);
-            out.add(name + "/" + host + "/missing.txt", problem + "\n");
-            session.output.console.warn(host + " is missing from the report: " + problem);
-          }
+    try (ArchiveWriter out = new ArchiveWriter(archive);
+        TemporaryDirectory downloads = new TemporaryDirectory()) {
+      Path part = downloads.file("host.tar.gz");
+      for (String host : hosts) {
+        String problem = fetch(host, fromMs, toMs, part);
+        if (problem == null) {
+          out.addAll(name + "/" + host, part);
+        } else {
+          missing.add(host);
+          out.add(name + "/" + host + "/missing.txt", problem + "\n");
+          session.output.console.warn(host + " is missing from the report: " + problem);
         }
-        out.complete();
-      } finally {
-        Files.deleteIfExists(part);
       }
+      out.complete();
     } catch (IOException e) {
       throw AdminException.cannotWrite(archive, e);
     }

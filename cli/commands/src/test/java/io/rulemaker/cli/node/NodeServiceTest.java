@@ -185,7 +185,10 @@ class NodeServiceTest {
         "--socket",
         "" + client.socket());
     Path archive = directory.resolve("report.tar.gz");
+    Path victim = Files.writeString(directory.resolve("victim"), "original");
+    Files.createSymbolicLink(directory.resolve("report.tar.gz.part"), victim);
     client.run("report", "--socket", "" + client.socket(), archive.toString());
+    assertEquals("original".length(), Files.size(victim));
     Set<String> names = new TreeSet<>();
     ArchiveReader.read(
         archive,

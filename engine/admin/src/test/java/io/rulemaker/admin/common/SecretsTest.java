@@ -6,7 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that reports contain no passwords, keys or private agent parameters. */
 class SecretsTest {
@@ -69,5 +76,80 @@ class SecretsTest {
   void hidesCredentialsInDisplayedUrl() {
     assertEquals("https://******@host/******", Secrets.shown("url", "https://bob:pw@host/hook"));
     assertEquals("smtp://******@host", Secrets.shown("uri", "smtp://bob:pw@host"));
+  }
+
+  private static Element withParameter(String name, String value) {
+    Element cib = new Element("cib");
+    cib.add("instance_attributes", "i").addPair("p", name, value);
+    return cib;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          url       | http://user:hunter2@host/x
+          dsn       | postgres://user:hunter2@db:5432/x
+          dsn       | postgres://user:a/b#hunter2@db/x
+          options   | user="a" password="hunter2"
+          options   | {"password": "hunter2"}
+          options   | Server=db;Pwd=hunter2;
+          options   | PGPASSWORD='hunter2'
+          command   | mysql -u root -phunter2
+          command   | sshpass -p hunter2 ssh host
+          command   | ipmitool -U admin -P hunter2 power off
+          command   | curl -u bob:hunter2 https://host
+          command   | curl -H 'Authorization: Bearer hunter2' https://host
+          db_pwd    | hunter2
+          DB_PW     | hunter2
+          notify    | https://hooks.example.org/services/T0/hunter2
+          """)
+  void redactsSecretInsideParameterValue(String name, String value) throws CibException {
+    Element cib = withParameter(name, value);
+    Secrets secrets = new Secrets();
+    secrets.learn(cib);
+
+    String xml = secrets.without(cib);
+    assertFalse(xml.contains("hunter2"), xml);
+    assertEquals(1, CibReader.parse(xml, "the report").children().size());
+    for (String log : List.of("rejected " + value, CibWriter.write(cib))) {
+      assertFalse(secrets.without(log).contains("hunter2"), secrets.without(log));
+    }
+  }
+
+  @Test
+  void redactsUrlOfAlertRecipient() {
+    Element cib = new Element("cib");
+    cib.add("alert", "a").add("recipient", "r").set("value", "https://chat.example.org/hunter2");
+    Secrets secrets = new Secrets();
+    secrets.learn(cib);
+    assertFalse(secrets.without(cib).contains("hunter2"), secrets.without(cib));
+  }
+
+  @Test
+  void redactsEncodedFormsOfPassword() {
+    Secrets secrets = new Secrets();
+    secrets.learn(withParameter("password", "gr\u00fc\"ne"));
+    assertEquals(
+        "****** ****** ******", secrets.without("gr\u00fc\"ne gr%C3%BC%22ne gr\u00fc\\\"ne"));
+  }
+
+  @Test
+  void keepsSecretReferences() {
+    String xml = new Secrets().without(withParameter("password", "{secret:db}"));
+    assertTrue(xml.contains("\"{secret:db}\""), xml);
+  }
+
+  /** With quadratic cost, each of these inputs would take minutes or hours. */
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "pass", "a://b:", "-----BEGIN ", "ipmitool ", "a  ", "-u "})
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void redactsLongTextInLinearTime(String unit) {
+    String text = unit.repeat(300_000 / unit.length());
+    Secrets secrets = new Secrets();
+    secrets.collectFromText(text);
+    assertEquals(text, secrets.without(text));
   }
 }

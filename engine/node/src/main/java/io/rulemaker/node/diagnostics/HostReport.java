@@ -16,6 +16,7 @@ import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,8 +164,10 @@ public final class HostReport {
 
   private void addText(String name, Path file) throws IOException {
     // Read line by line: a log may be larger than the service's heap.
-    try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1);
-        BufferedWriter redacted = Files.newBufferedWriter(part, StandardCharsets.ISO_8859_1)) {
+    try (BufferedReader lines =
+            new BufferedReader(
+                new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8));
+        BufferedWriter redacted = Files.newBufferedWriter(part)) {
       boolean inPrivateKey = false;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         inPrivateKey |= line.contains("-----BEGIN") && line.contains("PRIVATE KEY");
