@@ -20,21 +20,23 @@ final class BoundedOutputBuffer {
   }
 
   /**
-   * Reads the available bytes without blocking. Does not wait for the end of the stream, because a
-   * daemon started by the agent may keep the pipe open indefinitely.
+   * Reads the available bytes without blocking, and returns whether there were any. Does not wait
+   * for the end of the stream, because a daemon started by the agent may keep the pipe open
+   * indefinitely.
    */
-  synchronized void readAvailable(InputStream in) throws IOException {
+  synchronized boolean readAvailable(InputStream in) throws IOException {
     int available = in.available();
-    while (available > 0) {
-      int read = in.read(buffer, 0, Math.min(available, buffer.length));
+    for (int left = available; left > 0; ) {
+      int read = in.read(buffer, 0, Math.min(left, buffer.length));
       if (read < 0) {
-        return;
+        break;
       }
       int room = limitBytes - retained.size();
       retained.write(buffer, 0, Math.min(room, read));
       truncated |= read > room;
-      available = in.available();
+      left -= read;
     }
+    return available > 0;
   }
 
   /** Returns the text collected so far, with a note if it was truncated. */

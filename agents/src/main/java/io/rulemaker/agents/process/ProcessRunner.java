@@ -28,6 +28,8 @@ public final class ProcessRunner implements AutoCloseable {
 
   private static final long POLL_INTERVAL_MS = 20;
 
+  private static final long MIN_OUTPUT_POLL_MICROS = 10;
+  private static final long MAX_OUTPUT_POLL_MICROS = 20_000;
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
 
   /** The command prefix that gives a child its own session and normal scheduling priority. */
@@ -111,7 +113,7 @@ public final class ProcessRunner implements AutoCloseable {
     private final BoundedOutputBuffer errors = new BoundedOutputBuffer(OUTPUT_LIMIT_BYTES);
     private final long startedNanos = System.nanoTime();
     private final ProcessGroup group;
-    private ScheduledFuture<?> outputPollTask;
+
     private ScheduledFuture<?> timeoutTask;
     private volatile boolean timedOut;
 
@@ -123,9 +125,7 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     void begin() {
-      outputPollTask =
-          worker.scheduleWithFixedDelay(
-              this::readOutput, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      pollOutputAfter(MAX_OUTPUT_POLL_MICROS);
       timeoutTask = worker.schedule(this::timeOut, spec.timeoutMs(), TimeUnit.MILLISECONDS);
       process.onExit().thenRunAsync(this::finish, worker);
       writeInput();
@@ -139,16 +139,31 @@ public final class ProcessRunner implements AutoCloseable {
       }
     }
 
-    private void readOutput() {
-      readStream(process.getInputStream(), output);
-      readStream(process.getErrorStream(), errors);
+    /** Polls quickly while output arrives, because the child blocks whenever its pipe is full. */
+    private void pollOutputAfter(long delayMicros) {
+      Runnable poll =
+          () -> {
+            if (process.isAlive()) {
+              pollOutputAfter(
+                  readOutput()
+                      ? MIN_OUTPUT_POLL_MICROS
+                      : Math.min(2 * delayMicros, MAX_OUTPUT_POLL_MICROS));
+            }
+          };
+      worker.schedule(poll, delayMicros, TimeUnit.MICROSECONDS);
     }
 
-    private void readStream(InputStream from, BoundedOutputBuffer into) {
+    private boolean readOutput() {
+      boolean hadOutput = readStream(process.getInputStream(), output);
+      return readStream(process.getErrorStream(), errors) || hadOutput;
+    }
+
+    private boolean readStream(InputStream from, BoundedOutputBuffer into) {
       try {
-        into.readAvailable(from);
+        return into.readAvailable(from);
       } catch (IOException e) {
         LOG.debug("Failed to read the output of {}: {}", spec.command(), e.getMessage());
+        return false;
       }
     }
 
@@ -168,7 +183,7 @@ public final class ProcessRunner implements AutoCloseable {
 
     private void finish() {
       agents.ifPresent(running -> running.remove(process.pid()));
-      outputPollTask.cancel(false);
+
       timeoutTask.cancel(false);
       readOutput();
       if (timedOut) {
