@@ -2,6 +2,7 @@ package io.rulemaker.agents;
 
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentParameterTraits;
 import io.rulemaker.controller.port.Executor;
@@ -24,9 +25,14 @@ public final class AgentExecutor implements Executor {
 
   /** Creates an executor that uses {@code timers} to poll the state of systemd units. */
   public AgentExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
+    this(settings, processes, timers, SecretStore.standard());
+  }
+
+  AgentExecutor(
+      AgentSettings settings, ProcessRunner processes, TaskTimer timers, SecretStore secrets) {
     this.lsb = new LsbExecutor(settings, processes);
     this.systemd = new SystemdExecutor(settings, processes, timers);
-    this.ocf = new OcfExecutor(settings, processes);
+    this.ocf = new OcfExecutor(settings, processes, secrets);
     this.traits = new AgentTraitsCache(new AgentMetadataSource(ocf));
   }
 
@@ -54,7 +60,26 @@ public final class AgentExecutor implements Executor {
     }
     CompletableFuture<AgentParameterTraits> known = traits.of(request.agent());
     ocf.perform(
-        request, result -> known.thenAccept(found -> whenDone.accept(result.withTraits(found))));
+        request,
+        result -> known.thenAccept(found -> whenDone.accept(withTraits(request, result, found))));
+  }
+
+  /** Adds the traits, which may be null, and redacts the parameters that they declare private. */
+  private static OperationResult withTraits(
+      OperationRequest request, OperationResult result, AgentParameterTraits traits) {
+    Redactor redactor = new Redactor();
+    if (traits != null) {
+      traits
+          .secret()
+          .forEach(name -> redactor.addPassword(request.parameters().getOrDefault(name, "")));
+    }
+    return new OperationResult(
+        result.exitCode(),
+        result.status(),
+        redactor.withoutKnownValues(result.exitReason()),
+        redactor.withoutKnownValues(result.output()),
+        result.execTimeMs(),
+        traits);
   }
 
   private Executor executorFor(AgentId agent) {

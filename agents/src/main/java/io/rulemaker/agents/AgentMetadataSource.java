@@ -26,7 +26,8 @@ public record AgentMetadataSource(Executor agents, long timeoutMs) {
    */
   public static AgentMetadataSource forOcfAgents(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {
-    return new AgentMetadataSource(new OcfExecutor(settings, processes), timeoutMs);
+    return new AgentMetadataSource(
+        new OcfExecutor(settings, processes, SecretStore.standard()), timeoutMs);
   }
 
   /**

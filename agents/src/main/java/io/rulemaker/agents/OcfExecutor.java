@@ -3,6 +3,7 @@ package io.rulemaker.agents;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
+import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.Executor;
@@ -13,7 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs OCF agents (L-23, L-24). */
-record OcfExecutor(AgentSettings settings, ProcessRunner processes) implements Executor {
+record OcfExecutor(AgentSettings settings, ProcessRunner processes, SecretStore store)
+    implements Executor {
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
@@ -24,10 +26,19 @@ record OcfExecutor(AgentSettings settings, ProcessRunner processes) implements E
       whenDone.accept(ProcessOutcomeMapper.notInstalled(reason + detail));
       return;
     }
+    ResolvedSecrets secrets = new ResolvedSecrets(store);
+    OperationRequest resolved =
+        request.with(request.agent(), secrets.resolve(request.parameters()), request.meta());
+    // A failed stop or probe could get the node fenced, and rarely needs the secret.
+    if (secrets.problem().isPresent() && !request.is(Task.STOP) && !request.probes()) {
+      whenDone.accept(
+          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, secrets.problem().get()));
+      return;
+    }
     List<String> command = List.of(script.toString(), request.task());
     ProcessSpec spec =
-        new ProcessSpec(command, AgentEnvironment.ocf(settings, request), "", request.timeoutMs());
-    processes.run(spec, outcome -> whenDone.accept(read(request, outcome)));
+        new ProcessSpec(command, AgentEnvironment.ocf(settings, resolved), "", request.timeoutMs());
+    processes.run(spec, outcome -> whenDone.accept(read(request, secrets.redact(outcome))));
   }
 
   private static OperationResult read(OperationRequest request, ProcessOutcome outcome) {

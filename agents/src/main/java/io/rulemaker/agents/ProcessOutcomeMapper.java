@@ -3,6 +3,7 @@ package io.rulemaker.agents;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.List;
@@ -36,7 +37,11 @@ final class ProcessOutcomeMapper {
     return switch (outcome.ending()) {
       case EXITED ->
           new OperationResult(
-              exitCode, ExecutionStatus.DONE, truncate(reason), text(outcome), outcome.elapsedMs());
+              exitCode,
+              ExecutionStatus.DONE,
+              displayable(reason),
+              text(outcome),
+              outcome.elapsedMs());
       case TIMED_OUT ->
           new OperationResult(
               ExitCode.ERROR,
@@ -46,11 +51,11 @@ final class ProcessOutcomeMapper {
               outcome.elapsedMs());
       case NOT_STARTED ->
           PERMANENT_ERRORS.stream().anyMatch(outcome.errors()::contains)
-              ? notInstalled(truncate("the agent cannot be run: " + outcome.errors()))
+              ? notInstalled(displayable("the agent cannot be run: " + outcome.errors()))
               : OperationResult.failed(
                   ExitCode.ERROR,
                   ExecutionStatus.ERROR,
-                  truncate("the agent could not be run: " + outcome.errors()));
+                  displayable("the agent could not be run: " + outcome.errors()));
     };
   }
 
@@ -76,7 +81,9 @@ final class ProcessOutcomeMapper {
     return outcome.output() + newline + outcome.errors();
   }
 
-  private static String truncate(String reason) {
+  /** Returns a reason that is safe to show to every user who may read the status. */
+  private static String displayable(String text) {
+    String reason = Redactor.withoutApparentPasswords(text).replaceAll("[\\p{Cc}&&[^\\s]]", "?");
     return reason.length() <= MAX_REASON_LENGTH
         ? reason
         : reason.substring(0, MAX_REASON_LENGTH) + "…";

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the environment passed to agents, the interpretation of their results, and the killing of
@@ -203,6 +205,26 @@ class AgentExecutorTest {
       OperationResult result = agents.run(ENV, "start", tooLong, Map.of(), 5_000);
       assertEquals(ExecutionStatus.NOT_INSTALLED, result.status());
       assertTrue(result.exitReason().contains("Argument list too long"), result.exitReason());
+    }
+  }
+
+  @Test
+  void drainsAndTruncatesLargeOutput() {
+    try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
+      OperationResult result = agents.run("ocf:test:Leak", "monitor", Map.of("bytes", "100000000"));
+      assertEquals(ExecutionStatus.DONE, result.status());
+      assertEquals(0, result.exitCode());
+      assertTrue(result.output().endsWith("[output truncated after 262144 bytes]"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"password", "pin"})
+  void removesPasswordsAndControlCharactersFromExitReason(String parameter) {
+    try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
+      OperationResult result = agents.run("ocf:test:Leak", "start", Map.of(parameter, "hunter2"));
+      assertEquals("?[2Jrejected ******", result.exitReason());
+      assertFalse(result.output().contains("hunter2"), result.output());
     }
   }
 }

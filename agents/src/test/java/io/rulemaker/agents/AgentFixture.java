@@ -13,6 +13,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ final class AgentFixture implements AutoCloseable {
   private final ProcessRunner processes = new ProcessRunner(300, 3);
   private final AgentExecutor executor;
 
-  private AgentFixture(AgentSettings settings) {
+  private AgentFixture(AgentSettings settings, SecretStore secrets) {
     TaskTimer timers =
         (delayMs, task) -> {
           CompletableFuture<Void> future =
@@ -30,7 +31,7 @@ final class AgentFixture implements AutoCloseable {
                   task, CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS));
           return () -> future.cancel(false);
         };
-    executor = new AgentExecutor(settings, processes, timers);
+    executor = new AgentExecutor(settings, processes, timers, secrets);
   }
 
   /**
@@ -46,15 +47,23 @@ final class AgentFixture implements AutoCloseable {
             + agent
             + " is not installed (apt-get install resource-agents"
             + " pacemaker-resource-agents)");
-    return new AgentFixture(AgentSettings.standard());
+    return new AgentFixture(AgentSettings.standard(), SecretStore.in(List.of()));
   }
 
   /** Returns a fixture for the agents in the test resources. */
   static AgentFixture ofTest(Map<String, String> environment) {
+    return ofTest(environment, SecretStore.in(List.of()));
+  }
+
+  static AgentFixture ofTest(Map<String, String> environment, SecretStore secrets) {
     Path here = resources();
     for (String script :
         new String[] {
-          "ocf/resource.d/test/Hang", "ocf/resource.d/test/Env", "init.d/demo", "bin/systemctl"
+          "ocf/resource.d/test/Hang",
+          "ocf/resource.d/test/Env",
+          "ocf/resource.d/test/Leak",
+          "init.d/demo",
+          "bin/systemctl"
         }) {
       // Copying test resources may drop the executable bit.
       here.resolve(script).toFile().setExecutable(true);
@@ -65,7 +74,8 @@ final class AgentFixture implements AutoCloseable {
             here.resolve("init.d"),
             here.resolve("bin/systemctl").toString(),
             environment,
-            "3.19.0"));
+            "3.19.0"),
+        secrets);
   }
 
   private static Path resources() {

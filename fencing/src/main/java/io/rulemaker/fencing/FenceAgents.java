@@ -3,6 +3,8 @@ package io.rulemaker.fencing;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.ResolvedSecrets;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.metadata.MetadataReader;
@@ -28,15 +30,24 @@ public final class FenceAgents {
 
   private final Path directory;
   private final AgentHost host;
+  private final SecretStore store;
   private final Map<String, AgentMetadata> known = new ConcurrentHashMap<>();
 
   /** Creates an instance for the agents in a local directory, usually {@code /usr/sbin}. */
   public FenceAgents(Path directory, ProcessRunner processes) {
-    this(directory, processes::run);
+    this(directory, processes::run, SecretStore.standard());
   }
 
-  /** Creates an instance for the agents in a directory on the given host. */
+  /**
+   * Creates an instance for the agents in a directory on a simulated host, on which every secret
+   * exists.
+   */
   public FenceAgents(Path directory, AgentHost host) {
+    this(directory, host, name -> "simulated secret");
+  }
+
+  FenceAgents(Path directory, AgentHost host, SecretStore store) {
+    this.store = store;
     this.directory = directory;
     this.host = host;
   }
@@ -83,6 +94,18 @@ public final class FenceAgents {
     if (!has(agent)) {
       return notStarted("fence agent '" + agent + "' is not installed on this node");
     }
+    ResolvedSecrets secrets = new ResolvedSecrets(store);
+    Map<String, String> resolved = secrets.resolve(parameters);
+    if (secrets.problem().isPresent()) {
+      return notStarted(secrets.problem().get());
+    }
+    // Standard output stays intact: it is parsed, and a plug may be spelled like a password.
+    return runResolved(agent, action, resolved, timeoutMs)
+        .thenApply(outcome -> outcome.withText(outcome.output(), secrets.redact(outcome.errors())));
+  }
+
+  private CompletableFuture<ProcessOutcome> runResolved(
+      String agent, String action, Map<String, String> parameters, long timeoutMs) {
     if (GlueAgents.isPlugin(agent)) {
       return runPlugin(agent, action, parameters, timeoutMs);
     }

@@ -28,4 +28,9 @@ public record ProcessOutcome(
   public boolean succeeded() {
     return ending == Ending.EXITED && exitCode == 0;
   }
+
+  /** Returns a copy with other output. */
+  public ProcessOutcome withText(String newOutput, String newErrors) {
+    return new ProcessOutcome(ending, exitCode, newOutput, newErrors, elapsedMs);
+  }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.controller.acl;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.SecretReference;
 import io.rulemaker.controller.acl.AclPermission.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,8 +11,8 @@ import java.util.Set;
 
 /**
  * Detects privilege escalation through elements that a user is allowed to write. A change escalates
- * if it modifies, enables or disables the ACLs, requests fencing or shutdown, or refers to a hidden
- * element and could thereby reveal its content.
+ * if it modifies, enables or disables the ACLs, requests fencing or shutdown, or refers to a secret
+ * or a hidden element and could thereby reveal its content.
  */
 final class AclEscalationCheck {
   /** Options and attributes that are equivalent to commands that restricted users may not run. */
@@ -96,9 +97,13 @@ final class AclEscalationCheck {
     return same;
   }
 
-  /** Returns whether an element refers to another element or to the value of an {@code nvpair}. */
+  /** Returns whether an element refers to another element, a setting or a secret. */
   private static boolean hasReference(Element element) {
-    return element.has("id-ref") || comparesWithSetting(element);
+    return element.has("id-ref") || comparesWithSetting(element) || hasSecret(element);
+  }
+
+  private static boolean hasSecret(Element element) {
+    return SecretReference.occursIn(element.get("value"));
   }
 
   private static boolean comparesWithSetting(Element element) {
@@ -136,7 +141,7 @@ final class AclEscalationCheck {
         comparesWithSetting(element)
             ? setting(element.get("value"))
             : reference(element, element.get("id-ref"));
-    return visibility.getOrDefault(source, false);
+    return !hasSecret(element) && visibility.getOrDefault(source, false);
   }
 
   private static String setting(String name) {
@@ -150,7 +155,7 @@ final class AclEscalationCheck {
   /** Records which elements of a subtree are visible, and returns whether all of them are. */
   private boolean indexVisibility(Element element, Kind inherited) {
     Kind kind = granted.getOrDefault(element, inherited);
-    boolean all = kind.mayRead();
+    boolean all = kind.mayRead() && !hasSecret(element);
     for (Element child : element.children()) {
       all &= indexVisibility(child, kind);
     }

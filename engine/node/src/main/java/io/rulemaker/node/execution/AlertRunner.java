@@ -1,5 +1,7 @@
 package io.rulemaker.node.execution;
 
+import io.rulemaker.agents.ResolvedSecrets;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
@@ -37,19 +39,27 @@ public final class AlertRunner implements AutoCloseable {
 
   private final Supplier<List<Alert>> alerts;
   private final String version;
+  private final SecretStore store;
   private final Map<String, RecipientQueue> queues = new HashMap<>();
   private ProcessRunner processes;
   private long sequence;
   private boolean closed;
 
+  private record Call(Alert alert, AlertEvent event, long sequence) {}
+
   private static final class RecipientQueue {
-    final Queue<ProcessSpec> waiting = new ArrayDeque<>();
+    final Queue<Call> waiting = new ArrayDeque<>();
     int running;
     long dropped;
   }
 
   /** Creates a runner that passes the given Rulemaker version to the agents. */
   public AlertRunner(Supplier<List<Alert>> alerts, String version) {
+    this(alerts, version, SecretStore.standard());
+  }
+
+  AlertRunner(Supplier<List<Alert>> alerts, String version, SecretStore store) {
+    this.store = store;
     this.alerts = alerts;
     this.version = version;
   }
@@ -71,21 +81,23 @@ public final class AlertRunner implements AutoCloseable {
         }
         continue;
       }
-      queue.waiting.add(
-          new ProcessSpec(List.of(alert.path()), environment(alert, event), "", alert.timeoutMs()));
+      queue.waiting.add(new Call(alert, event, sequence));
       runNext(alert.id(), queue);
     }
   }
 
-  private Map<String, String> environment(Alert alert, AlertEvent event) {
+  private Map<String, String> environment(Call call, ResolvedSecrets secrets) {
+    Alert alert = call.alert();
+    AlertEvent event = call.event();
     Map<String, String> environment = new HashMap<>(Map.of("PATH", AgentTools.SYSTEM_PATH));
-    environment.putAll(alert.environment());
+    environment.putAll(secrets.resolve(alert.environment()));
     event.variables().forEach((name, value) -> environment.put("CRM_alert_" + name, value));
     ZonedDateTime time = Instant.ofEpochMilli(event.atMs()).atZone(ZoneId.systemDefault());
     environment.put("CRM_alert_kind", event.kind().text());
     environment.put("CRM_alert_version", version);
-    environment.put("CRM_alert_recipient", alert.recipient() == null ? "" : alert.recipient());
-    environment.put("CRM_alert_node_sequence", Long.toString(sequence));
+    environment.put(
+        "CRM_alert_recipient", alert.recipient() == null ? "" : secrets.resolve(alert.recipient()));
+    environment.put("CRM_alert_node_sequence", Long.toString(call.sequence()));
     environment.put("CRM_alert_timestamp", Timestamps.format(alert.timestampFormat(), time));
     environment.put("CRM_alert_timestamp_epoch", Long.toString(time.toEpochSecond()));
     environment.put(
@@ -98,9 +110,20 @@ public final class AlertRunner implements AutoCloseable {
       if (processes == null) {
         processes = new ProcessRunner(KILL_GRACE_MS, 1);
       }
-      ProcessSpec spec = queue.waiting.remove();
+      Call call = queue.waiting.remove();
+      ResolvedSecrets secrets = new ResolvedSecrets(store);
+      ProcessSpec spec =
+          new ProcessSpec(
+              List.of(call.alert().path()),
+              environment(call, secrets),
+              "",
+              call.alert().timeoutMs());
+      if (secrets.problem().isPresent()) {
+        LOG.warn("Alert '{}' was not sent: {}", id, secrets.problem().get());
+        continue;
+      }
       queue.running++;
-      processes.run(spec, outcome -> onExit(id, queue, spec, outcome));
+      processes.run(spec, outcome -> onExit(id, queue, spec, secrets.redact(outcome)));
     }
   }
 

@@ -157,4 +157,18 @@ class AlertRunnerTest {
     }
     assertFalse(Files.exists(missing));
   }
+
+  @Test
+  void resolvesSecretsInConfigurationButNotInEvent() throws IOException, InterruptedException {
+    Path out = directory.resolve("out");
+    Path agent =
+        program(
+            "agent", "echo $CRM_alert_recipient $key $CRM_alert_desc > $0.$$ && mv $0.$$ " + out);
+    Alert alert = alert(agent, "{secret:a}", Map.of("key", "{secret:b}"));
+    try (AlertRunner runner = new AlertRunner(() -> List.of(alert), "1", name -> name + "-value")) {
+      runner.dispatch(new AlertEvent(Kind.NODE, 1_500, Map.of("desc", "{secret:c}")));
+      await(() -> Files.exists(out));
+    }
+    assertEquals(List.of("a-value b-value {secret:c}"), lines(out));
+  }
 }

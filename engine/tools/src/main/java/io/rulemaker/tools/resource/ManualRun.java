@@ -2,6 +2,8 @@ package io.rulemaker.tools.resource;
 
 import io.rulemaker.agents.AgentEnvironment;
 import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.ResolvedSecrets;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
@@ -129,7 +131,12 @@ final class ManualRun {
           "Overriding the cluster configuration%s with '%s' = '%s'",
           instance == null ? "" : " for '" + instance + "'", name, overrides.get(name));
     }
-    report(execute(process()), xml);
+    ResolvedSecrets secrets = new ResolvedSecrets(SecretStore.standard());
+    parameters.putAll(secrets.resolve(parameters));
+    if (secrets.problem().isPresent()) {
+      throw ExitStatus.ERROR.exception("%s failed: %s", title(), secrets.problem().get());
+    }
+    report(secrets.redact(execute(process())), xml);
   }
 
   private void useNamedAgent() {
