@@ -2,7 +2,8 @@
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %msg%n</pattern>
+      <!-- Logged values must not forge a line: replace control characters, indent stack traces. -->
+      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %replace(%msg){'[\x00-\x08\x0a-\x1f\x7f-\x9f]','?'}%n%replace(%replace(%ex){'[\x00-\x08\x0b-\x1f\x7f-\x9f]','?'}){'(?m)^(.)','  $1'}%nopex</pattern>
     </encoder>
   </appender>
   <logger name="org.drools" level="WARN"/>

@@ -9,6 +9,7 @@ import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
@@ -268,9 +269,9 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private void save(Incidents report) throws IOException {
-    DurableFile.createDirectories(directory);
+    DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
     Path file = directory.resolve(report.incidents().get(0).id() + ".json");
-    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
+    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
       durable.write(json.writeValueAsBytes(report)).commit();
     }
     List<Path> all = files();

@@ -15,7 +15,9 @@ import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -85,6 +87,9 @@ class TimelineRecorderTest {
     assertTrue(
         incidents.get(0).outages().stream().anyMatch(each -> each.service().equals("apache")),
         incidents.toString());
+    Path file = directory.resolve("incidents").resolve(incidents.get(0).id() + ".json");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+
     TimelineRecorder restarted = timelineRecorder();
     assertEquals(incidents, incidents(restarted, null).incidents());
     assertEquals(2, incidents(restarted, incidents.get(0).id()).timeline().events().size());

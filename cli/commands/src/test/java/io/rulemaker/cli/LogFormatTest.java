@@ -1,0 +1,40 @@
+package io.rulemaker.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.fixtures.ChildJvm;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Tests the log configuration that is shipped, in a process of its own. */
+class LogFormatTest {
+  private static final String VALUE = "value\nFORGED \u001b[2J";
+
+  /** Logs a hostile value as an argument and as the message of an exception. */
+  public static final class Writer {
+    public static void main(String[] arguments) {
+      LoggerFactory.getLogger("test").warn("Set {}", VALUE, new IOException(VALUE));
+    }
+  }
+
+  @Test
+  void valueCannotForgeLineOrControlTerminal() throws Exception {
+    Process process =
+        new ProcessBuilder(
+                ChildJvm.command(
+                    "-Dlogback.configurationFile=logback.xml",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    Writer.class.getName()))
+            .redirectErrorStream(true)
+            .start();
+    String log = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+    assertTrue(log.contains("Set value?FORGED ?[2J"), log);
+    assertTrue(log.contains("java.io.IOException: value"), log);
+    assertFalse(log.contains("\nFORGED") || log.contains("\u001b"), log);
+  }
+}
