@@ -47,6 +47,7 @@ class AccessTest {
       <operations>
       """;
 
+  private static final String LARGE = "x".repeat(100_000);
   private static final List<String> USERS = List.of("nobody", "reader", "webmaster", "admin");
 
   static ScriptedCluster cluster() {
@@ -254,5 +255,41 @@ class AccessTest {
     assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(by("webmaster", change(seen))));
     String text = ScriptedCluster.text(configuration(cluster));
     assertTrue(text.contains("sesame") && text.contains("description=\"new\""), text);
+  }
+
+  @Test
+  void limitsAttributesOfUsersButNotOfRoot() {
+    ScriptedCluster cluster = cluster();
+    List<Reply> replies = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      replies.add(cluster.machine("a").answer(by("webmaster", setAttribute("a" + i, LARGE))));
+    }
+    assertInstanceOf(Reply.Done.class, replies.get(9));
+    assertTrue(replies.get(11).toString().contains("quota"), replies.get(11).toString());
+
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(setAttribute("root", LARGE)));
+    assertInstanceOf(
+        Reply.Done.class, cluster.machine("a").answer(by("webmaster", setAttribute("a0", null))));
+  }
+
+  private static Command setAttribute(String name, String value) {
+    return new Command.SubmitEvent(new Event.AttributeChanged("b", name, value));
+  }
+
+  @Test
+  void onlyAdministratorCanReferToSecret() {
+    ScriptedCluster cluster = cluster();
+    Element own = seen(cluster, "webmaster");
+    own.findAll(each -> "s".equals(each.id())).get(0).addPair("mine", "url", "x/{secret:bmc}");
+    Reply refused = cluster.machine("a").answer(by("webmaster", change(own)));
+    assertTrue(refused.isRefused(Reply.Kind.DENIED), refused.toString());
+
+    Element all = configuration(cluster);
+    all.findAll(each -> "s".equals(each.id())).get(0).addPair("mine", "url", "x/{secret:bmc}");
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(by("admin", change(all))));
+
+    Element unrelated = changed(seen(cluster, "webmaster"), "db", "description", "new");
+    assertInstanceOf(
+        Reply.Done.class, cluster.machine("a").answer(by("webmaster", change(unrelated))));
   }
 }

@@ -1,9 +1,11 @@
 package io.rulemaker.transport;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -11,6 +13,7 @@ import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
@@ -72,6 +75,21 @@ public final class WireFormat {
    * again.
    */
   private static final ObjectMapper JSON = mapperBuilder().build();
+
+  /** Reads JSON from clients. As a tree, a token takes many times the memory of its text. */
+  public static final ObjectReader REQUEST_READER =
+      new ObjectMapper(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxTokenCount(100_000)
+                          .maxStringLength(Integer.MAX_VALUE)
+                          .build())
+                  .build())
+          .reader();
+
+  /** The maximum number of XML tags and attributes in a client's request. */
+  private static final int MAX_REQUEST_XML_ITEMS = 1_000_000;
 
   /** A Jackson mix-in that adds the type name to every message, including nested ones. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
@@ -147,10 +165,33 @@ public final class WireFormat {
    * @throws WireException if the envelope is malformed, or its schema version is too new
    */
   public Optional<Envelope> read(byte[] bytes) throws WireException {
+    return read(bytes, false);
+  }
+
+  /** Like {@link #read}, but limits the memory that a client's request can expand to. */
+  public Optional<Envelope> readRequest(byte[] bytes) throws WireException {
+    return read(bytes, true);
+  }
+
+  private static long xmlItems(JsonNode json) {
+    long count = json.asText().chars().filter(c -> c == '<' || c == '=').count();
+    for (JsonNode child : json) {
+      count += xmlItems(child);
+    }
+    return count;
+  }
+
+  private static Optional<Envelope> read(byte[] bytes, boolean fromClient) throws WireException {
     long number = 0;
     try {
-      JsonNode root = JSON.readTree(bytes);
+      JsonNode root = fromClient ? REQUEST_READER.readTree(bytes) : JSON.readTree(bytes);
       number = root.path("number").asLong();
+      if (fromClient && xmlItems(root) > MAX_REQUEST_XML_ITEMS) {
+        throw new WireException(
+            "the request exceeds " + MAX_REQUEST_XML_ITEMS + " XML tags and attributes",
+            number,
+            null);
+      }
       int schema = root.path("schema").asInt(0);
       if (schema < 1 || schema > SCHEMA) {
         String problem =
@@ -213,6 +254,9 @@ public final class WireFormat {
     @Override
     public Element deserialize(JsonParser in, DeserializationContext context) throws IOException {
       byte[] xml = in.getValueAsString("").getBytes(StandardCharsets.UTF_8);
+      if (xml.length > 0 && xml[0] == 'B') { // The parser would decompress bzip2 data.
+        throw new JsonMappingException(in, "expected uncompressed XML");
+      }
       try {
         Element document = CibReader.read(new ByteArrayInputStream(xml), "a message");
         if (!document.has(PART) || document.children().isEmpty()) {

@@ -2,14 +2,17 @@ package io.rulemaker.transport.integration;
 
 import io.rulemaker.cib.integration.Integration;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
@@ -22,7 +25,7 @@ import org.apache.camel.support.PluginHelper;
 
 /**
  * Connects the cluster to one external system through a dedicated Camel route. Only one thread may
- * send at a time. Exception messages are intended for operators.
+ * send at a time. Exception messages may be shown to every user; their causes may contain secrets.
  */
 public final class IntegrationLink implements AutoCloseable {
   private static final String ENTRY = "direct:event";
@@ -49,7 +52,7 @@ public final class IntegrationLink implements AutoCloseable {
     if (integration.kind() == Integration.Kind.SYSLOG) {
       start(routes -> routes.from(ENTRY).process(syslog()));
     } else {
-      start(routes -> routes.from(ENTRY).to(endpoint()));
+      start(routes -> routes.from(ENTRY).to(endpoint()).process(IntegrationLink::requireSuccess));
     }
     producer = context.createProducerTemplate();
   }
@@ -61,6 +64,10 @@ public final class IntegrationLink implements AutoCloseable {
   }
 
   private void start(LambdaRouteBuilder definition) throws IOException {
+    Optional<String> problem = integration.problem(); // now that secret references are resolved
+    if (problem.isPresent()) {
+      throw new IOException(problem.get());
+    }
     context.setApplicationContextClassLoader(components);
     PluginHelper.getPackageScanClassResolver(context).addClassLoader(components);
     withComponents(context::build); // Scans for type converters, including those of the components.
@@ -82,6 +89,22 @@ public final class IntegrationLink implements AutoCloseable {
     withComponents(() -> producer.sendBodyAndHeaders(ENTRY, json, headers(subject)));
   }
 
+  private static void requireSuccess(Exchange exchange) throws Failure {
+    Integer status = exchange.getMessage().getHeader(Exchange.HTTP_RESPONSE_CODE, Integer.class);
+    if (status != null && status / 100 != 2) {
+      throw new Failure("the server responded with status " + status);
+    }
+  }
+
+  /** A failure whose message contains no text from a library or another system. */
+  private static final class Failure extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Failure(String message) {
+      super(message);
+    }
+  }
+
   private interface Work {
     void run() throws Exception;
   }
@@ -100,26 +123,27 @@ public final class IntegrationLink implements AutoCloseable {
   }
 
   /**
-   * Returns the root cause's message with secrets masked, because the message appears in the
-   * cluster status.
+   * Describes a failure for the cluster status. The messages of libraries are not used, because
+   * they quote parameters, files and responses.
    */
-  private String reason(Throwable thrown) {
+  private static String reason(Throwable thrown) {
     Throwable cause = thrown;
-    while (cause.getCause() != null && cause.getCause() != cause) {
+    while (cause.getCause() != null && !(cause instanceof SSLException)) {
       cause = cause.getCause();
     }
-    String name = cause.getClass().getSimpleName();
-    String text = cause.getMessage() == null ? name : cause.getMessage();
-    if (cause instanceof UnknownHostException) {
-      text = "unknown host " + text;
+    if (cause instanceof Failure) {
+      return cause.getMessage();
+    } else if (String.valueOf(cause.getMessage()).startsWith("STARTTLS is required")) {
+      return "the server does not offer STARTTLS, which is required with a password";
+    } else if (cause instanceof UnknownHostException) {
+      return "unknown host";
+    } else if (cause instanceof ConnectException) {
+      return "connection refused";
+    } else if (cause instanceof SSLException) {
+      return "the TLS handshake failed";
     }
-    for (String secret : new String[] {"password", "token"}) {
-      String value = integration.get(secret, "");
-      text = value.isEmpty() ? text : text.replace(value, "***");
-    }
-    return text.strip()
-        .replaceAll("(https?://[^/?#\\s]+)\\S*", "$1/***")
-        .replaceAll("\\p{Cntrl}+", " ");
+    String type = cause.getClass().getSimpleName();
+    return type.contains("Timeout") ? "timed out" : "the client failed with " + type;
   }
 
   private Endpoint endpoint() throws Exception {
@@ -134,8 +158,7 @@ public final class IntegrationLink implements AutoCloseable {
         };
     String scheme = uri.substring(0, uri.indexOf(':'));
     if (context.getComponent(scheme) == null) {
-      throw new IOException(
-          "component '" + scheme + "' is missing from the integrations directory");
+      throw new Failure("component '" + scheme + "' is missing from the integrations directory");
     }
     return context.getComponent(scheme).createEndpoint(uri, options);
   }
@@ -145,7 +168,14 @@ public final class IntegrationLink implements AutoCloseable {
     options.put("connectTimeout", CONNECT_TIMEOUT_MS);
     options.put("soTimeout", RESPONSE_TIMEOUT_MS);
     options.put("responseTimeout", RESPONSE_TIMEOUT_MS);
-    return integration.get("url", "");
+    options.put("throwExceptionOnFailure", "false");
+    options.put("ignoreResponseBody", "true");
+    // Camel would take a query for its own options, so the rest of the URL is sent in headers.
+    return url().getScheme() + "://" + url().getRawAuthority().replaceFirst(".*@", "");
+  }
+
+  private URI url() {
+    return URI.create(integration.get("url", ""));
   }
 
   private String kafka(Map<String, Object> options) {
@@ -162,7 +192,9 @@ public final class IntegrationLink implements AutoCloseable {
       options.put("deliveryTimeoutMs", RESPONSE_TIMEOUT_MS);
     }
     for (Map.Entry<String, String> parameter : integration.parameters().entrySet()) {
-      if (parameter.getKey().indexOf('.') > 0) {
+      if (parameter.getKey().equals("acks")) {
+        options.put("requestRequiredAcks", parameter.getValue());
+      } else if (parameter.getKey().indexOf('.') > 0) {
         options.put("additionalProperties." + parameter.getKey(), parameter.getValue());
       }
     }
@@ -196,7 +228,9 @@ public final class IntegrationLink implements AutoCloseable {
     options.put("connectionTimeout", CONNECT_TIMEOUT_MS);
     options.put("useHeaderSubject", "true");
     options.put("mail.smtp.timeout", RESPONSE_TIMEOUT_MS);
+    options.put("mail.smtps.timeout", RESPONSE_TIMEOUT_MS);
     options.put("mail.smtp.starttls.enable", "true");
+    options.put("mail.smtp.starttls.required", String.valueOf(options.containsKey("password")));
     String server = integration.get("server", "");
     return server.contains("://") ? server : "smtp://" + server;
   }
@@ -205,10 +239,13 @@ public final class IntegrationLink implements AutoCloseable {
     Map<String, Object> headers = new HashMap<>();
     if (integration.kind() == Integration.Kind.WEBHOOK) {
       headers.put(Exchange.CONTENT_TYPE, "application/json");
+      headers.put(Exchange.HTTP_PATH, url().getRawPath());
+      headers.put(Exchange.HTTP_RAW_QUERY, url().getRawQuery());
       String user = integration.get("user", "");
       String token = integration.get("token", "");
-      if (!user.isEmpty()) {
-        String credentials = user + ":" + integration.get("password", "");
+      String credentials =
+          user.isEmpty() ? url().getUserInfo() : user + ":" + integration.get("password", "");
+      if (credentials != null) {
         byte[] bytes = credentials.getBytes(StandardCharsets.UTF_8);
         headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
       } else if (!token.isEmpty()) {
@@ -223,8 +260,7 @@ public final class IntegrationLink implements AutoCloseable {
   private Processor syslog() throws IOException {
     URI server = URI.create("udp://" + integration.get("server", ""));
     if (server.getHost() == null) {
-      throw new IOException(
-          "invalid server '" + integration.get("server", "") + "'; expected HOST[:PORT]");
+      throw new Failure("invalid server: expected HOST[:PORT]");
     }
     return new SyslogSender(server.getHost(), server.getPort() < 0 ? 514 : server.getPort());
   }

@@ -157,7 +157,8 @@ class IntegrationLinkTest {
         output.append(line).append('\n');
         boolean begins = line.equals("DATA");
         data = (data || begins) && !line.equals(".");
-        answer = begins ? "354 go on\r\n" : data ? "" : "250 ok\r\n";
+        String ok = line.startsWith("EHLO") ? "250-here\r\n250 AUTH PLAIN\r\n" : "250 ok\r\n";
+        answer = begins ? "354 go on\r\n" : data ? "" : ok;
       }
     } catch (IOException e) {
       output.append(e);
@@ -233,5 +234,40 @@ class IntegrationLinkTest {
         Thread.sleep(50); // The broker is not listening yet.
       }
     }
+  }
+
+  @Test
+  void doesNotSendMailPasswordWithoutTls() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      new Thread(() -> receiveMail(server), "mail").start();
+      String address = "127.0.0.1:" + server.getLocalPort();
+      Map<String, String> parameters =
+          Map.of("server", address, "from", "a@b", "to", "c@d", "user", "u", "password", "s3cret");
+
+      IOException error = assertThrows(IOException.class, () -> send(Kind.MAIL, parameters));
+
+      assertFalse(received.take().contains("AUTH"));
+      assertTrue(error.getMessage().contains("STARTTLS"), error.getMessage());
+    }
+  }
+
+  @Test
+  void sendsQueryOfWebhookUrlToServerInsteadOfInterpretingIt() throws Exception {
+    HttpServer server = webServer(204);
+    try {
+      send(Kind.WEBHOOK, Map.of("url", url(server) + "&proxyHost=x&a=%2B%20"));
+    } finally {
+      server.stop(0);
+    }
+    String request = received.take();
+    assertTrue(request.startsWith("POST /hook?key=s3cret&x=1&proxyHost=x&a=%2B%20 "), request);
+  }
+
+  @Test
+  void doesNotReportMessagesOfClientLibraries() {
+    Map<String, String> parameters =
+        Map.of("brokers", "127.0.0.1:9", "topic", "t", "max.request.size", "hunter2");
+    IOException error = assertThrows(IOException.class, () -> send(Kind.KAFKA, parameters));
+    assertFalse(error.getMessage().contains("hunter2"), error.getMessage());
   }
 }

@@ -6,6 +6,8 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
+import io.rulemaker.agents.ResolvedSecrets;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.transport.integration.CamelComponentLoader;
 import io.rulemaker.transport.integration.IntegrationLink;
@@ -105,12 +107,23 @@ public final class IntegrationCommand extends ClusterChangeCommand {
     String text = "Test of integration " + id;
     Map<String, String> event =
         Map.of("id", "test", "kind", "test", "at", Instant.now().toString(), "text", text);
-    try (IntegrationLink link = new IntegrationLink(integration, CamelComponentLoader.loader())) {
+    ResolvedSecrets secrets = new ResolvedSecrets(SecretStore.standard());
+    Integration resolved = integration.with(secrets.resolve(integration.parameters()));
+    if (secrets.problem().isPresent()) {
+      throw UNAVAILABLE.exception("Cannot use integration '%s': %s", id, secrets.problem().get());
+    }
+    try (IntegrationLink link = new IntegrationLink(resolved, CamelComponentLoader.loader())) {
       link.open();
       link.send(text, new ObjectMapper().writeValueAsString(event));
     } catch (IOException e) {
+      Throwable cause = e;
+      while (cause.getCause() != null) {
+        cause = cause.getCause();
+      }
+      String detail = secrets.redact(String.valueOf(cause.getMessage()));
       throw UNAVAILABLE.exception(
-          e, "Failed to send to integration '" + id + "': " + e.getMessage());
+          "Failed to send to integration '%s': %s%s",
+          id, e.getMessage(), detail.equals(e.getMessage()) ? "" : " (" + detail + ")");
     }
     session.output.show(event, "Sent a test event to integration " + id);
   }

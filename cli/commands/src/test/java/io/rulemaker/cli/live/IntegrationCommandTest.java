@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.integration.Integration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the commands that configure integrations, including those in the documentation. */
@@ -53,5 +55,29 @@ class IntegrationCommandTest extends LiveConnectionTest {
     assertEquals(0, run("integration", "remove", "a"));
     assertEquals(List.of("b"), Integration.of(cluster.cib).stream().map(Integration::id).toList());
     refused(105, "integration", "remove", "a");
+  }
+
+  @Test
+  void storesAndListsSecretReference() {
+    run("integration", "add", "a", "webhook", "url={secret:no-such-hook}");
+    run("integration", "list");
+    assertTrue(output.contains("url={secret:no-such-hook}"), output);
+    assertEquals(69, run("integration", "test", "a"));
+    assertTrue(errors.contains("cannot read the secret 'no-such-hook'"), errors);
+  }
+
+  @Test
+  void secretReferenceSurvivesCrmSyntax() {
+    run("configure", "primitive", "p", "ocf:heartbeat:Dummy", "params", "fake=a:{secret:db}@b");
+    run("configure", "show", "p");
+    assertTrue(output.contains("a:{secret:db}@b"), output + errors);
+  }
+
+  @Test
+  void verifierReportsInvalidIntegration() {
+    new Integration("a", Integration.Kind.WEBHOOK, false, Map.of("url", "file:///etc"))
+        .putInto(cluster.cib.child("configuration"));
+    String problems = ConfigurationVerifier.verify(cluster.cib).toString();
+    assertTrue(problems.contains("invalid url"), problems);
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.node.https;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.node.worker.Worker;
@@ -92,7 +93,7 @@ abstract class HttpsTest {
         new HttpsService(
             new HttpsSettings(List.of("127.0.0.1:0", "127.0.0.2:0"), certificate(), users()),
             "n1",
-            user -> (command, answer) -> answer.accept(cluster.ask(command)),
+            members(),
             WORKER,
             (delayMs, task) -> {
               pendingTimer = task;
@@ -100,6 +101,10 @@ abstract class HttpsTest {
             },
             Set.of());
     service.start(timeouts);
+  }
+
+  MemberAccess members() {
+    return user -> (command, answer) -> answer.accept(cluster.ask(command));
   }
 
   @AfterEach

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.CibRuleEvaluator;
 import io.rulemaker.scheduler.config.ClusterProperties;
@@ -44,6 +45,7 @@ public final class ConfigurationVerifier {
       new IdCheck(cluster).check(configuration);
       new DateSpecCheck(cluster).check(configuration);
       checkRules(cluster, configuration);
+      checkIntegrations(cluster, configuration);
     }
     new ClusterCheck(cluster).check();
     new FenceDeviceCheck(cluster).check();
@@ -110,6 +112,15 @@ public final class ConfigurationVerifier {
       } else {
         checkRules(cluster, child);
       }
+    }
+  }
+
+  private static void checkIntegrations(Cluster cluster, Element configuration) {
+    for (Element integration : configuration.childrenOf(Integration.SECTION)) {
+      String where = "<integration id=\"" + integration.id() + "\">";
+      Integration.problemOf(integration)
+          .map(text -> new Problem(Problem.Severity.ERROR, where, text, "fix or remove it"))
+          .ifPresent(cluster.problems::add);
     }
   }
 }

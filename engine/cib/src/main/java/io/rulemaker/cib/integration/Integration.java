@@ -36,7 +36,8 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   /** The supported connection types. */
   public enum Kind {
     WEBHOOK(List.of("url"), Set.of("user", "password", "token"), List.of()),
-    KAFKA(List.of("brokers", "topic"), Set.of(), List.of("brokers", "topic")),
+    KAFKA(
+        List.of("brokers", "topic"), ParameterCheck.KAFKA_PROPERTIES, List.of("brokers", "topic")),
     MQTT(List.of("server", "topic"), Set.of("user", "password"), List.of("server", "topic")),
     MAIL(List.of("server", "from", "to"), Set.of("user", "password"), null),
     SYSLOG(List.of("server"), Set.of(), null);
@@ -96,9 +97,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     known.addAll(receives ? MAPPING : Set.of(EVENTS));
     known.addAll(kind.optional);
     for (String name : parameters.keySet()) {
-      // Any name with a dot, such as security.protocol, is passed on to the Kafka client.
-      boolean clientProperty = kind == Kind.KAFKA && name.indexOf('.') > 0;
-      if (!known.contains(name) && !clientProperty) {
+      if (!known.contains(name)) {
         return Optional.of(
             "unknown parameter '" + name + "' for " + kind.text() + "; expected one of " + known);
       }
@@ -108,7 +107,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
         return Optional.of("unknown event kind '" + event + "'; expected one of " + KINDS);
       }
     }
-    return Optional.empty();
+    return new ParameterCheck(this).problem();
   }
 
   private List<String> events() {
@@ -124,6 +123,18 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   /** Returns the value of a parameter, or {@code absent} if it is not set. */
   public String get(String name, String absent) {
     return parameters.getOrDefault(name, absent);
+  }
+
+  /** Returns a copy with other parameters. */
+  public Integration with(Map<String, String> others) {
+    return new Integration(id, kind, receives, others);
+  }
+
+  /** Returns why an {@code integration} element is ignored, or empty if it is valid. */
+  public static Optional<String> problemOf(Element element) {
+    return read(element)
+        .map(Integration::problem)
+        .orElse(Optional.of("an integration requires an id and one of the kinds " + Kind.texts()));
   }
 
   /** Returns the valid integrations in a CIB, in configuration order. The CIB may be null. */

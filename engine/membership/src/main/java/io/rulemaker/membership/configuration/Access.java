@@ -1,6 +1,7 @@
 package io.rulemaker.membership.configuration;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.controller.Event;
@@ -21,6 +22,9 @@ public final class Access {
 
   /** The attributes that hold digests of parameters, including hidden ones. */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
+
+  /** The size of a node's attributes, or of all tickets, beyond which users cannot add to them. */
+  private static final int QUOTA_CHARS = 1 << 20;
 
   private final String user;
   private final Element cib;
@@ -72,6 +76,25 @@ public final class Access {
       throw new CommandDeniedException(
           "user '" + user + "' is not permitted to run this command" + ACL_HINT);
     }
+    long added = addedChars(command);
+    if (added > 0
+        && added + CibWriter.write(targetOf(command).orElse(new Element("none"))).length()
+            > QUOTA_CHARS) {
+      throw new CommandDeniedException(
+          "the attributes would exceed the quota of 1 MiB for users other than root; remove some");
+    }
+  }
+
+  /** Returns roughly how much a command can add to the status; 0 if it adds no attribute. */
+  private static long addedChars(Command command) {
+    Event event =
+        command instanceof Command.Dampen dampen
+            ? dampen.change()
+            : command instanceof Command.SubmitEvent submitted ? submitted.event() : null;
+    if (event instanceof Event.AttributeChanged change && change.value() != null) {
+      return (long) change.name().length() + change.value().length();
+    }
+    return event instanceof Event.TicketChanged ticket ? ticket.toString().length() : 0;
   }
 
   /**

@@ -126,6 +126,10 @@ public final class CommandHandler {
       client.accept(e.reply());
       return;
     }
+    if (delegated.command() instanceof Command.Dampen && dampening.isFullForUsers()) {
+      client.accept(invalid("too many dampened attributes are pending; try again later"));
+      return;
+    }
     executeCommand(delegated.command(), client);
   }
 

@@ -26,6 +26,8 @@ import java.util.function.Consumer;
 final class Dampening {
   private static final String TIMER = "dampen ";
 
+  private static final int MAX_PENDING_FOR_USERS = 100;
+
   private final Outbox out;
   private final Term term;
   private final LeaderController control;
@@ -39,6 +41,11 @@ final class Dampening {
     this.term = leader.term();
     this.control = leader.control();
     this.loop = loop;
+  }
+
+  /** Returns whether so many attributes are pending that only root may add to them. */
+  boolean isFullForUsers() {
+    return byName.size() >= MAX_PENDING_FOR_USERS;
   }
 
   /** Delays a change, replacing any pending change of the same attribute on the same node. */

@@ -147,7 +147,7 @@ public final class LocalServer implements AutoCloseable {
   private void handle(ClientConnection client, byte[] frame, MemberClient member) {
     Optional<Envelope> envelope;
     try {
-      envelope = wire.read(frame);
+      envelope = wire.readRequest(frame);
     } catch (WireFormat.WireException e) {
       client.reject(bytes(e.number(), invalid(e.getMessage())));
       return;

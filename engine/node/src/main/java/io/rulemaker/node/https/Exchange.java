@@ -3,6 +3,7 @@ package io.rulemaker.node.https;
 import static org.eclipse.jetty.http.HttpStatus.BAD_REQUEST_400;
 import static org.eclipse.jetty.http.HttpStatus.FORBIDDEN_403;
 import static org.eclipse.jetty.http.HttpStatus.LENGTH_REQUIRED_411;
+import static org.eclipse.jetty.http.HttpStatus.PAYLOAD_TOO_LARGE_413;
 import static org.eclipse.jetty.http.HttpStatus.REQUEST_TIMEOUT_408;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 import static org.eclipse.jetty.http.HttpStatus.UNSUPPORTED_MEDIA_TYPE_415;
@@ -43,7 +44,7 @@ import org.eclipse.jetty.util.URIUtil;
  *
  * @param user the authenticated user; null if the route requires no login
  * @param pathParameters the values of the route's template variables, still percent-encoded
- * @param bodyMemory limits the total size of the request bodies in memory; one permit is one byte
+ * @param bodyMemory limits the size of this user's request bodies in memory; one permit is one byte
  */
 record Exchange(
     Request request,
@@ -60,6 +61,9 @@ record Exchange(
           .build();
   static final String JSON_TYPE = "application/json";
   static final int MAX_BODY_BYTES = LiveClient.FRAME_LIMIT_BYTES;
+
+  /** The size limit for all requests except commands, which may contain a whole configuration. */
+  static final int MAX_API_BODY_BYTES = 1 << 20;
 
   private static final long MEMORY_TIMEOUT_SECONDS = 5;
   private static final long BODY_TIMEOUT_SECONDS = 20;
@@ -133,10 +137,18 @@ record Exchange(
 
   /** Reads and parses the JSON body, unless the request could be a cross-site request forgery. */
   <T> T readBody(Parser<T> parser) throws IOException {
+    return readBody(MAX_API_BODY_BYTES, parser);
+  }
+
+  <T> T readBody(int maxBytes, Parser<T> parser) throws IOException {
     rejectCrossSiteRequest(request.getHeaders());
     int length = Math.toIntExact(request.getLength());
     if (length < 0) {
       throw new HttpError(LENGTH_REQUIRED_411, "The Content-Length header is required.");
+    }
+    if (length > maxBytes) {
+      throw new HttpError(
+          PAYLOAD_TOO_LARGE_413, "The request body exceeds " + maxBytes + " bytes.");
     }
     try {
       if (!bodyMemory.tryAcquire(length, MEMORY_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

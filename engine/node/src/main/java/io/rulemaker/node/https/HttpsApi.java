@@ -53,9 +53,13 @@ record HttpsApi(
     router.post("/ask", OPERATOR, this::forwardCommand);
 
     router.get(V1 + "/openapi.json", VIEWER, HttpsApi::openApi);
-    router.get(V1 + "/events", VIEWER, new StatusStream(cache));
+    router.get(V1 + "/events", VIEWER, new StatusStream(this::visibleState));
     query(router, V1 + "/resources/{resource}/explanation", VIEWER, this::explain);
-    query(router, V1 + "/resilience", VIEWER, http -> scheduler(http).resilience());
+    query(
+        router,
+        V1 + "/resilience",
+        VIEWER,
+        http -> visibleState(http.user()).queries(http.user().caller()).resilience());
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
     query(router, V1 + "/recipes", VIEWER, http -> recipes());
@@ -74,17 +78,33 @@ record HttpsApi(
     router.get(path, role, http -> http.sendJson(query.apply(http)));
   }
 
+  /**
+   * Returns the state that a user may see. A viewer's role is its permission to read the status.
+   */
+  private StateCache visibleState(User user) {
+    return user.role() == VIEWER ? cache : cache.restrictedTo(user.name(), member);
+  }
+
+  /**
+   * A custom policy can copy any parameter into a conclusion, so ACLs then apply to viewers too.
+   */
   private SchedulerQueries scheduler(Exchange http) {
-    return cache.queries(http.user().caller());
+    User user = http.user();
+    StateCache state =
+        cache.state().policies().isEmpty()
+            ? visibleState(user)
+            : cache.restrictedTo(user.name(), member);
+    return state.queries(user.caller());
   }
 
   private void status(Exchange http) throws IOException {
-    http.send(Exchange.JSON_TYPE, cache.json().getBytes(UTF_8));
+    http.send(Exchange.JSON_TYPE, visibleState(http.user()).json().getBytes(UTF_8));
   }
 
   private void metrics(Exchange http) throws IOException {
     http.send(
-        Metrics.CONTENT_TYPE, new Metrics(cache.view(), certificateExpiresAtMs.getAsLong()).text());
+        Metrics.CONTENT_TYPE,
+        new Metrics(visibleState(http.user()).view(), certificateExpiresAtMs.getAsLong()).text());
   }
 
   private static void openApi(Exchange http) throws IOException {
@@ -104,8 +124,8 @@ record HttpsApi(
    * incident.
    */
   private Incidents timeline(Exchange http) {
-    // ACLs do not apply, because timelines contain no resource parameters.
-    Admin admin = new Admin(member.forUser(null).connection(), http.user().caller());
+    String restricted = http.user().role() == VIEWER ? null : http.user().name();
+    Admin admin = new Admin(member.forUser(restricted).connection(), http.user().caller());
     return admin.history().incidents(http.pathParameter("incident"));
   }
 
@@ -136,15 +156,15 @@ record HttpsApi(
     try {
       changes =
           http.readBody(
-              body ->
-                  IncomingMessageMapper.read(
-                      integration, new String(body, UTF_8), IncomingMessageMapper.nodes(cib)));
+              body -> IncomingMessageMapper.read(integration, new String(body, UTF_8), cib));
     } catch (IllegalArgumentException e) {
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }
-    // A sender may set only the attributes that the integration maps, and its ACLs still apply.
+    // The role of a sender is its permission to set these attributes, so it needs no ACL.
+    LiveConnection connection =
+        http.user().role() == SENDER ? member.forUser(null).connection() : connection(http.user());
     Caller sender = new Caller(http.user().name(), Caller.Role.OPERATOR);
-    new Admin(connection(http.user()), sender)
+    new Admin(connection, sender)
         .apply(NodeChanges.setReportedAttributes(changes), ChangeOptions.DEFAULT);
     http.sendJson(Map.of("attributesSet", changes.size()));
   }
@@ -154,7 +174,7 @@ record HttpsApi(
    * checks as on the local socket.
    */
   private void forwardCommand(Exchange http) throws IOException {
-    Envelope request = http.readBody(this::parseEnvelope);
+    Envelope request = http.readBody(Exchange.MAX_BODY_BYTES, this::parseEnvelope);
     if (request == null || !(request.message() instanceof Command command)) {
       throw new HttpError(
           BAD_REQUEST_400, "Unknown command; check that client and server versions match.");
@@ -169,7 +189,7 @@ record HttpsApi(
 
   private Envelope parseEnvelope(byte[] body) {
     try {
-      return WIRE.read(body).orElse(null);
+      return WIRE.readRequest(body).orElse(null);
     } catch (WireFormat.WireException e) {
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }

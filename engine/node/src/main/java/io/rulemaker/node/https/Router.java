@@ -65,7 +65,7 @@ final class Router extends Handler.Abstract {
   private final Authentication authentication;
   private final PathMappings<Route> routes = new PathMappings<>();
   private final Map<String, Semaphore> activeRequests = new ConcurrentHashMap<>();
-  private final Semaphore bodyMemory = new Semaphore(Exchange.MAX_BODY_BYTES, true);
+  private final Map<String, Semaphore> bodyMemoryByUser = new ConcurrentHashMap<>();
 
   Router(Authentication authentication) {
     this.authentication = authentication;
@@ -127,6 +127,9 @@ final class Router extends Handler.Abstract {
     }
     Map<String, String> parameters =
         ((UriTemplatePathSpec) match.getPathSpec()).getPathParams(path);
+    Semaphore bodyMemory =
+        bodyMemoryByUser.computeIfAbsent(
+            user == null ? "" : user.name(), any -> new Semaphore(Exchange.MAX_BODY_BYTES, true));
     Exchange exchange = new Exchange(request, response, user, parameters, bodyMemory);
     exchange.requireOnlyFlags(route.flags());
     if (user == null) {

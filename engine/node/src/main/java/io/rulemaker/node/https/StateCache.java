@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import static org.eclipse.jetty.http.HttpStatus.FORBIDDEN_403;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,11 +9,18 @@ import io.rulemaker.admin.SchedulerQueries;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
+import io.rulemaker.scheduler.ClusterSnapshot;
 import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -28,6 +36,7 @@ final class StateCache {
 
   private final MemberClient member;
   private final Analyzer analyzer;
+  private final Map<String, StateCache> restricted = new ConcurrentHashMap<>();
   private final ReentrantLock lock = new ReentrantLock(true);
 
   /**
@@ -43,6 +52,14 @@ final class StateCache {
 
   Reply.State state() {
     return read(Entry::state);
+  }
+
+  /** Returns a cache of the state that the ACLs show to a user; this cache if they are disabled. */
+  StateCache restrictedTo(String user, MemberAccess members) {
+    Element cib = state().cib();
+    return cib != null && AccessControl.enabled(new ClusterSnapshot(cib, Cibs.nowSeconds()))
+        ? restricted.computeIfAbsent(user, any -> new StateCache(members.forUser(user), analyzer))
+        : this;
   }
 
   /** Returns the queries of the admin API, which read the cached state. */
@@ -95,6 +112,9 @@ final class StateCache {
     Reply.State state() {
       if (reply instanceof Reply.State state) {
         return state;
+      }
+      if (reply instanceof Reply.Refused refused && refused.kind() == Reply.Kind.DENIED) {
+        throw new HttpError(FORBIDDEN_403, refused.text());
       }
       String reason = reply instanceof Reply.Refused refused ? refused.text() : "timed out";
       throw new HttpError(SERVICE_UNAVAILABLE_503, "Cannot query the cluster state: " + reason);

@@ -3,6 +3,7 @@ package io.rulemaker.node.https;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 
@@ -10,7 +11,7 @@ import org.eclipse.jetty.io.Content;
  * Streams status changes as server-sent events. Each stream ends before the response timeout, and
  * browsers reconnect automatically, which authenticates the user again.
  */
-record StatusStream(StateCache cache) implements Router.Endpoint {
+record StatusStream(Function<User, StateCache> states) implements Router.Endpoint {
   private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_INTERVAL_MS = 500;
   private static final int POLLS_PER_KEEPALIVE = 20;
@@ -29,7 +30,7 @@ record StatusStream(StateCache cache) implements Router.Endpoint {
     String previous = "";
     try {
       for (int poll = 1; System.nanoTime() - startNanos < MAX_DURATION_NANOS; poll++) {
-        String event = currentEvent();
+        String event = currentEvent(user);
         if (!event.equals(previous)) {
           write(exchange, event);
           previous = event;
@@ -43,9 +44,9 @@ record StatusStream(StateCache cache) implements Router.Endpoint {
     }
   }
 
-  private String currentEvent() {
+  private String currentEvent(User user) {
     try {
-      return event("status", cache.json());
+      return event("status", states.apply(user).json());
     } catch (HttpError e) {
       return event("unavailable", e.getMessage());
     }

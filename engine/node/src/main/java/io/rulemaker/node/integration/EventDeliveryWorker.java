@@ -1,6 +1,8 @@
 package io.rulemaker.node.integration;
 
 import io.rulemaker.admin.status.Progress;
+import io.rulemaker.agents.ResolvedSecrets;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.transport.integration.CamelComponentLoader;
@@ -27,6 +29,7 @@ final class EventDeliveryWorker implements AutoCloseable {
   private static final long MAX_BACKOFF_MS = 60_000;
 
   private final Integration integration;
+  private final SecretStore store;
   private final Reasons reasons;
   private final long initialBackoffMs;
   private final Consumer<String> listener;
@@ -46,11 +49,13 @@ final class EventDeliveryWorker implements AutoCloseable {
    */
   EventDeliveryWorker(
       Integration integration,
+      SecretStore store,
       Reasons reasons,
       long initialBackoffMs,
       Runnable resetPriority,
       Consumer<String> listener) {
     this.integration = integration;
+    this.store = store;
     this.reasons = reasons;
     this.initialBackoffMs = initialBackoffMs;
     this.listener = listener;
@@ -135,8 +140,11 @@ final class EventDeliveryWorker implements AutoCloseable {
       }
       setProblem("");
       return true;
-    } catch (IOException | RuntimeException e) { // client libraries may throw anything
-      setProblem(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      setProblem(e.getMessage());
+      return false;
+    } catch (RuntimeException e) { // Client libraries may throw anything, and quote secrets.
+      setProblem("the client failed with " + e.getClass().getSimpleName());
       return false;
     }
   }
@@ -161,7 +169,12 @@ final class EventDeliveryWorker implements AutoCloseable {
   }
 
   private void connect() throws IOException {
-    link = new IntegrationLink(integration, CamelComponentLoader.loader());
+    ResolvedSecrets secrets = new ResolvedSecrets(store);
+    Integration resolved = integration.with(secrets.resolve(integration.parameters()));
+    if (secrets.problem().isPresent()) {
+      throw new IOException(secrets.problem().get());
+    }
+    link = new IntegrationLink(resolved, CamelComponentLoader.loader());
 
     if (integration.receives()) {
       link.open(listener);

@@ -2,14 +2,19 @@ package io.rulemaker.node.integration;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.transport.WireFormat;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Converts messages from an external system into transient node attributes, which policies and
@@ -17,7 +22,13 @@ import java.util.Optional;
  * collide with the cluster's own attributes, such as {@code standby}.
  */
 public record IncomingMessageMapper(Integration integration, Collection<String> nodes) {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  /** The maximum size of a message, in characters. */
+  private static final int MAX_MESSAGE_LENGTH = 1 << 20;
+
+  /** The maximum number of attributes that one integration can set on one node. */
+  private static final int MAX_ATTRIBUTES = 100;
+
+  private static final int MAX_CHANGES_PER_MESSAGE = 1_000;
   private static final String NAME = "[A-Za-z0-9_.:-]{1,200}";
   private static final int MAX_VALUE_LENGTH = 1_000;
 
@@ -26,19 +37,22 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
    * objects with {@code node}, {@code name} and {@code value}. Integration parameters with those
    * names override how each field is obtained.
    *
-   * @param nodes the names of the cluster's nodes
+   * @param cib the current CIB
    * @throws IllegalArgumentException if the message is invalid, with a one-line reason
    */
-  public static List<AttributeChanged> read(
-      Integration integration, String message, Collection<String> nodes) {
+  public static List<AttributeChanged> read(Integration integration, String message, Element cib) {
+    if (message.length() > MAX_MESSAGE_LENGTH) {
+      throw new IllegalArgumentException(
+          "the message exceeds " + MAX_MESSAGE_LENGTH + " characters");
+    }
     JsonNode json;
     try {
-      json = MAPPER.readTree(message);
+      json = WireFormat.REQUEST_READER.readTree(message);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           "the message is not valid JSON: " + e.getOriginalMessage(), e);
     }
-    IncomingMessageMapper incoming = new IncomingMessageMapper(integration, nodes);
+    IncomingMessageMapper incoming = new IncomingMessageMapper(integration, nodes(cib));
     List<AttributeChanged> changes = new ArrayList<>();
     if (json.path("alerts").isArray()) {
       json.get("alerts").forEach(alert -> incoming.alert(alert).ifPresent(changes::add));
@@ -47,12 +61,41 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
     } else {
       changes.add(incoming.plain(json));
     }
+    incoming.requireWithinQuota(changes, cib);
     return changes;
   }
 
-  public static List<String> nodes(Element cib) {
-    List<Element> states = cib.getOrCreateChild("status").children("node_state");
+  private static List<String> nodes(Element cib) {
+    List<Element> states = cib.childrenOf("status", "node_state");
     return states.stream().map(state -> state.get("uname", "")).toList();
+  }
+
+  private void requireWithinQuota(List<AttributeChanged> changes, Element cib) {
+    if (changes.size() > MAX_CHANGES_PER_MESSAGE) {
+      throw new IllegalArgumentException(
+          "the message has more than " + MAX_CHANGES_PER_MESSAGE + " changes");
+    }
+    Map<String, Set<String>> names = new HashMap<>();
+    for (AttributeChanged change : changes) {
+      Set<String> onNode = names.computeIfAbsent(change.node(), node -> attributeNames(cib, node));
+      if (change.value() == null) {
+        onNode.remove(change.name());
+      } else if (onNode.add(change.name()) && onNode.size() > MAX_ATTRIBUTES) {
+        throw new IllegalArgumentException(
+            "integration '%s' may set at most %d attributes on node '%s'; remove some first"
+                .formatted(integration.id(), MAX_ATTRIBUTES, change.node()));
+      }
+    }
+  }
+
+  /** Returns the names of the attributes that this integration has set on a node. */
+  private Set<String> attributeNames(Element cib, String node) {
+    Element state = cib.child("status").child("node_state", "uname", node);
+    return state.childrenOf("transient_attributes").stream()
+        .flatMap(block -> block.children("nvpair").stream())
+        .map(pair -> pair.get("name", ""))
+        .filter(name -> name.startsWith(integration.id() + "-"))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /**
@@ -98,6 +141,9 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
     if (value != null && value.length() > MAX_VALUE_LENGTH) {
       throw new IllegalArgumentException(
           "the value of '" + name + "' is longer than " + MAX_VALUE_LENGTH + " characters");
+    }
+    if (value != null && value.chars().anyMatch(Character::isISOControl)) {
+      throw new IllegalArgumentException("the value of '" + name + "' has a control character");
     }
     return new AttributeChanged(node, integration.id() + "-" + name, value);
   }

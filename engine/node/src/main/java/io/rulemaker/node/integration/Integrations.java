@@ -6,6 +6,7 @@ import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.admin.status.Progress;
+import io.rulemaker.agents.SecretStore;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
@@ -138,6 +139,7 @@ public final class Integrations implements AutoCloseable {
         EventDeliveryWorker delivery =
             new EventDeliveryWorker(
                 each,
+                SecretStore.standard(),
                 reasons,
                 EventDeliveryWorker.INITIAL_BACKOFF_MS,
                 resetPriority,
@@ -195,8 +197,8 @@ public final class Integrations implements AutoCloseable {
   /** Handles an incoming message; throws if the message cannot be applied. */
   private void receive(Integration integration, String message) {
     Admin admin = new Admin(member.connection(), Caller.local());
-    List<String> nodes = IncomingMessageMapper.nodes(admin.state().cib());
-    List<AttributeChanged> changes = IncomingMessageMapper.read(integration, message, nodes);
+    List<AttributeChanged> changes =
+        IncomingMessageMapper.read(integration, message, admin.state().cib());
     admin.apply(NodeChanges.setReportedAttributes(changes), ChangeOptions.DEFAULT);
   }
 

@@ -10,10 +10,13 @@ import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.HostCommand;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -165,9 +168,9 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
   }
 
   /**
-   * Unless the user may read everything, removes notes, policy errors and fence device messages,
-   * which may contain arbitrary data. Also removes parameter digests, which could be used to
-   * confirm a guessed password.
+   * Unless the user may read everything, removes hidden and local policies, notes, policy errors
+   * and fence device messages, which may contain arbitrary data. Also removes parameter digests,
+   * which could be used to confirm a guessed password.
    */
   private static Reply redact(Reply.State state, Element part, boolean all) {
     Element configuration = part.getOrCreateChild("configuration");
@@ -178,6 +181,8 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     }
     PolicyRecord.NONE.writeTo(part);
     Access.removeDigests(status);
-    return state.with(part, List.of()).withoutDetails();
+    List<PolicySource> readable = new ArrayList<>(state.policies());
+    readable.retainAll(ConfiguredPolicies.of(part));
+    return state.with(part, List.of()).with(state.links(), readable).withoutDetails();
   }
 }

@@ -39,6 +39,9 @@ public final class ToolServer implements AutoCloseable {
   /** The time after which a client is disconnected. The client's own limit is slightly longer. */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
 
+  /** The input that the concurrent calls of a user other than root may have in total. */
+  private static final int USER_INPUT_BYTES = 4 << 20;
+
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
 
   private final Path path;
@@ -46,8 +49,7 @@ public final class ToolServer implements AutoCloseable {
   private final Handler handler;
   private final ServerSocketChannel server;
   private final Map<SocketChannel, String> users = new ConcurrentHashMap<>();
-  private final Semaphore rootInput = new Semaphore(LiveClient.FRAME_LIMIT_BYTES);
-  private final Semaphore otherInput = new Semaphore(LiveClient.FRAME_LIMIT_BYTES);
+  private final Map<String, Semaphore> inputBudgets = new ConcurrentHashMap<>();
   private final ExecutorService calls =
       Executors.newCachedThreadPool(task -> new DaemonThread(task, "tool-call"));
   private final ScheduledThreadPoolExecutor deadlines =
@@ -103,7 +105,11 @@ public final class ToolServer implements AutoCloseable {
   }
 
   private Semaphore inputBudget(String user) {
-    return user.equals(LocalSockets.ROOT) ? rootInput : otherInput;
+    return inputBudgets.computeIfAbsent(user, any -> new Semaphore(inputLimitBytes(user)));
+  }
+
+  static int inputLimitBytes(String user) {
+    return user.equals(LocalSockets.ROOT) ? LiveClient.FRAME_LIMIT_BYTES : USER_INPUT_BYTES;
   }
 
   private void serve(SocketChannel channel, String user) {
@@ -128,7 +134,7 @@ public final class ToolServer implements AutoCloseable {
     } catch (RemoteProcess.InputTooLarge e) {
       process.printError(
           "The input exceeds the node service's limit of %d MB for all concurrent calls.\n"
-              .formatted(LiveClient.FRAME_LIMIT_BYTES >> 20));
+              .formatted(inputLimitBytes(user) >> 20));
       process.exit(ExitStatus.DATAERR.code());
     } catch (UncheckedIOException e) {
       throw e;

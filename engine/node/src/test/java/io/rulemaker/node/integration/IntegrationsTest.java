@@ -50,7 +50,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class IntegrationsTest {
   private static final long AT_MS = 1_795_000_000_000L;
-  private static final List<String> NODES = List.of("n1", "n2");
 
   private final FakeCluster cluster = new FakeCluster();
   private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
@@ -192,7 +191,8 @@ class IntegrationsTest {
     CompletableFuture<Thread> started = new CompletableFuture<>();
     Runnable onStart = () -> started.complete(Thread.currentThread());
     try (EventDeliveryWorker worker =
-        new EventDeliveryWorker(hook(), reasons, TimeUnit.HOURS.toMillis(1), onStart, text -> {})) {
+        new EventDeliveryWorker(
+            hook(), name -> "", reasons, TimeUnit.HOURS.toMillis(1), onStart, text -> {})) {
       worker.setLeader(true);
       worker.add(failure(7, "n3 was lost"));
       while (!worker.state().contains("503")) {
@@ -299,7 +299,9 @@ class IntegrationsTest {
 
   private static List<AttributeChanged> read(Map<String, String> parameters, String message) {
     return IncomingMessageMapper.read(
-        new Integration("alert", Integration.Kind.WEBHOOK, true, parameters), message, NODES);
+        new Integration("alert", Integration.Kind.WEBHOOK, true, parameters),
+        message,
+        new FakeCluster().cib);
   }
 
   @Test
@@ -327,5 +329,17 @@ class IntegrationsTest {
         read(mapping, "{\"host\": \"n2\", \"t\": {\"now\": 41}}"));
     assertThrows(IllegalArgumentException.class, () -> read(mapping, "{\"host\": \"n9\"}"));
     assertThrows(IllegalArgumentException.class, () -> read(Map.of(), "41"));
+  }
+
+  @Test
+  void resolvesSecretWhenItConnects() throws Exception {
+    Integration referring = hook().with(Map.of("url", "{secret:hook}"));
+    Map<String, String> secrets = Map.of("hook", hook().get("url", ""));
+    try (EventDeliveryWorker worker =
+        new EventDeliveryWorker(referring, secrets::get, reasons, 1, () -> {}, text -> {})) {
+      worker.setLeader(true);
+      worker.add(failure(7, "n1 was lost"));
+      assertEquals("n1 was lost", received.take().path("text").asText());
+    }
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.CallingProcess;
@@ -129,7 +128,7 @@ class ToolServerTest {
   @Test
   void rejectsOversizedInputAndReleasesItsBudget() throws Exception {
     start(process -> process.print("read " + process.readStandardInput().length));
-    int large = LiveClient.FRAME_LIMIT_BYTES * 2 / 3;
+    int large = ToolServer.inputLimitBytes(USER) * 2 / 3;
 
     assertEquals(65, run("head -c " + 2 * large + " /dev/zero | cibadmin").exitCode());
     for (int call = 0; call < 2; call++) {
@@ -202,5 +201,18 @@ class ToolServerTest {
     String out = new String(shell.getInputStream().readAllBytes(), UTF_8);
     String err = new String(shell.getErrorStream().readAllBytes(), UTF_8);
     return new Result(shell.waitFor(), out, err);
+  }
+
+  @Test
+  void passesControlCharactersAsPartOfOneArgument() throws Exception {
+    start(
+        ToolServer.CALL_TIMEOUT,
+        (user, words, process) -> {
+          process.print(String.join("|", words));
+          return 0;
+        });
+    assertEquals(
+        new Result(0, "crm_attribute|a\037\rcibadmin\037-E", ""),
+        run("crm_attribute \"$(printf 'a\\037\\rcibadmin\\037-E')\""));
   }
 }

@@ -1,0 +1,211 @@
+package io.rulemaker.node.https;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.request.AccessGate;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.net.Socket;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the limits of each role, and that HTTPS applies the same ACLs as the local socket. */
+@Timeout(120)
+class HttpsRolesTest extends HttpsTest {
+  private static final String RECEIVE = "/api/v1/integrations/alert";
+
+  private static final String ACLS =
+      """
+      <acls>
+        <acl_role id='limited'>
+          <acl_permission id='p1' kind='write' xpath='/cib'/>
+          <acl_permission id='p2' kind='deny' xpath="//nvpair[@name='password']"/>
+          <acl_permission id='p3' kind='deny' xpath="//policy[@id='hidden.drl']"/>
+        </acl_role>
+        <acl_target id='alice'><role id='limited'/></acl_target>
+      </acls>
+      """;
+
+  /** Copies every parameter value into the reason of a conclusion. */
+  private static final PolicySource REVEALING =
+      new PolicySource(
+          "revealing.drl",
+          """
+          package a;
+          import io.rulemaker.rules.fact.ResourceParameter;
+          import io.rulemaker.rules.place.LocationScore;
+          rule "r" when ResourceParameter( $r : resource, $v : value )
+          then insertLogical( new LocationScore( $r, "n1", 1, $v ) ); end
+          """);
+
+  private final String senderToken = User.newToken();
+  private final String sender = basic("sam", senderToken);
+  private final String operator = basic("alice", alicesToken);
+
+  @Override
+  MemberAccess members() {
+    return new AccessGate(super.members(), () -> 0)::https;
+  }
+
+  @BeforeEach
+  void addSender() throws Exception {
+    UsersFile.write(users(), List.of(alice, vera, User.make("sam", UserRole.SENDER, senderToken)));
+    new Integration("alert", Integration.Kind.WEBHOOK, true, Map.of()).putInto(configuration());
+  }
+
+  private Element configuration() {
+    return cluster.cib.child("configuration");
+  }
+
+  private void enableAcls(PolicySource... policies) throws Exception {
+    configuration().add(CibReader.parse(ACLS, "test", "acls"));
+    configuration()
+        .child("crm_config")
+        .add("cluster_property_set", "acl")
+        .addPair("acl-on", "enable-acl", "true");
+    configuration()
+        .child("resources")
+        .child("primitive", "id", "db")
+        .add("instance_attributes", "db-parameters")
+        .addPair("db-password", "password", "hunter2");
+    cluster.policies = List.of(policies);
+    cluster.policies.forEach(policy -> ConfiguredPolicies.put(configuration(), policy));
+  }
+
+  private HttpResponse<String> getAs(String user, String path) throws Exception {
+    return send(request("/api/v1" + path).header("Authorization", user));
+  }
+
+  private static String attributes(int count) {
+    return IntStream.range(0, count)
+        .mapToObj(i -> "{\"node\":\"n1\",\"name\":\"new" + i + "\",\"value\":1}")
+        .collect(Collectors.joining(",", "[", "]"));
+  }
+
+  /** Sends the headers of a request, and returns the start of the first response. */
+  private static String announce(Socket socket, String path, String user, int length)
+      throws Exception {
+    String headers =
+        "POST %s HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nAuthorization: %s\r\n"
+            + "Expect: 100-continue\r\nContent-Length: %d\r\n\r\n";
+    socket.getOutputStream().write(headers.formatted(path, user, length).getBytes(UTF_8));
+    return new String(socket.getInputStream().readNBytes(12), UTF_8);
+  }
+
+  private Socket connect() throws Exception {
+    return trust.getSocketFactory().createSocket(address().getAddress(), address().getPort());
+  }
+
+  @Test
+  void rejectsLargeBodyOfSenderWithoutReadingIt() throws Exception {
+    try (Socket socket = connect()) {
+      assertEquals("HTTP/1.1 413", announce(socket, RECEIVE, sender, 33_000_000));
+    }
+  }
+
+  @Test
+  void announcedBodyDoesNotBlockOtherUsers() throws Exception {
+    try (Socket socket = connect()) {
+      assertEquals("HTTP/1.1 100", announce(socket, "/ask", operator, Exchange.MAX_BODY_BYTES));
+      assertEquals(200, post(RECEIVE, sender, attributes(1)).statusCode());
+    }
+  }
+
+  @Test
+  void rejectsRequestsThatExpandInMemory() throws Exception {
+    String objects = "[" + "{},".repeat(100_000) + "0]";
+    String elements = "<cib part='1'><configuration>%s</configuration></cib>";
+    String command = "{\"schema\":1,\"sender\":\"x\",\"body\":{\"is\":\"%s\",\"%s\":%s}}";
+    for (HttpResponse<String> response :
+        List.of(
+            post(RECEIVE, sender, "{\"alerts\":" + objects + "}"),
+            post("/ask", operator, command.formatted("ConfirmChange", "unknown", objects)),
+            post(
+                "/ask",
+                operator,
+                command.formatted(
+                    "ChangeConfiguration",
+                    "configuration",
+                    '"' + elements.formatted("<a b='' c='' d=''/>".repeat(250_000)) + '"')))) {
+      assertEquals(400, response.statusCode(), response.body());
+    }
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  void limitsAttributesOfIntegration() throws Exception {
+    Element block =
+        cluster
+            .cib
+            .child("status")
+            .child("node_state", "uname", "n1")
+            .getOrCreateChild("transient_attributes")
+            .getOrCreateChild("instance_attributes");
+    IntStream.range(0, 99).forEach(i -> block.addPair("old" + i, "alert-old" + i, "1"));
+
+    HttpResponse<String> response = post(RECEIVE, sender, attributes(2));
+    assertTrue(response.body().contains("100 attributes"), response.body());
+    assertEquals(List.of(), cluster.receivedCommands);
+    assertEquals(200, post(RECEIVE, sender, attributes(1)).statusCode());
+  }
+
+  @Test
+  void senderNeedsNoAcl() throws Exception {
+    enableAcls();
+    assertEquals(200, post(RECEIVE, sender, attributes(1)).statusCode());
+    assertEquals(
+        List.of(new Command.SubmitEvent(new Event.AttributeChanged("n1", "alert-new0", "1"))),
+        cluster.receivedCommands);
+  }
+
+  @Test
+  void policyCannotRevealHiddenParameter() throws Exception {
+    enableAcls(REVEALING, new PolicySource("hidden.drl", "package b; // hunter2"));
+    assertTrue(getAs(operator, "/policies").body().contains("revealing.drl"));
+    for (String user : List.of(operator, basic("vera", verasToken))) {
+      for (String path : List.of("/policies", "/resources/db/explanation", "/status")) {
+        String body = getAs(user, path).body();
+        assertFalse(body.contains("hunter2"), path + ": " + body);
+      }
+    }
+    String state = post("/ask", operator, "{\"schema\":1,\"body\":{\"is\":\"Query\"}}").body();
+    assertTrue(state.contains("revealing.drl") && !state.contains("hunter2"), state);
+  }
+
+  @Test
+  void operatorWithoutPermissionsReadsNothing() throws Exception {
+    enableAcls();
+    configuration().child("acls").child("acl_target").detach();
+    for (String path : List.of("/status", "/policies", "/timeline", "/resources/db/explanation")) {
+      assertEquals(403, getAs(operator, path).statusCode(), path);
+    }
+    assertEquals(200, get("/api/v1/status").statusCode());
+    assertEquals(200, get("/api/v1/resources/db/explanation").statusCode());
+  }
+
+  @Test
+  void userWhoCannotReadParametersLoadsPolicy() throws Exception {
+    enableAcls();
+    String body = "{\"policies\":[{\"name\":\"empty.drl\",\"text\":\"package site;\"}]}";
+    post("/api/v1/policies/load", operator, body);
+    Command.OnBehalfOf sent = (Command.OnBehalfOf) cluster.receivedCommands.get(0);
+    assertEquals(
+        List.of(new PolicySource("empty.drl", "package site;")),
+        ConfiguredPolicies.in(((Command.ChangeConfiguration) sent.command()).configuration()));
+  }
+}
