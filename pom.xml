@@ -135,6 +135,11 @@
         <version>1.10.0</version>
       </dependency>
       <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer-junit</artifactId>
+        <version>0.24.0</version>
+      </dependency>
+      <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>2.0.8</version>
@@ -487,6 +492,7 @@
                     <ignoredNonTestScopedDependency>io.prometheus:*</ignoredNonTestScopedDependency>
                     <ignoredNonTestScopedDependency>com.fasterxml.jackson.dataformat:*</ignoredNonTestScopedDependency>
                     <ignoredNonTestScopedDependency>org.apache.commons:commons-compress</ignoredNonTestScopedDependency>
+                    <ignoredNonTestScopedDependency>org.apache.kafka:kafka-clients</ignoredNonTestScopedDependency>
                     <!-- The test of the confined compiler calls Drools directly. -->
                     <ignoredNonTestScopedDependency>org.drools:*</ignoredNonTestScopedDependency>
                     <ignoredNonTestScopedDependency>org.kie:*</ignoredNonTestScopedDependency>
