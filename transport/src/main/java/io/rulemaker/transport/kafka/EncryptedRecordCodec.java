@@ -218,7 +218,7 @@ final class EncryptedRecordCodec {
       Optional<byte[]> body = open(record, label);
       if (body.isPresent()) {
         Presence presence = json.readValue(body.get(), Presence.class);
-        if (label.from().equals(presence.node()) && isFresh(presence)) {
+        if (presence != null && label.from().equals(presence.node()) && isFresh(presence)) {
           return Optional.of(presence);
         }
       }

@@ -104,7 +104,8 @@ final class RecordCipher {
 
   /** Decrypts a record; empty if it was not encrypted with the given secret and label. */
   Optional<byte[]> decrypt(String secretName, Label label, byte[] bytes) {
-    if (!label.isWellFormed()) {
+    // For input that is shorter than the tag, some JDKs throw an unchecked exception.
+    if (!label.isWellFormed() || bytes.length < TAG_BITS / Byte.SIZE) {
       return Optional.empty();
     }
     try {
