@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cib.value.Require;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.node.https.ServerCertificate;
 import io.rulemaker.transport.AcceptLoop;
@@ -43,7 +44,13 @@ final class Invitation implements AutoCloseable {
    * @param addresses its addresses if it is a member being added to a running cluster; otherwise
    *     empty
    */
-  record Guest(String node, String role, List<String> addresses) {}
+  record Guest(String node, String role, List<String> addresses) {
+    Guest {
+      Require.name(node, "node");
+      Require.name(role, "role");
+      addresses = Require.copyOrEmpty(addresses, "addresses");
+    }
+  }
 
   /**
    * The response to a join request.
@@ -55,7 +62,15 @@ final class Invitation implements AutoCloseable {
    * @param refused why the host was rejected; empty otherwise
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  record Welcome(Guest guest, long timeMs, int port, Map<String, byte[]> files, String refused) {}
+  record Welcome(Guest guest, long timeMs, int port, Map<String, byte[]> files, String refused) {
+    Welcome {
+      for (String name : Require.all(files, "files").keySet()) {
+        if (!name.matches("\\w[\\w.-]*")) {
+          throw new Require.InvalidFieldException("invalid file name");
+        }
+      }
+    }
+  }
 
   private static final Welcome REJECTION =
       new Welcome(

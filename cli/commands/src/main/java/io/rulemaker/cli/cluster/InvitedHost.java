@@ -46,7 +46,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
       socket.getOutputStream().write(code.secret());
       socket.getOutputStream().flush();
       byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
-      Invitation.Welcome welcome = Invitation.JSON.readValue(answer, Invitation.Welcome.class);
+      Invitation.Welcome welcome = parse(answer);
       if (welcome.guest() == null) {
         throw DENIED.exception("'%s' rejected the request: %s", host, welcome.refused());
       }
@@ -54,6 +54,14 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
     } catch (IOException | GeneralSecurityException e) {
       throw INVALID_INPUT.exception(e, "'%s' %s", host, describe(e));
     }
+  }
+
+  static Invitation.Welcome parse(byte[] response) throws IOException {
+    Invitation.Welcome welcome = Invitation.JSON.readValue(response, Invitation.Welcome.class);
+    if (welcome == null) {
+      throw new IOException("expected a JSON object");
+    }
+    return welcome;
   }
 
   private static String describe(Exception e) {

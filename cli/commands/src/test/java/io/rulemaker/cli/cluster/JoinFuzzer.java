@@ -23,7 +23,7 @@ class JoinFuzzer {
   void response(byte[] data) {
     Invitation.Welcome welcome;
     try {
-      welcome = Invitation.JSON.readValue(data, Invitation.Welcome.class);
+      welcome = InvitedHost.parse(data);
     } catch (IOException rejected) {
       return;
     }

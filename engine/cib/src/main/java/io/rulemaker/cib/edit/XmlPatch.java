@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class XmlPatch {
   private static final Pattern STEP =
-      Pattern.compile("([\\w-]+)(?:\\[(?:@id=['\"]([^'\"]*)['\"]|(\\d+))\\])?");
+      Pattern.compile("([\\w-]+)(?:\\[(?:@id=['\"]([^'\"]*)['\"]|(\\d{1,9}))\\])?");
   private static final String CONFIGURATION = "/cib/configuration";
 
   private final Element patch;
@@ -48,6 +48,9 @@ public final class XmlPatch {
 
   private static void apply(Element change, String path, Element target) throws EditException {
     String operation = change.get("operation", "");
+    if (path.equals(CONFIGURATION) && (operation.equals("move") || operation.equals("delete"))) {
+      throw new EditException("invalid patch: cannot " + operation + " the configuration itself");
+    }
     switch (operation) {
       case "create" -> create(change, path, target);
       case "delete" -> target.detach();
@@ -83,8 +86,11 @@ public final class XmlPatch {
     return text.matches("\\d{1,8}") ? Math.min(Integer.parseInt(text), last) : last;
   }
 
-  private static void modify(Element change, Element target) {
+  private static void modify(Element change, Element target) throws EditException {
     for (Element attribute : change.childrenOf("change-list", "change-attr")) {
+      if (!attribute.get("name", "").matches("[A-Za-z_][\\w.:-]*")) {
+        throw new EditException("invalid patch: each change-attr requires a valid attribute name");
+      }
       boolean unset = "unset".equals(attribute.get("operation"));
       target.set(attribute.get("name"), unset ? null : attribute.get("value"));
     }
