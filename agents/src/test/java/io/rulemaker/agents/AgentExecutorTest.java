@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -209,9 +210,21 @@ class AgentExecutorTest {
   }
 
   @Test
-  void drainsAndTruncatesLargeOutput() {
+  void truncatesLargeOutput() {
+    assertDrainsAndTruncates(1_000_000);
+  }
+
+  /** If the pipe is read too slowly, the agent times out. That also depends on the load. */
+  @Test
+  @Tag("long")
+  void verboseAgentDoesNotTimeOut() {
+    assertDrainsAndTruncates(100_000_000);
+  }
+
+  private static void assertDrainsAndTruncates(int bytes) {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
-      OperationResult result = agents.run("ocf:test:Leak", "monitor", Map.of("bytes", "100000000"));
+      OperationResult result =
+          agents.run("ocf:test:Leak", "monitor", Map.of("bytes", Integer.toString(bytes)));
       assertEquals(ExecutionStatus.DONE, result.status());
       assertEquals(0, result.exitCode());
       assertTrue(result.output().endsWith("[output truncated after 262144 bytes]"));
