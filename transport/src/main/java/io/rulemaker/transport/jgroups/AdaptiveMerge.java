@@ -59,6 +59,11 @@ final class AdaptiveMerge extends MERGE3 {
 
   @Override
   public Object down(Event event) {
+    if (event.getType() == Event.TMP_VIEW) {
+      // MERGE3 would stop its tasks until the view is installed. That never happens if another
+      // participant of a merge delivered the view first, and this member would never merge again.
+      return down_prot.down(event);
+    }
     if (event.getType() == Event.VIEW_CHANGE) {
       View view = event.getArg();
       seen = view.getMembers().stream().map(NodeAddress::name).collect(Collectors.toSet());

@@ -12,11 +12,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
+import org.jgroups.Address;
+import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
+import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCPPING;
+import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.MessageBatch;
@@ -58,6 +62,11 @@ class AdaptiveMergeTest {
     }
 
     @Override
+    public Object up(Event event) {
+      return isolated && event.getType() == Event.SUSPECT ? null : up_prot.up(event);
+    }
+
+    @Override
     public Object up(Message message) {
       return isolated ? null : up_prot.up(message);
     }
@@ -72,6 +81,8 @@ class AdaptiveMergeTest {
 
   @AfterEach
   void tearDown() {
+    // A leaving member waits up to the failure timeout for the coordinator.
+    nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, LOSS_DETECTION_MS));
     nodes.forEach(JChannel::close);
   }
 
@@ -92,6 +103,40 @@ class AdaptiveMergeTest {
     Thread.sleep(SETTLE_MS);
     executor.isolated = false;
     await("a complete view", () -> sizes().equals(List.of(3, 3, 3)));
+  }
+
+  /**
+   * A coordinator can receive a merged view twice: from the merge leader, and in the broadcast of
+   * another participant. It must keep looking for other partitions after that.
+   */
+  @Test
+  void coordinatorStillMergesAfterReceivingViewTwice() throws Exception {
+    start();
+    // With this timeout, the excluded member keeps its view and cannot lead the merge itself.
+    nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, 2 * (int) TIMEOUT_MS));
+    await("a common view", this::haveCommonView);
+    List<Address> members = nodes.get(0).getView().getMembers();
+    GMS coordinator = protocol(members.get(0), GMS.class);
+    Gate excluded = protocol(members.get(2), Gate.class);
+    excluded.isolated = true;
+    coordinator.up(new Event(Event.SUSPECT, List.of(members.get(2))));
+    await("the exclusion", () -> coordinator.view().size() == 2);
+
+    coordinator.castViewChangeAndSendJoinRsps(coordinator.view(), null, List.of(), null, null);
+    excluded.isolated = false;
+
+    await("the merge", this::haveCommonView);
+  }
+
+  private boolean haveCommonView() {
+    View first = nodes.get(0).getView();
+    return first.size() == 3 && nodes.stream().map(JChannel::getView).allMatch(first::equals);
+  }
+
+  private <T extends Protocol> T protocol(Address member, Class<T> type) {
+    JChannel node =
+        nodes.stream().filter(each -> each.getAddress().equals(member)).findFirst().orElseThrow();
+    return node.getProtocolStack().findProtocol(type);
   }
 
   private void start() throws Exception {
