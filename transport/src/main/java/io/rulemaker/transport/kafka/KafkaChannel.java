@@ -121,7 +121,7 @@ public final class KafkaChannel implements MemberChannel {
           settings.executor()
               ? presencePublisher.producer()
               : MessageSender.producer(settings, Map.of());
-      sender = new MessageSender(settings, this::outranked, records, plainProducer, warnings);
+      sender = new MessageSender(() -> settings, this::outranked, records, plainProducer, warnings);
     } catch (KafkaException e) {
       skipValidation = false;
       disconnect();
@@ -243,19 +243,12 @@ public final class KafkaChannel implements MemberChannel {
     settings = settings.withFailureTimeoutMs(Math.max(ms, KafkaSettings.MIN_FAILURE_TIMEOUT_MS));
   }
 
-  /**
-   * Passes a changed failure timeout to the presence trackers, the heartbeat publisher and the
-   * sender.
-   */
+  /** Passes a changed failure timeout to the presence trackers and the heartbeat publisher. */
   private void applySettings() {
     KafkaSettings current = settings;
     presenceTracker.setFailureTimeoutMs(current.lossDetectionMs());
     executors.setFailureTimeoutMs(current.lossDetectionMs());
     presencePublisher.setSettings(current);
-    MessageSender open = sender;
-    if (open != null) {
-      open.setSettings(current);
-    }
   }
 
   private void read() {

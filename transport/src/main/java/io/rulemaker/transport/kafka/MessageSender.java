@@ -9,6 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -48,7 +49,7 @@ final class MessageSender implements AutoCloseable {
     record Stop() implements Task {}
   }
 
-  private volatile KafkaSettings settings;
+  private final Supplier<KafkaSettings> settings;
   private final Consumer<String> outranked;
   private final EncryptedRecordCodec records;
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
@@ -61,12 +62,13 @@ final class MessageSender implements AutoCloseable {
   /**
    * Creates the sender and starts its thread.
    *
+   * @param settings returns the current settings; open producers keep their request timeouts
    * @param outranked called if this member cannot write as leader, or the brokers did not confirm
    *     such a write
    * @param plainProducer the producer for writes not made as leader; not closed by this class
    */
   MessageSender(
-      KafkaSettings settings,
+      Supplier<KafkaSettings> settings,
       Consumer<String> outranked,
       EncryptedRecordCodec records,
       Producer<byte[], byte[]> plainProducer,
@@ -173,7 +175,8 @@ final class MessageSender implements AutoCloseable {
   }
 
   private boolean isStale(long atNs) {
-    return System.nanoTime() - atNs > TimeUnit.MILLISECONDS.toNanos(settings.lossDetectionMs());
+    return System.nanoTime() - atNs
+        > TimeUnit.MILLISECONDS.toNanos(settings.get().lossDetectionMs());
   }
 
   private void setLeader(boolean isLeader) {
@@ -183,15 +186,16 @@ final class MessageSender implements AutoCloseable {
       return;
     }
     plainProducer.flush();
-    String id = settings.leaderTransactionalId();
-    String timeoutMs = String.valueOf(2 * settings.lossDetectionMs());
+    String id = settings.get().leaderTransactionalId();
+    String timeoutMs = String.valueOf(2 * settings.get().lossDetectionMs());
     try {
       leaderProducer =
-          producer(settings, Map.of("transactional.id", id, "transaction.timeout.ms", timeoutMs));
+          producer(
+              settings.get(), Map.of("transactional.id", id, "transaction.timeout.ms", timeoutMs));
     } catch (KafkaException e) {
       outranked.accept(
           "it cannot create a Kafka producer. "
-              + BrokerErrors.text(settings, e, AclOperation.WRITE));
+              + BrokerErrors.text(settings.get(), e, AclOperation.WRITE));
       return;
     }
     try {
@@ -255,7 +259,7 @@ final class MessageSender implements AutoCloseable {
       return;
     }
     if (BrokerErrors.isAuthFailure(failure)) {
-      warnings.warn(BrokerErrors.text(settings, failure, AclOperation.WRITE));
+      warnings.warn(BrokerErrors.text(settings.get(), failure, AclOperation.WRITE));
     } else {
       LOG.debug("Dropped a message that the brokers did not acknowledge: {}", failure.getMessage());
     }
@@ -272,7 +276,7 @@ final class MessageSender implements AutoCloseable {
         e instanceof ProducerFencedException || e instanceof InvalidProducerEpochException
             ? "the brokers fenced its producer because another member is the leader"
             : BrokerErrors.isAuthFailure(e)
-                ? BrokerErrors.text(settings, e, AclOperation.WRITE)
+                ? BrokerErrors.text(settings.get(), e, AclOperation.WRITE)
                 : "the brokers did not acknowledge its messages: " + e.getMessage());
   }
 
@@ -286,12 +290,7 @@ final class MessageSender implements AutoCloseable {
   @Override
   public void close() {
     tasks.add(new Task.Stop());
-    thread.await(settings.lossDetectionMs());
+    thread.await(settings.get().lossDetectionMs());
     thread.interrupt();
-  }
-
-  /** Applies a new failure timeout. Open producers keep their request timeouts. */
-  void setSettings(KafkaSettings changed) {
-    settings = changed;
   }
 }

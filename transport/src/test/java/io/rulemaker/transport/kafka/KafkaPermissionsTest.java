@@ -68,10 +68,10 @@ class KafkaPermissionsTest {
   /** Checks that the member can take the leadership and have an action confirmed by the brokers. */
   private static void lead(WatchedMember member) throws Exception {
     int mark = member.mark();
-    member.channel().lead(true);
+    member.lead();
     member.channel().confirm(() -> member.addLine("DID"));
     member.await(mark, "DID"::equals, "the confirmation of its action");
-    member.channel().lead(false);
+    member.follow();
   }
 
   @ParameterizedTest
@@ -174,10 +174,10 @@ class KafkaPermissionsTest {
       member.awaitView(0);
       broker.forbid(binding(all, ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE));
       int mark = member.mark();
-      member.channel().lead(true);
+      member.lead();
       String line =
           member.await(mark, text -> text.startsWith("OUTRANKED"), "the loss of its leadership");
-      member.channel().lead(false);
+      member.follow();
       runSuggestedCommand(line);
       lead(member);
     }

@@ -30,7 +30,7 @@ class MessageSenderTest {
     CountDownLatch done = new CountDownLatch(1);
 
     try (MessageSender sender =
-        new MessageSender(settings, reasons::add, records, new MockProducer<>(), warnings)) {
+        new MessageSender(() -> settings, reasons::add, records, new MockProducer<>(), warnings)) {
       sender.lead(true);
       sender.confirm(() -> actedAsLeader.set(true));
       sender.lead(false);

@@ -94,6 +94,21 @@ final class WatchedMember implements AutoCloseable {
     return channel;
   }
 
+  /**
+   * Takes the leadership with a long failure timeout. The leader's producer must connect, log in
+   * and find its coordinator within that timeout, which a busy host cannot do in the default one.
+   */
+  void lead() {
+    channel.setFailureTimeout((int) TIMEOUT_MS);
+    channel.lead(true);
+  }
+
+  /** Gives up the leadership and restores the short failure timeout. */
+  void follow() {
+    channel.lead(false);
+    channel.setFailureTimeout(DEFAULT_FAILURE_TIMEOUT_MS);
+  }
+
   int mark() {
     synchronized (output) {
       return output.size();
