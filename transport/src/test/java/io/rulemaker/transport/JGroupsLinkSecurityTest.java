@@ -55,9 +55,9 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void rejectsPeerWithDifferentKey() throws Exception {
-    List<PeerProcess> peers = group.start("a", "b");
+    List<Peer> peers = group.start("a", "b");
     int marked = peers.get(0).mark();
-    PeerProcess c = group.startWith(PeerGroup.newKey(), "c");
+    Peer c = group.startWith(PeerGroup.newKey(), "c");
     c.awaitView(0, "c");
     c.sendCommand("burst 100");
     c.await(0, line -> line.equals("GOT c burst 99"), "its own messages");
@@ -120,7 +120,7 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void toleratesGarbageInputAndIdleConnections() throws Exception {
-    List<PeerProcess> peers = group.start("a", "b");
+    List<Peer> peers = group.start("a", "b");
     int marked = peers.get(1).mark();
     Random random = new Random(7);
     List<Socket> silent = new ArrayList<>();
@@ -157,7 +157,7 @@ class JGroupsLinkSecurityTest {
    */
   @Test
   void slowHandshakesDoNotLockOutMembers() throws Exception {
-    List<PeerProcess> peers = group.start("a", "b");
+    List<Peer> peers = group.start("a", "b");
     AtomicBoolean attack = new AtomicBoolean(true);
     List<Thread> attackers = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -198,7 +198,7 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void reportsWhyMissingMemberIsNotConnected() throws Exception {
-    PeerProcess a = group.startWith(KEY, "a");
+    Peer a = group.startWith(KEY, "a");
     a.await(
         0, line -> line.startsWith("LINK b 0: connection refused"), "the reason why b is missing");
     group.startWith(PeerGroup.newKey(), "b");

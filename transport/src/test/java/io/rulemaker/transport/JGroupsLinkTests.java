@@ -6,20 +6,34 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Tests the JGroups link with each member in its own process. All tests share three members and
- * must leave them in one view. Timings are printed but not asserted, because the machine may be
- * busy.
+ * Tests the JGroups link with member c in its own process, to freeze or kill it. All tests share
+ * three members and must leave them in one view. Timings are printed but not asserted, because the
+ * machine may be busy.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class JGroupsLinkTests {
   private final PeerGroup group;
-  private final Map<String, PeerProcess> peers = new HashMap<>();
+  private final Map<String, Peer> peers = new HashMap<>();
+
+  /** Prints the output of all members, because a failed wait shows only that of one. */
+  @RegisterExtension
+  final TestWatcher diagnostics =
+      new TestWatcher() {
+        @Override
+        public void testFailed(ExtensionContext context, Throwable cause) {
+          peers.forEach((name, peer) -> System.err.println(name + ": " + peer.lastLines()));
+        }
+      };
 
   /**
    * Creates the member group.
@@ -27,7 +41,7 @@ abstract class JGroupsLinkTests {
    * @param links the number of addresses per member
    */
   JGroupsLinkTests(int links) {
-    group = new PeerGroup(PeerGroup.newKey(), links);
+    group = new PeerGroup(PeerGroup.newKey(), links, Set.of("c"));
   }
 
   @BeforeAll
@@ -44,16 +58,16 @@ abstract class JGroupsLinkTests {
   private void restart(String... names) throws Exception {
     Map<String, Integer> marks = new HashMap<>();
     peers.forEach((name, peer) -> marks.put(name, peer.mark()));
-    for (PeerProcess peer : group.start(names)) {
+    for (Peer peer : group.start(names)) {
       peers.put(peer.name, peer);
       marks.put(peer.name, 0);
     }
-    for (PeerProcess peer : peers.values()) {
+    for (Peer peer : peers.values()) {
       peer.awaitView(marks.get(peer.name), "a", "b", "c");
     }
   }
 
-  PeerProcess peer(String name) {
+  Peer peer(String name) {
     return peers.get(name);
   }
 
@@ -107,7 +121,7 @@ abstract class JGroupsLinkTests {
     int mark = peer("a").mark();
     peer("c").signal("STOP");
     Thread.sleep(2_500); // Wait more than twice the previous timeout.
-    List<PeerProcess.Line> seen = peer("a").since(mark);
+    List<Peer.Line> seen = peer("a").since(mark);
     peer("c").signal("CONT");
     setFailureTimeout(LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
 
@@ -116,7 +130,7 @@ abstract class JGroupsLinkTests {
   }
 
   private void setFailureTimeout(int ms) throws Exception {
-    for (PeerProcess peer : peers.values()) {
+    for (Peer peer : peers.values()) {
       int mark = peer.mark();
       peer.sendCommand("timeout " + ms);
       peer.await(mark, ("TIMEOUT " + ms)::equals, "the new timeout");
@@ -125,8 +139,8 @@ abstract class JGroupsLinkTests {
 
   @Test
   void frozenMemberDoesNotBlockOthers() throws Exception {
-    PeerProcess a = peer("a");
-    PeerProcess b = peer("b");
+    Peer a = peer("a");
+    Peer b = peer("b");
     int markA = a.mark();
     int markB = b.mark();
     peer("c").signal("STOP");
@@ -151,13 +165,13 @@ abstract class JGroupsLinkTests {
     for (int i = 0; i < count; i++) {
       expected.add("GOT b burst " + i);
     }
-    for (PeerProcess peer : peers.values()) {
+    for (Peer peer : peers.values()) {
       int mark = marks.get(peer.name);
       peer.await(mark, line -> line.equals("GOT b burst " + (count - 1)), "the end of the burst");
       assertEquals(
           expected,
           peer.since(mark).stream()
-              .map(PeerProcess.Line::text)
+              .map(Peer.Line::text)
               .filter(line -> line.startsWith("GOT b"))
               .toList());
     }

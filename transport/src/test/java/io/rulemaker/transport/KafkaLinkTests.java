@@ -36,7 +36,7 @@ abstract class KafkaLinkTests {
    */
   private static final int LOSS_DETECTION_MS = 2_000;
 
-  private final Map<String, PeerProcess> peers = new LinkedHashMap<>();
+  private final Map<String, Peer> peers = new LinkedHashMap<>();
 
   private final Path key = PeerGroup.newKey();
 
@@ -59,15 +59,15 @@ abstract class KafkaLinkTests {
 
   @AfterAll
   void tearDown() {
-    peers.values().forEach(PeerProcess::close);
+    peers.values().forEach(Peer::close);
   }
 
-  private PeerProcess peer(String name, Path key) throws Exception {
+  private Peer peer(String name, Path key) throws Exception {
     String bus = "kafka:" + address();
     return new PeerProcess(name, bus, LOSS_DETECTION_MS, Map.of("key", key.toString()));
   }
 
-  private PeerProcess peer(String name) {
+  private Peer peer(String name) {
     return peers.get(name);
   }
 
@@ -89,9 +89,9 @@ abstract class KafkaLinkTests {
     }
   }
 
-  private static List<String> outputLines(PeerProcess peer, int mark, String start) {
+  private static List<String> outputLines(Peer peer, int mark, String start) {
     return peer.since(mark).stream()
-        .map(PeerProcess.Line::text)
+        .map(Peer.Line::text)
         .filter(line -> line.startsWith(start))
         .toList();
   }
@@ -108,7 +108,7 @@ abstract class KafkaLinkTests {
       for (int i = 0; i < count; i++) {
         expected.add("GOT " + sender + " burst " + i);
       }
-      for (PeerProcess peer : peers.values()) {
+      for (Peer peer : peers.values()) {
         int mark = marks.get(peer.name);
         peer.await(mark, expected.get(count - 1)::equals, "the end of the burst");
         assertEquals(expected, outputLines(peer, mark, "GOT " + sender));
@@ -170,7 +170,7 @@ abstract class KafkaLinkTests {
     peer(frozen).sendCommand("send " + others.get(1) + " stale");
     peer(frozen).signal("CONT");
     String view = "VIEW " + String.join(",", others) + "," + frozen;
-    for (PeerProcess peer : peers.values()) {
+    for (Peer peer : peers.values()) {
       peer.await(after.get(peer.name), view::equals, view);
     }
     peer(frozen)
@@ -211,13 +211,13 @@ abstract class KafkaLinkTests {
   void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
     Map<String, Integer> marks = marks();
     disconnectBroker();
-    for (PeerProcess peer : peers.values()) {
+    for (Peer peer : peers.values()) {
       peer.await(marks.get(peer.name), ("ISOLATED " + peer.name)::equals, "its isolation");
     }
     marks = marks();
     reconnectBroker();
     awaitFullView(marks);
-    for (PeerProcess peer : peers.values()) {
+    for (Peer peer : peers.values()) {
       assertEquals(
           1,
           outputLines(peer, marks.get(peer.name), "VIEW").size(),
@@ -231,7 +231,8 @@ abstract class KafkaLinkTests {
   @Order(7)
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
-    try (PeerProcess outsider = peer("d", PeerGroup.newKey())) {
+    Map<String, String> otherKey = Map.of("key", PeerGroup.newKey().toString());
+    try (Peer outsider = new PeerThread("d", "kafka:" + address(), LOSS_DETECTION_MS, otherKey)) {
       outsider.awaitView(0, "d"); // The outsider sees no other member.
       outsider.sendCommand("send a obey");
       peer("a").sendCommand("send b heard");
@@ -241,7 +242,7 @@ abstract class KafkaLinkTests {
     }
   }
 
-  private PeerProcess executor(String name) throws Exception {
+  private Peer executor(String name) throws Exception {
     Path own = Files.createTempDirectory("key").resolve("key");
     ClusterKey.read(key).issue(name, own);
     Map<String, String> settings = Map.of("key", own.toString(), "role", "executor");
@@ -252,8 +253,8 @@ abstract class KafkaLinkTests {
   @Order(8)
   void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
     Map<String, Integer> marks = marks();
-    try (PeerProcess x = executor("x");
-        PeerProcess y = executor("y")) {
+    try (Peer x = executor("x");
+        Peer y = executor("y")) {
       x.awaitView(0, "a", "b", "c", "x");
       y.awaitView(0, "a", "b", "c", "y");
       for (Map.Entry<String, Integer> mark : marks.entrySet()) {
@@ -276,7 +277,7 @@ abstract class KafkaLinkTests {
       reconnectBroker();
       x.awaitView(mark, "a", "b", "c", "x");
       for (Map.Entry<String, Integer> each : marks.entrySet()) {
-        PeerProcess peer = peer(each.getKey());
+        Peer peer = peer(each.getKey());
         peer.awaitView(each.getValue(), "a", "b", "c", "x", "y");
         List<String> views = outputLines(peer, each.getValue(), "VIEW");
         assertEquals(1, views.size(), "views after the broker restart: " + views);

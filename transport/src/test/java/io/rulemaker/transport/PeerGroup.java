@@ -9,22 +9,27 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Runs members a, b and c as processes on free ports of this host. */
+/** Runs members a, b and c on free ports of this host. */
 final class PeerGroup implements AutoCloseable {
   private final Path key;
+  private final Set<String> processes;
   private final Map<String, String> members = new LinkedHashMap<>();
-  private final List<PeerProcess> running = new ArrayList<>();
+  private final List<Peer> running = new ArrayList<>();
 
-  /** Creates a group whose members have one address each. */
+  /** Creates a group whose members have one address each, and run in this process. */
   PeerGroup(Path key) {
-    this(key, 1);
+    this(key, 1, Set.of());
   }
 
   /**
    * Creates a group whose members have several addresses each, as in {@code host:port,host:port}.
+   *
+   * @param processes the members that run in their own processes
    */
-  PeerGroup(Path key, int links) {
+  PeerGroup(Path key, int links, Set<String> processes) {
+    this.processes = processes;
     this.key = key;
     Iterator<List<String>> addresses = Loopback.free(3, links).iterator();
     for (String name : List.of("a", "b", "c")) {
@@ -51,21 +56,23 @@ final class PeerGroup implements AutoCloseable {
   }
 
   /** Starts a member with the given key file. */
-  PeerProcess startWith(Path otherKey, String name) throws IOException {
-    PeerProcess peer =
-        new PeerProcess(
-            name, otherKey.toString(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS, members);
+  Peer startWith(Path otherKey, String name) throws IOException {
+    int timeoutMs = LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+    Peer peer =
+        processes.contains(name)
+            ? new PeerProcess(name, otherKey.toString(), timeoutMs, members)
+            : new PeerThread(name, otherKey.toString(), timeoutMs, members);
     running.add(peer);
     return peer;
   }
 
   /** Starts members and waits until each of them has a view that contains all of them. */
-  List<PeerProcess> start(String... names) throws IOException, InterruptedException {
-    List<PeerProcess> started = new ArrayList<>();
+  List<Peer> start(String... names) throws IOException, InterruptedException {
+    List<Peer> started = new ArrayList<>();
     for (String name : names) {
       started.add(startWith(key, name));
     }
-    for (PeerProcess peer : started) {
+    for (Peer peer : started) {
       peer.await(
           0,
           line ->
@@ -78,6 +85,6 @@ final class PeerGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    running.forEach(PeerProcess::close);
+    running.forEach(Peer::close);
   }
 }

@@ -16,49 +16,59 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /**
- * Runs a member as a separate process, for tests. Arguments: its name, the key file, the failure
- * timeout in ms, then {@code name=host:port,…} for each member. It prints each event with a
- * timestamp in ms, and reads commands from standard input: {@code send MEMBER TEXT}, {@code burst
- * COUNT} (alternates broadcasts and direct messages), {@code big MEMBER BYTES}, {@code lead
- * true|false}, {@code confirm TEXT}, {@code timeout MS}, {@code close}. To use Kafka, pass {@code
- * kafka:BROKERS} in place of the key file; the entry {@code key} then names the key file, and
- * {@code role} may be {@code executor}.
+ * Runs a member, for tests. Arguments: its name, the key file, the failure timeout in ms, then
+ * {@code name=host:port,…} for each member. It prints each event with a timestamp in ms, and reads
+ * commands from standard input: {@code send MEMBER TEXT}, {@code burst COUNT} (alternates
+ * broadcasts and direct messages), {@code big MEMBER BYTES}, {@code lead true|false}, {@code
+ * confirm TEXT}, {@code timeout MS}, {@code close}. To use Kafka, pass {@code kafka:BROKERS} in
+ * place of the key file; the entry {@code key} then names the key file, and {@code role} may be
+ * {@code executor}.
  */
 final class PeerMain implements ClusterLink.Listener {
   private static final String KAFKA = "kafka:";
   private static final int MAX_PRINTED_LENGTH = 60;
 
+  private final Consumer<String> output;
   private ClusterView view;
 
-  private PeerMain() {}
+  PeerMain(Consumer<String> output) {
+    this.output = output;
+  }
 
   public static void main(String[] args) throws Exception {
-    Map<String, String> members = new LinkedHashMap<>();
-    for (int i = 3; i < args.length; i++) {
-      String[] member = args[i].split("=", 2);
-      members.put(member[0], member[1]);
-    }
-    PeerMain peer = new PeerMain();
-    ClusterLink link =
-        new CamelClusterLink(
-            args[0], channel(args[0], args[1], Integer.parseInt(args[2]), members));
-    print("OPENING");
-    try {
-      link.open(peer);
-    } catch (ClusterLink.LinkException e) {
-      print("ERROR " + e.getMessage());
-      System.exit(1);
-    }
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    for (String line = in.readLine(); line != null && !line.equals("close"); line = in.readLine()) {
-      peer.execute(line.split(" ", 3), link);
-    }
-    link.close();
-    print("CLOSED");
+    new PeerMain(text -> System.out.println(System.currentTimeMillis() + " " + text))
+        .run(List.of(args), in::readLine);
     System.exit(0);
+  }
+
+  /** Opens the link and executes commands, until one is {@code close} or null. */
+  void run(List<String> arguments, Callable<String> commands) throws Exception {
+    Map<String, String> members = new LinkedHashMap<>();
+    for (String argument : arguments.subList(3, arguments.size())) {
+      String[] member = argument.split("=", 2);
+      members.put(member[0], member[1]);
+    }
+    String name = arguments.get(0);
+    MemberChannel channel =
+        channel(name, arguments.get(1), Integer.parseInt(arguments.get(2)), members);
+    print("OPENING");
+    try (ClusterLink link = new CamelClusterLink(name, channel)) {
+      link.open(this);
+      for (String line = commands.call();
+          line != null && !line.equals("close");
+          line = commands.call()) {
+        execute(line.split(" ", 3), link);
+      }
+    } catch (ClusterLink.LinkException e) {
+      print("ERROR " + e.getMessage());
+    }
+    print("CLOSED");
   }
 
   private static MemberChannel channel(
@@ -132,9 +142,7 @@ final class PeerMain implements ClusterLink.Listener {
             + (text.length() > MAX_PRINTED_LENGTH ? text.length() + " characters" : text));
   }
 
-  private static void print(String line) {
-    synchronized (System.out) {
-      System.out.println(System.currentTimeMillis() + " " + line);
-    }
+  private void print(String line) {
+    output.accept(line);
   }
 }
