@@ -2,6 +2,7 @@ package io.rulemaker.harness.lab.application;
 
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.node.worker.WorkerMain;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,8 +26,8 @@ done
   static Set<String> listArtifacts(Lab lab, String host) throws LabException {
     return lab.script(host, LIST_ARTIFACTS_SCRIPT)
         .lines()
-        // Ignore Rulemaker's own analysis process, which can linger because of its idle priority.
-        .filter(line -> !line.contains("io.rulemaker.admin.analysis.FailureSimulationProcess"))
+        // The node service starts its worker processes on demand, and keeps them for a while.
+        .filter(line -> !line.contains(WorkerMain.class.getName()))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
