@@ -39,15 +39,17 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class HttpsTest {
 
+  // Shared by all tests, because hashing a token is slow.
+  static final String alicesToken = User.newToken();
+  static final String verasToken = User.newToken();
+  static final User alice = User.make("alice", UserRole.OPERATOR, alicesToken);
+  static final User vera = User.make("vera", UserRole.VIEWER, verasToken);
+
   @TempDir static Path sharedDirectory;
   static SSLContext trust;
 
   @TempDir Path directory;
   final FakeCluster cluster = new FakeCluster();
-  final String alicesToken = User.newToken();
-  final String verasToken = User.newToken();
-  final User alice = User.make("alice", UserRole.OPERATOR, alicesToken);
-  final User vera = User.make("vera", UserRole.VIEWER, verasToken);
   HttpsService service;
 
   /** The task that the service scheduled most recently. It runs only when a test invokes it. */
