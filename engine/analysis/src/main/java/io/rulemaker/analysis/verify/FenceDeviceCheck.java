@@ -26,9 +26,6 @@ final class FenceDeviceCheck {
   private static final Pattern SINGLE_HOST_AGENTS =
       Pattern.compile("fence_(ipmilan|ipmilanplus|idrac|imm|ilo[2-5]?)");
 
-  /** The devices that have already been reported for using one plug for several nodes. */
-  private final Set<Primitive> withFixedPlug = new HashSet<>();
-
   private final Cluster cluster;
   private final FenceDeviceCoverage coverage;
 
@@ -41,10 +38,7 @@ final class FenceDeviceCheck {
     if (!cluster.options().fencingEnabled) {
       return;
     }
-    for (Primitive device : DeviceResources.enabled(cluster)) {
-      checkUnfencing(device);
-      checkFixedPlug(device);
-    }
+    DeviceResources.enabled(cluster).forEach(this::checkUnfencing);
     cluster.nodes.stream().filter(node -> !node.isGuest()).forEach(this::checkStoragePaths);
     checkSharedOutlets();
   }
@@ -60,34 +54,10 @@ final class FenceDeviceCheck {
     }
   }
 
-  private void checkFixedPlug(Primitive device) {
-    String name = parameterValue(device, "plug").isEmpty() ? "port" : "plug";
-    String plug = parameterValue(device, name);
-    // Check only fence_* agents: for cluster-glue plugins, "port" is a network port.
-    if (plug.isEmpty()
-        || !device.config.agent().type().startsWith("fence_")
-        || !Set.of("", "plug", "port").contains(parameterValue(device, "pcmk_host_argument"))) {
-      return;
-    }
-    List<String> targets =
-        cluster.nodes.stream()
-            .filter(node -> !node.isGuest() && coverage.devicesTargeting(node).contains(device))
-            .filter(node -> isUsedFor(device, node))
-            .map(node -> node.name)
-            .toList();
-    if (targets.size() > 1) {
-      withFixedPlug.add(device);
-      cluster.warn(
-          device.config.definition(),
-          "%s '%s' is used for all of the nodes %s, so the wrong machine can be fenced"
-              .formatted(name, plug, targets),
-          "limit pcmk_host_list to one node, or replace " + name + " with pcmk_host_map");
-    }
-  }
-
   /** Reports an outlet or management board that is configured for more than one node. */
   private void checkSharedOutlets() {
     Map<String, String> nodeByOutlet = new HashMap<>();
+    Set<String> reported = new HashSet<>();
     for (Node node : cluster.nodes) {
       for (Primitive device : coverage.devicesTargeting(node)) {
         if (node.isGuest() || !DeviceResources.isEnabled(device) || !isUsedFor(device, node)) {
@@ -95,12 +65,12 @@ final class FenceDeviceCheck {
         }
         for (String outlet : outlets(device, node)) {
           String other = nodeByOutlet.putIfAbsent(outlet, node.name);
-          if (other != null && !other.equals(node.name) && !withFixedPlug.contains(device)) {
+          if (other != null && !other.equals(node.name) && reported.add(outlet)) {
             cluster.warn(
                 device.config.definition(),
                 "%s is used for both '%s' and '%s', so the wrong machine can be fenced"
                     .formatted(outlet, other, node.name),
-                "correct the address, plug or pcmk_host_map of the device");
+                "correct the address, plug, pcmk_host_list or pcmk_host_map of the device");
           }
         }
       }
@@ -110,18 +80,24 @@ final class FenceDeviceCheck {
   /** Describes what a device switches to fence a node; empty if the configuration does not say. */
   private List<String> outlets(Primitive device, Node node) {
     String agent = device.config.agent().type();
+    if (!agent.startsWith("fence_")) {
+      return List.of(); // For cluster-glue plugins, "port" is a network port.
+    }
+    String plug = firstValue(device, "plug", "port");
     String address = firstValue(device, "ip", "ipaddr");
-    if (address.isEmpty()
-        || !agent.startsWith("fence_")
-        || !parameterValue(device, "target").isEmpty()) {
-      return List.of();
+    if (address.isEmpty() || !parameterValue(device, "target").isEmpty()) {
+      // Without a known controller, a plug can be compared only within its device.
+      boolean selectsNode =
+          Set.of("", "plug", "port").contains(parameterValue(device, "pcmk_host_argument"));
+      return selectsNode && !plug.isEmpty()
+          ? List.of("plug '%s' of device '%s'".formatted(plug, DeviceResources.id(device)))
+          : List.of();
     }
     String port = parameterValue(device, "ipport");
     String controller = port.isEmpty() ? address : address + ":" + port;
     if (SINGLE_HOST_AGENTS.matcher(agent).matches()) {
       return List.of("the management board at " + controller);
     }
-    String plug = firstValue(device, "plug", "port");
     List<String> plugs = plug.isEmpty() ? mappedPlugs(device, node) : List.of(plug.split(","));
     return plugs.stream().map(each -> "plug '%s' of %s".formatted(each, controller)).toList();
   }
