@@ -1,15 +1,8 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.common.yaml.YamlFile;
-import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.Event;
 import io.rulemaker.controller.QuorumCounter;
-import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.membership.MemberInput;
-import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.UserPolicies;
@@ -29,12 +22,7 @@ import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
-import io.rulemaker.scenarios.virtual.SimulatedService;
-import io.rulemaker.scenarios.virtual.Watcher;
-import io.rulemaker.scheduler.policy.DisabledPolicy;
-import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +33,7 @@ import java.util.function.BiPredicate;
  * Runs a scenario with the members, controller and scheduler of a live cluster; only agents, fence
  * devices, disks, network and time are simulated.
  */
-public final class Replay implements Watcher {
+public final class Replay {
   /** The start time of a replay if the CIB has no recorded execution date: 2026-01-01. */
   private static final long START_MS = 1_767_225_600_000L;
 
@@ -61,12 +49,7 @@ public final class Replay implements Watcher {
   private final InvariantMonitor invariants;
   private final StepRunner runner;
   private final Interruptions interruptions;
-  private List<ExplainedEffect> reasons = List.of();
-  private final Set<String> connected = new TreeSet<>();
-  private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
-  private final Set<String> policyProblems = new LinkedHashSet<>();
-  private int decisions;
-  private int actions;
+  private final ReplayWatcher watcher;
   private int checks;
 
   private Replay(Scenario scenario, PolicySet policies, ReplayListener listener)
@@ -77,15 +60,16 @@ public final class Replay implements Watcher {
     this.startMs = scenario.start() == null ? defaultStartMs(cib) : scenario.start().toEpochMilli();
     this.cluster =
         new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
-    cluster.virtual().watch(this);
-    InvariantNames.check(
-        scenario, cib, policies.user().map(UserPolicies::sources).orElse(List.of()));
-    this.invariants =
-        new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
     this.runner =
         new StepRunner(
             cluster, scenario, names, what -> listener.happened(timeMs(), what), this::note);
     this.interruptions = new Interruptions(cluster, runner);
+    this.watcher = new ReplayWatcher(cluster, log, interruptions, listener, this::timeMs);
+    cluster.virtual().watch(watcher);
+    InvariantNames.check(
+        scenario, cib, policies.user().map(UserPolicies::sources).orElse(List.of()));
+    this.invariants =
+        new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
   }
 
   private static long defaultStartMs(Element cib) {
@@ -126,12 +110,12 @@ public final class Replay implements Watcher {
             scenario.file(),
             scenario.title(),
             scenario.steps().size(),
-            decisions,
-            actions,
+            watcher.decisions(),
+            watcher.actions(),
             checks,
             failures,
-            List.copyOf(disabledPolicies),
-            List.copyOf(policyProblems),
+            watcher.disabledPolicies(),
+            watcher.policyProblems(),
             timeMs());
     listener.over(result);
     return result;
@@ -146,114 +130,12 @@ public final class Replay implements Watcher {
         nodes, rule.twoNode(), rule.waitForAll(), rule.autoTieBreaker(), rule.tieBreaker());
   }
 
-  @Override
-  public void stepped(String node, MemberInput input) {
-    if (input instanceof MemberInput.Decided answer) {
-      reasons = cluster.reasonsOf(answer.decision());
-      policyProblems.addAll(ReplayResult.policyProblemsOf(answer.decision()));
-    } else if (input instanceof MemberInput.ViewChanged viewed) {
-      viewed(node, viewed.view().members());
-    } else if (input instanceof MemberInput.LocalEvent happened) {
-      listener.onMessage(timeMs(), happened.event());
-      if (happened.event() instanceof Event.OperationFinished end
-          && end.result().status() != ExecutionStatus.CANCELLED) {
-        acted(log.add(end));
-      } else if (happened.event() instanceof Event.FencingFinished end) {
-        acted(log.add(end));
-      }
-    }
-  }
-
-  /**
-   * Handles a new membership view by reporting joined and lost members to the listener. An isolated
-   * member that is still running is not reported as lost.
-   */
-  private void viewed(String node, List<String> members) {
-    List<String> lost =
-        connected.stream()
-            .filter(other -> !members.contains(other) && !cluster.up().contains(other))
-            .toList();
-    if (!lost.isEmpty()) {
-      connected.removeAll(lost);
-      listener.onMessage(
-          timeMs(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
-    }
-    List<String> joined =
-        members.stream().filter(cluster.up()::contains).filter(connected::add).toList();
-    if (!joined.isEmpty()) {
-      listener.onMessage(
-          timeMs(), new Event.MembershipChanged(node, joined, List.of(), List.of(), true));
-    }
-  }
-
-  @Override
-  public void wanted(String node, MemberOutput output) {
-    if (output instanceof MemberOutput.Decide request) {
-      disabledPolicies.addAll(PolicyRecord.of(request.snapshot().cib()).disabled());
-    }
-  }
-
-  @Override
-  public void fencing(SimulatedService service, Effect.FenceNode request) {
-    listener.onMessage(timeMs(), request);
-    began(StepLog.task(request.request()), "", request.request().target());
-  }
-
-  @Override
-  public void called(String node, OperationRequest request) {
-    began(StepLog.task(request), request.resource(), node);
-  }
-
-  private void began(String task, String resource, String node) {
-    log.began(task);
-    interruptions.began(task, resource, node);
-  }
-
-  @Override
-  public void onEffect(SimulatedService service, Effect effect) {
-    listener.onMessage(timeMs(), effect);
-    if (effect instanceof Effect.Decided decided) {
-      decisions++;
-      Effect.Decided shown =
-          cluster.virtual().network().isCut() ? withLeader(decided, service) : decided;
-      log.decided(shown, reasons);
-      listener.decided(timeMs(), shown, reasons);
-    } else if (effect instanceof Effect.TransitionEnded end) {
-      listener.ended(timeMs(), end);
-    } else if (effect instanceof Effect.Note note) {
-      note(note.text());
-    }
-  }
-
-  /**
-   * Adds the name of the leader to a decision, because each partition can make its own decisions.
-   */
-  private static Effect.Decided withLeader(Effect.Decided decided, SimulatedService by) {
-    List<String> causes = new ArrayList<>(decided.causes());
-    causes.add("decided by " + by.node());
-    return new Effect.Decided(decided.transition(), causes, decided.summary(), decided.actions());
-  }
-
-  @Override
-  public void left(String node, MemberOutput.Leave leave) {
-    connected.remove(node);
-    for (String service : actualState().servicesOn(node)) {
-      actualState()
-          .violated(node + " left the cluster while " + service + " was still running on it");
-    }
-  }
-
   private ActualState actualState() {
     return cluster.virtual().actualState();
   }
 
   private void note(String text) {
     listener.note(timeMs(), text);
-  }
-
-  private void acted(CompletedAction action) {
-    actions += action.task().equals("monitor") ? 0 : 1;
-    listener.acted(timeMs(), action);
   }
 
   private void runSteps(StepSource steps) throws ScenarioException {

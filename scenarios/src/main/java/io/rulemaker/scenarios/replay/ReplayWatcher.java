@@ -1,0 +1,169 @@
+package io.rulemaker.scenarios.replay;
+
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.SimulatedService;
+import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
+import io.rulemaker.scheduler.policy.PolicyRecord;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/** Records what the simulated cluster does during a replay, and reports it to the listener. */
+final class ReplayWatcher implements Watcher {
+  private final ReplayedCluster cluster;
+  private final StepLog log;
+  private final Interruptions interruptions;
+  private final ReplayListener listener;
+  private final LongSupplier timeMs;
+  private final Set<String> connected = new TreeSet<>();
+  private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
+  private final Set<String> policyProblems = new LinkedHashSet<>();
+  private List<ExplainedEffect> reasons = List.of();
+  private int decisions;
+  private int actions;
+
+  /** Creates a watcher whose clock returns the time since the start of the replay. */
+  ReplayWatcher(
+      ReplayedCluster cluster,
+      StepLog log,
+      Interruptions interruptions,
+      ReplayListener listener,
+      LongSupplier timeMs) {
+    this.cluster = cluster;
+    this.log = log;
+    this.interruptions = interruptions;
+    this.listener = listener;
+    this.timeMs = timeMs;
+  }
+
+  int decisions() {
+    return decisions;
+  }
+
+  /** Returns the number of completed actions, excluding monitors. */
+  int actions() {
+    return actions;
+  }
+
+  List<DisabledPolicy> disabledPolicies() {
+    return List.copyOf(disabledPolicies);
+  }
+
+  List<String> policyProblems() {
+    return List.copyOf(policyProblems);
+  }
+
+  @Override
+  public void stepped(String node, MemberInput input) {
+    if (input instanceof MemberInput.Decided answer) {
+      reasons = cluster.reasonsOf(answer.decision());
+      policyProblems.addAll(ReplayResult.policyProblemsOf(answer.decision()));
+    } else if (input instanceof MemberInput.ViewChanged viewed) {
+      viewed(node, viewed.view().members());
+    } else if (input instanceof MemberInput.LocalEvent happened) {
+      listener.onMessage(timeMs.getAsLong(), happened.event());
+      if (happened.event() instanceof Event.OperationFinished end
+          && end.result().status() != ExecutionStatus.CANCELLED) {
+        acted(log.add(end));
+      } else if (happened.event() instanceof Event.FencingFinished end) {
+        acted(log.add(end));
+      }
+    }
+  }
+
+  /**
+   * Handles a new membership view by reporting joined and lost members to the listener. An isolated
+   * member that is still running is not reported as lost.
+   */
+  private void viewed(String node, List<String> members) {
+    List<String> lost =
+        connected.stream()
+            .filter(other -> !members.contains(other) && !cluster.up().contains(other))
+            .toList();
+    if (!lost.isEmpty()) {
+      connected.removeAll(lost);
+      listener.onMessage(
+          timeMs.getAsLong(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
+    }
+    List<String> joined =
+        members.stream().filter(cluster.up()::contains).filter(connected::add).toList();
+    if (!joined.isEmpty()) {
+      listener.onMessage(
+          timeMs.getAsLong(),
+          new Event.MembershipChanged(node, joined, List.of(), List.of(), true));
+    }
+  }
+
+  @Override
+  public void wanted(String node, MemberOutput output) {
+    if (output instanceof MemberOutput.Decide request) {
+      disabledPolicies.addAll(PolicyRecord.of(request.snapshot().cib()).disabled());
+    }
+  }
+
+  @Override
+  public void fencing(SimulatedService service, Effect.FenceNode request) {
+    listener.onMessage(timeMs.getAsLong(), request);
+    began(StepLog.task(request.request()), "", request.request().target());
+  }
+
+  @Override
+  public void called(String node, OperationRequest request) {
+    began(StepLog.task(request), request.resource(), node);
+  }
+
+  private void began(String task, String resource, String node) {
+    log.began(task);
+    interruptions.began(task, resource, node);
+  }
+
+  @Override
+  public void onEffect(SimulatedService service, Effect effect) {
+    listener.onMessage(timeMs.getAsLong(), effect);
+    if (effect instanceof Effect.Decided decided) {
+      decisions++;
+      Effect.Decided shown =
+          cluster.virtual().network().isCut() ? withLeader(decided, service) : decided;
+      log.decided(shown, reasons);
+      listener.decided(timeMs.getAsLong(), shown, reasons);
+    } else if (effect instanceof Effect.TransitionEnded end) {
+      listener.ended(timeMs.getAsLong(), end);
+    } else if (effect instanceof Effect.Note note) {
+      listener.note(timeMs.getAsLong(), note.text());
+    }
+  }
+
+  /**
+   * Adds the name of the leader to a decision, because each partition can make its own decisions.
+   */
+  private static Effect.Decided withLeader(Effect.Decided decided, SimulatedService by) {
+    List<String> causes = new ArrayList<>(decided.causes());
+    causes.add("decided by " + by.node());
+    return new Effect.Decided(decided.transition(), causes, decided.summary(), decided.actions());
+  }
+
+  @Override
+  public void left(String node, MemberOutput.Leave leave) {
+    connected.remove(node);
+    ActualState actual = cluster.virtual().actualState();
+    for (String service : actual.servicesOn(node)) {
+      actual.violated(node + " left the cluster while " + service + " was still running on it");
+    }
+  }
+
+  private void acted(CompletedAction action) {
+    actions += action.task().equals("monitor") ? 0 : 1;
+    listener.acted(timeMs.getAsLong(), action);
+  }
+}
