@@ -80,7 +80,7 @@ class RealShellsLabTest {
 
     run("crm node standby node2");
     assertRunsOn("c", "node1");
-    run("pcs node unstandby node2");
+    run("crm node online node2");
     assertRunsOn("c", "node2");
 
     run("crm resource stop c");

@@ -1,7 +1,10 @@
 package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
+import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
@@ -31,12 +34,16 @@ public final class Housekeeping {
   private static final String CONNECTION_MONITOR_INTERVAL = "1s";
 
   private final LocalNode self;
+  private final Quorum quorum;
+  private final Disk disk;
   private final Term term;
   private final LeaderController control;
   private final RegisteredExecutors registered;
 
   Housekeeping(LeaderContext leader) {
     this.self = leader.member().self();
+    this.quorum = leader.member().quorum();
+    this.disk = leader.member().disk();
     this.term = leader.term();
     this.control = leader.control();
     this.registered = leader.registered();
@@ -53,6 +60,7 @@ public final class Housekeeping {
             ? members.stream()
                 .anyMatch(node -> control.controller().watchdogPromise(node).isPresent())
             : options.flag("have-watchdog", false);
+    addMembers(configuration, members);
     complete(configuration, members, armed, self.settings().cluster());
     FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
     if (!own.equals(FailureTimeout.DEFAULT)) {
@@ -61,6 +69,24 @@ public final class Housekeeping {
       property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
     }
     registered.names().forEach(executor -> addExecutor(configuration, executor));
+  }
+
+  /**
+   * Adds missing members with numeric IDs, which crmsh requires. A member gets the ID that the
+   * generated {@code corosync.conf} lists for it, unless another node has that ID.
+   */
+  private void addMembers(Element configuration, List<String> members) {
+    Element nodes = configuration.getOrCreateChild("nodes");
+    for (String member : members) {
+      Members.MemberEntry entry = quorum.membersOf(disk.latest().cib()).all().get(member);
+      if (entry != null && !hasNode(nodes, member)) {
+        int id = entry.number() + 1;
+        while (nodes.child("node", "id", Integer.toString(id)) != null) {
+          id++;
+        }
+        nodes.add("node", Integer.toString(id)).set("uname", member);
+      }
+    }
   }
 
   /** Adds missing members and properties; {@code watchdogs} is the value of have-watchdog. */
