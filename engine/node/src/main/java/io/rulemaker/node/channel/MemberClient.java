@@ -34,7 +34,9 @@ public interface MemberClient {
   /** Returns a blocking connection for the admin API. It must not be used on the member thread. */
   default LiveConnection connection() {
     return command -> {
-      Reply reply = await(command, LiveClient.TIMEOUT_MS);
+      // A call that was cancelled must not send anything further.
+      Reply reply =
+          Thread.currentThread().isInterrupted() ? null : await(command, LiveClient.TIMEOUT_MS);
       if (reply == null) {
         throw new AdminException(
             UNREACHABLE, "The member timed out; the request may or may not have succeeded.");

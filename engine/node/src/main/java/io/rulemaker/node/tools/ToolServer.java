@@ -15,11 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -50,10 +49,11 @@ public final class ToolServer implements AutoCloseable {
   private final ServerSocketChannel server;
   private final Map<SocketChannel, String> users = new ConcurrentHashMap<>();
   private final Map<String, Semaphore> inputBudgets = new ConcurrentHashMap<>();
-  private final ExecutorService calls =
-      Executors.newCachedThreadPool(task -> new DaemonThread(task, "tool-call"));
   private final ScheduledThreadPoolExecutor deadlines =
-      new ScheduledThreadPoolExecutor(1, task -> new DaemonThread(task, "tool-deadlines"));
+      new ScheduledThreadPoolExecutor(
+          1,
+          task -> new DaemonThread(task, "tool-deadlines"),
+          new ThreadPoolExecutor.DiscardPolicy());
 
   /** Runs one call. */
   @FunctionalInterface
@@ -93,7 +93,7 @@ public final class ToolServer implements AutoCloseable {
       String user = LocalSockets.peerUser(channel);
       if (LocalSockets.canAcceptClient(user, List.copyOf(users.values()))) {
         users.put(channel, user);
-        calls.execute(() -> serve(channel, user));
+        new DaemonThread(() -> serve(channel, user), "tool-call").start();
         return;
       }
       new RemoteProcess(channel, inputBudget(user)).startOver();
@@ -113,10 +113,14 @@ public final class ToolServer implements AutoCloseable {
   }
 
   private void serve(SocketChannel channel, String user) {
+    Thread thread = Thread.currentThread();
     Future<?> deadline =
-        deadlines.schedule(() -> expire(channel, user), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        deadlines.schedule(
+            () -> expire(channel, user, thread), timeout.toMillis(), TimeUnit.MILLISECONDS);
     try (RemoteProcess process = new RemoteProcess(channel, inputBudget(user))) {
-      call(user, process);
+      if (server.isOpen()) { // During shutdown, the call would have no deadline.
+        call(user, process);
+      }
     } catch (UncheckedIOException e) {
       LOG.debug("Lost the tool connection of user '{}': {}", user, e.getMessage());
     } finally {
@@ -145,9 +149,11 @@ public final class ToolServer implements AutoCloseable {
     }
   }
 
-  private void expire(SocketChannel channel, String user) {
+  /** Disconnects the client, and ends the call when it next waits or sends a request. */
+  private void expire(SocketChannel channel, String user, Thread call) {
     LOG.warn("Closed the tool connection of user '{}' after {} s", user, timeout.toSeconds());
     disconnect(channel);
+    call.interrupt();
   }
 
   private static void disconnect(SocketChannel channel) {
@@ -161,7 +167,6 @@ public final class ToolServer implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
-    calls.shutdown();
     deadlines.shutdownNow();
     users.keySet().forEach(ToolServer::disconnect);
     Files.deleteIfExists(path);

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.LocalSockets;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.CallingProcess;
 import java.io.IOException;
@@ -143,6 +146,18 @@ class ToolServerTest {
     try (SocketChannel silent = connect()) {
       assertEquals(-1, silent.read(ByteBuffer.allocate(1)));
     }
+  }
+
+  @Test
+  void callThatWasInterruptedAtItsDeadlineSendsNothing() {
+    List<Command> sent = new ArrayList<>();
+    MemberClient member = (command, callback) -> sent.add(command);
+
+    Thread.currentThread().interrupt();
+    assertThrows(AdminException.class, () -> member.connection().ask(new Command.ConfirmChange()));
+    Thread.interrupted();
+
+    assertEquals(List.of(), sent);
   }
 
   @Test
