@@ -3,6 +3,7 @@ package io.rulemaker.tools.fencing;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.FenceMetadata;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
 import java.io.IOException;
@@ -47,8 +48,9 @@ final class AgentOptions {
     if (result.code() != 0) {
       throw ExitStatus.ERROR.exception("Could not read the metadata of %s", agent);
     }
-    output.print(result.out());
-    output.xml().add("metadata").cdata(result.out());
+    String metadata = FenceMetadata.withLifecycleActions(result.out());
+    output.print(metadata);
+    output.xml().add("metadata").cdata(metadata);
     return ExitStatus.OK;
   }
 

@@ -7,6 +7,7 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.FenceMetadata;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the agents that are installed on this machine, and prints their metadata. */
@@ -26,7 +26,6 @@ final class AgentCatalog {
   private final ToolOutput output;
 
   AgentCatalog(Request request) {
-    request.call.process().requireOwnProcess();
     this.request = request;
     this.output = request.output;
   }
@@ -115,6 +114,9 @@ final class AgentCatalog {
   }
 
   void metadata(String specification) {
+    if (specification.startsWith("stonith:")) {
+      request.call.process().requireOwnProcess(); // Not every fence_* program is an agent.
+    }
     String[] parts = specification.split(":", specification.startsWith("ocf:") ? 3 : 2);
     if (parts.length < (parts[0].equals("ocf") ? 3 : 2)) {
       throw ExitStatus.NOSUCH.exception("'%s' is not a valid agent specification", specification);
@@ -136,7 +138,7 @@ final class AgentCatalog {
                           .toString(),
                       "meta-data"));
           case "stonith" ->
-              withLifecycleActions(
+              FenceMetadata.withLifecycleActions(
                   ask(specification, List.of("/usr/sbin/" + type, "-o", "metadata")));
           default -> serviceMetadata(type);
         };
@@ -149,7 +151,9 @@ final class AgentCatalog {
   }
 
   private String ask(String agent, List<String> command) {
-    Map<String, String> environment = new HashMap<>(ManualRun.settings(request).environment());
+    // The node service may run the agent as root, so it must inherit nothing from the caller.
+    Map<String, String> environment = new HashMap<>(AgentSettings.BASE_ENVIRONMENT);
+    environment.put("OCF_ROOT", AgentSettings.standard().ocfRoot().toString());
     environment.put("OCF_RESOURCE_INSTANCE", agent.substring(agent.lastIndexOf(':') + 1));
     ProcessOutcome outcome =
         ManualRun.execute(new ProcessSpec(command, environment, "", METADATA_TIMEOUT_MS));
@@ -157,16 +161,6 @@ final class AgentCatalog {
       throw ExitStatus.ERROR.exception("Metadata query for %s failed: Input/output error", agent);
     }
     return outcome.output();
-  }
-
-  /** Adds the actions that the cluster performs for a fence agent, unless it declares them. */
-  private static String withLifecycleActions(String metadata) {
-    String missing =
-        Stream.of("stop", "start")
-            .filter(action -> !metadata.contains("<action name=\"" + action + "\""))
-            .map(action -> "\t<action name=\"" + action + "\" timeout=\"20s\"/>\n")
-            .collect(Collectors.joining());
-    return metadata.replace("</actions>", missing + "</actions>");
   }
 
   /** Returns metadata for an init script or systemd unit, which cannot describe itself. */
