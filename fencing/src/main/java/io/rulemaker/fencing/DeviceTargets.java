@@ -102,7 +102,7 @@ public final class DeviceTargets {
   }
 
   /** Parses lines of the form {@code PORT,ALIAS} and returns only the ports. */
-  private static List<String> names(String output) {
+  public static List<String> names(String output) {
     return output
         .lines()
         .map(line -> line.strip().split("[,;\\s]+", 2)[0])

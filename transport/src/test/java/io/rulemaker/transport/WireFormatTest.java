@@ -76,6 +76,7 @@ class WireFormatTest {
         new Event.AttributeChanged("web1", "master-db", null),
         new Event.TicketChanged("site-a", true, null),
         new Event.HistoryCleared(null, "web1", true),
+        new Event.FailureReported("db", "web1"),
         new Event.RemoteJoined("box1"),
         new Event.RemoteLeft("box1"),
         new Event.RemoteLost("box1", true),
@@ -94,6 +95,7 @@ class WireFormatTest {
         new Command.Dampen(new Event.AttributeChanged("web1", "pingd", "0"), 5000),
         new Command.FenceNow("web1", "off"),
         new Command.ConfirmDown("web1"),
+        new Command.ClearFencingHistory("web1"),
         new Command.AddMembers(
             List.of(new Command.MemberAddress("web4", List.of("10.0.0.4:7800")))),
         new Command.RemoveMember("web4"),

@@ -10,8 +10,10 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.connection.TimeLimitedConnection;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.membership.Reply;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -42,6 +44,11 @@ public final class Admin {
     this.connection = connection;
     this.caller = caller;
     this.analyzer = analyzer;
+  }
+
+  /** Returns a client that waits at most this long for each reply of the cluster. */
+  public Admin withTimeout(Duration limit) {
+    return new Admin(new TimeLimitedConnection(connection, limit), caller, analyzer);
   }
 
   /** Applies a change from {@link ResourceChanges}, {@link NodeChanges} or a similar class. */

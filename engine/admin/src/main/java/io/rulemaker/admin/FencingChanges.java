@@ -27,6 +27,11 @@ public final class FencingChanges {
    * @param action {@code off}, {@code reboot} or {@code on}; null for the configured action
    */
   public static Change fence(String node, String action) {
+    return fence(node, action, null);
+  }
+
+  /** Like {@link #fence(String, String)}, with a tag that identifies the client in the history. */
+  public static Change fence(String node, String action, String tag) {
     if (action != null && !ACTIONS.contains(action)) {
       throw INVALID_ARGUMENT.exception(
           "Invalid fencing action '%s': expected off, reboot or on.", action);
@@ -36,7 +41,7 @@ public final class FencingChanges {
       Cibs.requireNode(state.cib(), node);
       String effective =
           action != null ? action : Cibs.observe(state.cib()).options().fencingAction;
-      Reply reply = context.connection().ask(new Command.FenceNow(node, effective));
+      Reply reply = context.connection().ask(new Command.FenceNow(node, effective, tag));
       String description = "Fenced " + node + " (" + effective + ")";
       if (node.equals(state.leader()) && reply.isRefused(Reply.Kind.NO_LEADER)) {
         awaitNewLeader(context, node, state.fencings());
@@ -72,6 +77,12 @@ public final class FencingChanges {
       }
     }
     return false;
+  }
+
+  /** Removes the completed fencings of a node, or of all nodes if it is null, from the history. */
+  public static Change clearHistory(String node) {
+    return context ->
+        context.submit(new Command.ClearFencingHistory(node), "Cleared the fencing history");
   }
 
   /**

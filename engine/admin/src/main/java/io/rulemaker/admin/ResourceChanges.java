@@ -173,15 +173,21 @@ public final class ResourceChanges {
    * selects all nodes.
    */
   public static Change cleanup(String id, String node) {
-    return clearHistory(id, node, true);
+    return cleanup(id, node, null);
+  }
+
+  /** Clears the failures of one operation, which {@link Event.HistoryCleared} describes. */
+  public static Change cleanup(String id, String node, String operation) {
+    return clearHistory(id, node, true, operation);
   }
 
   /** Like {@link #cleanup}, but clears the whole operation history, which triggers new probes. */
   public static Change refresh(String id, String node) {
-    return clearHistory(id, node, false);
+    return clearHistory(id, node, false, null);
   }
 
-  private static Change clearHistory(String id, String node, boolean failuresOnly) {
+  private static Change clearHistory(
+      String id, String node, boolean failuresOnly, String operation) {
     return context -> {
       Element cib = context.state().cib();
       // Reject an unknown ID: resource() throws. A deleted resource that still has history is
@@ -193,7 +199,7 @@ public final class ResourceChanges {
         Cibs.requireNode(cib, node);
       }
       context.submit(
-          new Command.SubmitEvent(new Event.HistoryCleared(id, node, failuresOnly)),
+          new Command.SubmitEvent(new Event.HistoryCleared(id, node, failuresOnly, operation)),
           "Cleared the %s of %s%s"
               .formatted(
                   failuresOnly ? "failures" : "operation history",

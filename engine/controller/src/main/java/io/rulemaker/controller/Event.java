@@ -117,13 +117,19 @@ public sealed interface Event extends Message {
    * @param value the new value; null if it was removed
    * @param forAgents whether the attribute is private to agents. A private attribute is replicated
    *     to all members, but is invisible to rules and triggers no decision.
+   * @param set the ID of the set in which a new attribute is stored; null for the default set
    */
-  record AttributeChanged(String node, String name, String value, boolean forAgents)
+  record AttributeChanged(String node, String name, String value, boolean forAgents, String set)
       implements Event {
     public AttributeChanged {
       Require.name(node, "node");
       Require.name(name, "name");
       Require.textOrNull(value, "value");
+      Require.nameOrNull(set, "set");
+    }
+
+    public AttributeChanged(String node, String name, String value, boolean forAgents) {
+      this(node, name, value, forAgents, null);
     }
 
     /** Creates a change of an attribute that is visible to rules. */
@@ -185,11 +191,37 @@ public sealed interface Event extends Message {
    * @param node null for all nodes
    * @param failuresOnly true for a cleanup, which clears only failures; false for a refresh, which
    *     clears all history
+   * @param operation limits a cleanup to the resources for which this operation has a fail count,
+   *     and keeps their other fail counts. Null for all operations; see {@link #operation(String,
+   *     long)}.
    */
-  record HistoryCleared(String resource, String node, boolean failuresOnly) implements Event {
+  record HistoryCleared(String resource, String node, boolean failuresOnly, String operation)
+      implements Event {
     public HistoryCleared {
       Require.nameOrNull(resource, "resource");
       Require.nameOrNull(node, "node");
+      Require.nameOrNull(operation, "operation");
+    }
+
+    public HistoryCleared(String resource, String node, boolean failuresOnly) {
+      this(resource, node, failuresOnly, null);
+    }
+
+    /** Returns the name of an operation in a fail count, such as {@code monitor_10000}. */
+    public static String operation(String task, long intervalMs) {
+      return task + "_" + intervalMs;
+    }
+  }
+
+  /**
+   * An operator or an external monitor reports that a resource has failed.
+   *
+   * @param resource the ID of the resource's history on the node
+   */
+  record FailureReported(String resource, String node) implements Event {
+    public FailureReported {
+      Require.name(resource, "resource");
+      Require.name(node, "node");
     }
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.status.EventRecorder;
 import java.time.Instant;
@@ -39,8 +40,10 @@ final class EventHandler {
       cib.setTicket(e, step.nowSeconds());
       controller.abortAndDecide(DecisionCauses.of(e));
     } else if (event instanceof Event.HistoryCleared e) {
-      cib.clearHistory(e.resource(), e.node(), e.failuresOnly());
+      cib.clearHistory(e);
       controller.abortAndDecide(DecisionCauses.of(e));
+    } else if (event instanceof Event.FailureReported e) {
+      reportFailure(e, step);
     } else if (event instanceof Event.RemoteJoined e) {
       results.abandon(e.node());
       history.nodeJoined(e.node());
@@ -61,6 +64,16 @@ final class EventHandler {
       controller.abortAndDecide("the system clock changed");
     } else if (event instanceof Event.PoliciesChanged) {
       controller.abortAndDecide("the active policies changed");
+    }
+  }
+
+  private void reportFailure(Event.FailureReported event, Step step) {
+    String what = "failure of " + event.resource() + " on " + event.node();
+    if (OperationHistoryWriter.recordReportedFailure(cib, event, step.nowSeconds())) {
+      history.operationFailed(event.resource(), event.node(), Task.ASYNCMON.toString());
+      controller.abortAndDecide("a " + what + " was reported");
+    } else {
+      step.add(new Note("ignored a reported " + what + ": the resource has no history there"));
     }
   }
 

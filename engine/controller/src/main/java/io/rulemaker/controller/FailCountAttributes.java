@@ -50,11 +50,7 @@ public final class FailCountAttributes {
     String operation = request.resource() + "#" + request.task() + "_" + request.intervalMs();
     switch (count.amount()) {
       case TIME_ONLY -> {}
-      case ONE -> {
-        String old = StatusDocument.transientAttribute(nodeState, COUNT + operation);
-        StatusDocument.setTransientAttribute(
-            nodeState, COUNT + operation, FailCountWriter.incrementCount(old));
-      }
+      case ONE -> increment(nodeState, operation, nowSeconds);
       case INFINITY ->
           StatusDocument.setTransientAttribute(
               nodeState, COUNT + operation, Score.text(Score.INFINITY));
@@ -62,11 +58,22 @@ public final class FailCountAttributes {
     StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
   }
 
+  /** Counts one failure of an operation, which is named {@code RESOURCE#TASK_INTERVAL}. */
+  static void increment(Element nodeState, String operation, long nowSeconds) {
+    String old = StatusDocument.transientAttribute(nodeState, COUNT + operation);
+    StatusDocument.setTransientAttribute(
+        nodeState, COUNT + operation, FailCountWriter.incrementCount(old));
+    StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
+  }
+
   static boolean any(Element nodeState, String resource) {
     return !names(nodeState, resource, COUNT).isEmpty();
   }
 
-  /** Removes a resource's fail count and last-failure attributes. Returns true if any existed. */
+  /**
+   * Removes the fail count and last-failure attributes of a resource, or of one operation if {@code
+   * #TASK_INTERVAL} is appended. Returns true if any existed.
+   */
   static boolean clear(Element nodeState, String resource) {
     List<String> names = names(nodeState, resource, COUNT);
     names.addAll(names(nodeState, resource, TIME));

@@ -36,36 +36,41 @@ final class HistoryCleaner {
    * Clears history (L-39). A resource that is no longer configured is never probed, so without its
    * history it would never be stopped. Unless such a resource is named explicitly, only its
    * failures are cleared, which retries a failed stop.
-   *
-   * @param resource a primitive or collective resource; null for all
-   * @param node null for all nodes
-   * @param failuresOnly whether to clear only histories that contain a failure
    */
-  void clear(String resource, String node, boolean failuresOnly) {
-    List<String> ids = resource == null ? null : primitives(resource);
+  void clear(Event.HistoryCleared event) {
+    List<String> ids = event.resource() == null ? null : primitives(event.resource());
     for (Element state : status.nodeStates()) {
-      if (node == null || node.equals(state.get("uname"))) {
+      if (event.node() == null || event.node().equals(state.get("uname"))) {
         for (Element history : StatusDocument.historiesOf(state)) {
           String id = history.id();
           boolean selected = ids == null || ids.contains(stripInstanceNumber(id));
+          if (!selected || !clearFailCounts(state, id, event)) {
+            continue;
+          }
           if (ids == null && !isConfigured(id)) {
             resetToRunning(state, id);
-          } else if (selected && (!failuresOnly || failed(state, id))) {
-            clear(state, id);
+          } else if (isConfigured(id)) {
+            status.clearOperationHistory(state, id);
+          } else {
+            status.removeResourceHistory(state, id);
           }
         }
       }
     }
   }
 
-  private void clear(Element state, String id) {
-    if (isConfigured(id)) {
-      status.clearOperationHistory(state, id);
-    } else {
-      status.removeResourceHistory(state, id);
+  /** Clears the selected fail counts, and returns whether the history must be cleared too. */
+  private boolean clearFailCounts(Element state, String id, Event.HistoryCleared event) {
+    String operation = event.operation();
+    boolean due = operation == null && (!event.failuresOnly() || failed(state, id));
+    for (String name : List.of(id, stripInstanceNumber(id))) {
+      if (operation != null) {
+        due |= FailCountAttributes.clear(state, name + "#" + operation);
+      } else if (due) {
+        FailCountAttributes.clear(state, name);
+      }
     }
-    FailCountAttributes.clear(state, id);
-    FailCountAttributes.clear(state, stripInstanceNumber(id));
+    return due;
   }
 
   /** Returns whether a resource is configured, is part of a bundle, or is a node's connection. */
@@ -104,14 +109,8 @@ final class HistoryCleaner {
   }
 
   private void recordAsRunning(Element state, Element history, long nowSeconds) {
-    OperationRecord.Agent agent =
-        new OperationRecord.Agent(
-            history.id(), history.get("class"), history.get("provider"), history.get("type"));
     OperationRecord.Ending found = OperationRecord.Ending.simulated(ExitCode.OK, "", nowSeconds);
-    String node = state.get("uname");
-    OperationRecord probe =
-        new OperationRecord(
-            agent, "monitor", 0, ExitCode.OK, node, null, null, null, null, null, found);
+    OperationRecord probe = OperationRecord.of(history, Task.MONITOR, state.get("uname"), found);
     new HistoryWriter(status).record(state, history.id(), probe);
   }
 
@@ -125,9 +124,10 @@ final class HistoryCleaner {
     return (resource + "_last_failure_0").equals(operation.id());
   }
 
-  /** Clears a resource's failures and rewrites a failed stop as a probe that found it running. */
+  /**
+   * Removes a resource's last failure and rewrites a failed stop as a probe that found it running.
+   */
   private void resetToRunning(Element state, String resource) {
-    FailCountAttributes.clear(state, resource);
     for (Element operation : status.operations(state, resource)) {
       if (isFailure(operation, resource)) {
         operation.detach();

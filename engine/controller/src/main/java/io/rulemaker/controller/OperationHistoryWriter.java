@@ -173,6 +173,23 @@ final class OperationHistoryWriter {
     record.insert(index, restored.copy());
   }
 
+  /** Records and counts a reported failure. Returns false if the resource has no history there. */
+  static boolean recordReportedFailure(
+      WorkingCib cib, Event.FailureReported event, long nowSeconds) {
+    Element state = cib.nodeState(event.node());
+    String resource = event.resource();
+    if (cib.status().operations(state, resource).isEmpty()) {
+      return false;
+    }
+    Element history = cib.status().histories(state, resource).get(0);
+    Ending failed = Ending.simulated(ExitCode.ERROR, "Simulated failure", nowSeconds);
+    new HistoryWriter(cib.status())
+        .record(state, resource, OperationRecord.of(history, Task.ASYNCMON, event.node(), failed));
+    FailCountAttributes.increment(state, resource + "#" + Task.ASYNCMON + "_0", nowSeconds);
+    cib.statusChanged();
+    return true;
+  }
+
   /** Records the result of an operation that does not belong to the current transition. */
   static void recordForeign(WorkingCib cib, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());

@@ -196,7 +196,7 @@ final class WorkingCib {
     if (state.has("node_fenced")) {
       state.set("node_fenced", "0");
     }
-    clearHistory(node, null, true);
+    clearHistory(new Event.HistoryCleared(node, null, true));
     status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
   }
 
@@ -265,6 +265,7 @@ final class WorkingCib {
     StatusDocument.setTransientAttribute(
         nodeState(change.node()),
         StatusDocument.attributeBlockName(change.forAgents()),
+        change.set(),
         change.name(),
         change.value());
     statusChanged();
@@ -276,8 +277,8 @@ final class WorkingCib {
   }
 
   /** Clears history (L-39); see {@link HistoryCleaner#clear}. */
-  void clearHistory(String resource, String node, boolean failuresOnly) {
-    new HistoryCleaner(cib, status).clear(resource, node, failuresOnly);
+  void clearHistory(Event.HistoryCleared event) {
+    new HistoryCleaner(cib, status).clear(event);
     statusChanged();
   }
 

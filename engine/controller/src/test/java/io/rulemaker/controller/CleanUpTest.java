@@ -105,6 +105,27 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
+  void recoversReportedFailureAndClearsOnlyTheNamedFailCount() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    String node = open("start", "db").node();
+    run();
+
+    step(new Event.FailureReported("db", node));
+    assertEquals(node, open("stop", "db").node());
+    run();
+    step(new Event.AttributeChanged(node, "fail-count-db#monitor_10000", "1"));
+    step(new Event.HistoryCleared("db", null, true, "start_0"));
+    assertTrue(status().contains("fail-count-db#asyncmon_0"), status());
+    assertTrue(status().contains("db_last_failure_0"), status());
+
+    step(new Event.HistoryCleared("db", null, true, "asyncmon_0"));
+    assertFalse(status().contains("asyncmon_0"), status());
+    assertTrue(status().contains("fail-count-db#monitor_10000"), status());
+  }
+
+  @Test
   void cleanupOfFailedResourceTriggersProbe() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));

@@ -35,6 +35,8 @@ public sealed interface Command extends Message {
       return change.node();
     } else if (event instanceof Event.HistoryCleared cleared) {
       return cleared.node();
+    } else if (event instanceof Event.FailureReported failure) {
+      return failure.node();
     }
     return event instanceof Event.ShutdownRequested request ? request.node() : null;
   }
@@ -141,7 +143,8 @@ public sealed interface Command extends Message {
 
   /**
    * Injects an event: {@code AttributeChanged} (transient), {@code TicketChanged}, {@code
-   * HistoryCleared} or {@code ShutdownRequested}. Clients cannot submit other events.
+   * HistoryCleared}, {@code FailureReported} or {@code ShutdownRequested}. Clients cannot submit
+   * other events.
    */
   record SubmitEvent(Event event) implements Command {
     public SubmitEvent {
@@ -150,6 +153,7 @@ public sealed interface Command extends Message {
           event instanceof Event.AttributeChanged
               || event instanceof Event.TicketChanged
               || event instanceof Event.HistoryCleared
+              || event instanceof Event.FailureReported
               || event instanceof Event.ShutdownRequested;
       if (!allowed) {
         throw new Require.InvalidFieldException(
@@ -181,16 +185,33 @@ public sealed interface Command extends Message {
    * Fences a node immediately, regardless of policies.
    *
    * @param action {@code off}, {@code reboot} or {@code on}
+   * @param tag identifies the client in the log and the fencing history; may be null
    */
-  record FenceNow(String node, String action) implements Command {
+  record FenceNow(String node, String action, String tag) implements Command {
     private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
+
+    public FenceNow(String node, String action) {
+      this(node, action, null);
+    }
 
     public FenceNow {
       Require.name(node, "node");
+      Require.nameOrNull(tag, "tag");
       if (!ACTIONS.contains(Require.name(action, "action"))) {
         throw new Require.InvalidFieldException(
             "invalid action '" + action + "': expected off, reboot or on");
       }
+    }
+  }
+
+  /**
+   * Removes completed fencings from the history.
+   *
+   * @param node null for all nodes
+   */
+  record ClearFencingHistory(String node) implements Command {
+    public ClearFencingHistory {
+      Require.nameOrNull(node, "node");
     }
   }
 

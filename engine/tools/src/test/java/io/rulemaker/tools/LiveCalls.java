@@ -6,7 +6,6 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.membership.Command;
-import io.rulemaker.tools.common.BackgroundUpdates;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.LiveCluster;
 import io.rulemaker.tools.common.LocalProcess;
@@ -21,7 +20,6 @@ import java.util.Map;
 /** Runs tools against a fake cluster, as the agent of resource {@code st} on node n1. */
 public final class LiveCalls implements LiveCluster {
   public final FakeCluster cluster = new FakeCluster();
-  public BackgroundUpdates background = BackgroundUpdates.synchronous();
 
   /** The exit code, and standard output followed by standard error. */
   public record Result(int code, String text) {}
@@ -65,10 +63,5 @@ public final class LiveCalls implements LiveCluster {
   @Override
   public String localNode() {
     return "n1";
-  }
-
-  @Override
-  public BackgroundUpdates backgroundUpdates() {
-    return background;
   }
 }

@@ -52,6 +52,13 @@ class UntrustedCallerTest implements CallingProcess {
   }
 
   @Test
+  void listsAgentsInTheServiceButDoesNotRunFenceAgentsThere() {
+    assertEquals(0, run("crm_resource --list-standards"));
+    assertStartsOver("crm_resource --show-metadata stonith:fence_ipmilan");
+    assertStartsOver("stonith_admin --query power");
+  }
+
+  @Test
   void decompressesOnlyInTheCallersProcess() throws IOException {
     assertStartsOver("cibadmin -5 -x cib.bz2");
     assertStartsOver("crm_diff -o cib.xml -n cib.gz");

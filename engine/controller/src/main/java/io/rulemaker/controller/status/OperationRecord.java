@@ -1,6 +1,8 @@
 package io.rulemaker.controller.status;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentParameterTraits;
 
@@ -70,6 +72,14 @@ public record OperationRecord(
           && type != null
           && new AgentId(agentClass, provider, type).isPossible();
     }
+  }
+
+  /** Creates a non-recurring operation that no action requested, for an existing history. */
+  public static OperationRecord of(Element history, Task task, String node, Ending ending) {
+    Agent agent =
+        new Agent(history.id(), history.get("class"), history.get("provider"), history.get("type"));
+    return new OperationRecord(
+        agent, task.toString(), 0, ExitCode.OK, node, null, null, null, null, null, ending);
   }
 
   /** Returns whether the operation completed with an unexpected exit code. */

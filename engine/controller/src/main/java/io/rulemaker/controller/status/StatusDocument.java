@@ -291,6 +291,12 @@ public final class StatusDocument {
   /** Sets an attribute in the block named by {@link #attributeBlockName}; null removes it. */
   public static void setTransientAttribute(
       Element nodeState, String block, String name, String value) {
+    setTransientAttribute(nodeState, block, null, name, value);
+  }
+
+  /** Sets an attribute. A new one is stored in the set with the given ID, unless that is null. */
+  public static void setTransientAttribute(
+      Element nodeState, String block, String setId, String name, String value) {
     Element found = findAttribute(nodeState, block, name);
     if (value == null) {
       if (found != null) {
@@ -301,7 +307,11 @@ public final class StatusDocument {
     if (found == null) {
       Element attributes = getOrCreate(nodeState, "transient_attributes", nodeState.id());
       String prefix = block.equals(attributeBlockName(false)) ? "status-" : "private-";
-      Element set = getOrCreate(attributes, block, prefix + nodeState.id());
+      String id = setId != null ? setId : prefix + nodeState.id();
+      Element set = attributes.child(block, "id", id);
+      if (set == null) {
+        set = attributes.add(block, id);
+      }
       found = set.add(new Element("nvpair").set("id", set.id() + "-" + name).set("name", name));
     }
     found.set("value", value);

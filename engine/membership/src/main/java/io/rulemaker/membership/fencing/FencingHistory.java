@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The fencings completed under this leader and earlier ones, oldest first. */
 public final class FencingHistory {
@@ -101,6 +102,20 @@ public final class FencingHistory {
 
   void confirmed(String target) {
     add(new Fencing(target, "off", "operator", self.wallMs(), "confirmed", "", 0));
+  }
+
+  /**
+   * Removes the entries of a node, or of all nodes if it is null. An entry that identifies a fenced
+   * instance is kept until its node has rejoined, because members use it to reject that instance.
+   *
+   * @return the nodes for which an entry was kept
+   */
+  public List<String> clear(String node, Predicate<String> hasRejoined) {
+    Predicate<Fencing> selected = fencing -> node == null || node.equals(fencing.target());
+    changed |=
+        fencings.removeIf(
+            selected.and(each -> each.instance() == null || hasRejoined.test(each.target())));
+    return fencings.stream().filter(selected).map(Fencing::target).distinct().toList();
   }
 
   private void add(Fencing fencing) {

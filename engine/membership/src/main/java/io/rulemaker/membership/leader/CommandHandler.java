@@ -95,6 +95,8 @@ public final class CommandHandler {
       fence(request, client);
     } else if (command instanceof Command.ConfirmDown confirmation) {
       confirm(confirmation.node(), client);
+    } else if (command instanceof Command.ClearFencingHistory request) {
+      client.accept(clearFencingHistory(request.node()));
     } else if (command instanceof Command.AddMembers request) {
       memberChanges.add(request.members(), client);
     } else if (command instanceof Command.RemoveMember request) {
@@ -173,11 +175,26 @@ public final class CommandHandler {
     FencingRequest fencing = new FencingRequest(node, request.action(), timeoutMs, 0, watchdogMs);
     fencings.begin(
         new FenceNode(null, term.number(), fencing),
-        "a client",
+        request.tag() == null ? "a client" : "client '" + request.tag() + "'",
         term.instance(node),
         term.followers().names(),
         result -> client.accept(fencingReply(node, request.action(), result)));
     loop.submit(List.of());
+  }
+
+  private Reply clearFencingHistory(String node) {
+    List<String> kept =
+        fencings
+            .history()
+            .clear(
+                node, name -> term.followers().has(name) || registered.isExecutorConnected(name));
+    loop.submit(List.of());
+    return kept.isEmpty()
+        ? new Reply.Done("")
+        : invalid(
+            "cleared the history except for the successful fencing of "
+                + String.join(", ", kept)
+                + ", which is needed until the node rejoins");
   }
 
   private static Reply fencingReply(String node, String action, FencingResult result) {

@@ -3,27 +3,34 @@ package io.rulemaker.node.tools;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.tools.Tools;
-import io.rulemaker.tools.common.BackgroundUpdates;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.LiveCluster;
+import io.rulemaker.tools.common.Retry;
 import java.util.List;
-import java.util.concurrent.Executors;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Runs tools against the local member, with the access that each user has to it. */
 public final class ServiceTools implements ToolServer.Handler {
   private final String node;
   private final MemberAccess members;
   private final Analyzer analyzer;
-  private final BackgroundUpdates updates =
-      new BackgroundUpdates(
-          Executors.newSingleThreadExecutor(task -> new DaemonThread(task, "dampened-attributes")));
+  private final DampenedUpdates updates =
+      new DampenedUpdates(CompletableFuture.delayedExecutor(Retry.DELAY_MS, TimeUnit.MILLISECONDS));
 
-  private record LocalMember(Admin admin, String localNode, BackgroundUpdates backgroundUpdates)
-      implements LiveCluster {}
+  private record LocalMember(Admin admin, String localNode, Consumer<Command.Dampen> sender)
+      implements LiveCluster {
+    @Override
+    public void dampen(Command.Dampen update) {
+      sender.accept(update);
+    }
+  }
 
   public ServiceTools(String node, MemberAccess members, Analyzer analyzer) {
     this.node = node;
@@ -37,9 +44,9 @@ public final class ServiceTools implements ToolServer.Handler {
       process.requireOwnProcess(); // the installed program may be newer than the running service
     }
     Caller caller = new Caller(user, Caller.Role.OPERATOR);
-    Admin admin = new Admin(members.forUser(user).connection(), caller, analyzer);
-    List<String> arguments = words.subList(1, words.size());
-    return Tools.run(
-        new Invocation(words.get(0), arguments, process, new LocalMember(admin, node, updates)));
+    MemberClient member = members.forUser(user);
+    Admin admin = new Admin(member.connection(), caller, analyzer);
+    LiveCluster live = new LocalMember(admin, node, update -> updates.submit(user, member, update));
+    return Tools.run(new Invocation(words.get(0), words.subList(1, words.size()), process, live));
   }
 }

@@ -78,7 +78,7 @@ public final class AttrdUpdater extends Tool {
   @Option(
       names = {"-s", "--set"},
       paramLabel = "ID",
-      description = "Not supported.")
+      description = "Store a new attribute in this set.")
   private String set;
 
   @Option(
@@ -109,22 +109,17 @@ public final class AttrdUpdater extends Tool {
     long delayMs =
         Durations.interval(delay)
             .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid delay '%s'", delay));
-    if (set != null) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("--set is not supported");
-    }
     if (updateDelay && delayMs > 0) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
           "A stored delay is not supported; pass --delay with each update");
     }
+    Element cib = call.live().admin().state().cib();
     if (value != null || delete) {
-      new LiveAttributes(call.live())
-          .set(
-              new LiveAttributes.Update(TargetNode.name(call, node), name, value, hidden, delayMs));
-    } else {
-      Element cib = call.live().admin().state().cib();
-      if (!refresh && !updateDelay) {
-        print(cib);
-      }
+      String target = TargetNode.name(call, node);
+      new LiveAttributes(call.live(), cib)
+          .set(new LiveAttributes.Update(target, name, value, set, hidden, delayMs));
+    } else if (!refresh && !updateDelay) {
+      print(cib);
     }
     return ExitStatus.OK;
   }

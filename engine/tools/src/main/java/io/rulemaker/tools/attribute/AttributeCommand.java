@@ -157,12 +157,14 @@ final class AttributeCommand {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
           "--type=tickets is not supported on a running cluster; use crm_ticket");
     }
-    if (selector.utilization() || selector.setId() != null || selector.id() != null) {
+    if (selector.utilization() || selector.id() != null) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "--utilization, --set-name and --id are not supported for transient attributes");
+          "--utilization and --id are not supported for transient attributes");
     }
-    new LiveAttributes(call.live())
-        .set(new LiveAttributes.Update(selector.node().name(), selector.name(), value, false, 0));
+    new LiveAttributes(call.live(), cib)
+        .set(
+            new LiveAttributes.Update(
+                selector.node().name(), selector.name(), value, selector.setId(), false, 0));
   }
 
   /** Skips validation, because agents cannot fix errors and must finish within their timeout. */

@@ -5,6 +5,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.Event.HistoryCleared;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import java.util.Objects;
@@ -82,14 +83,11 @@ public final class CrmFailcount extends AttributeTool {
     if (action == Action.UPDATE && !value.equals("0")) {
       throw ExitStatus.USAGE.exception("a fail count can only be set to 0");
     }
-    if (operation != null) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "Clearing the failures of a single operation is not supported");
-    }
     String target = TargetNode.name(call, node);
+    String only = operation == null ? null : HistoryCleared.operation(operation, intervalMs());
     call.admin()
         .apply(
-            ResourceChanges.cleanup(InstanceIds.stripInstanceNumber(resource), target),
+            ResourceChanges.cleanup(InstanceIds.stripInstanceNumber(resource), target, only),
             ChangeOptions.DEFAULT);
     if (!quiet) {
       output.line("Cleaned up %s on %s", resource, target);

@@ -1,56 +1,42 @@
 package io.rulemaker.tools.attribute;
 
-import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.change.ChangeContext;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Increment;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
-import io.rulemaker.tools.common.BackgroundUpdates;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.LiveCluster;
 import io.rulemaker.tools.common.Retry;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes transient attributes in the running cluster (L-26). Updates that change nothing are
  * skipped, because every change triggers a scheduler run.
  */
 final class LiveAttributes {
-  private static final Logger LOG = LoggerFactory.getLogger(LiveAttributes.class);
+  private final LiveCluster cluster;
+  private final Element cib;
 
-  private final Admin admin;
-  private final BackgroundUpdates background;
+  /** Creates an updater that compares with a CIB which the caller has just read. */
+  LiveAttributes(LiveCluster cluster, Element cib) {
+    this.cluster = cluster;
+    this.cib = cib;
+  }
 
   /**
    * An update of a transient attribute.
    *
-   * @param value null removes the attribute; see also {@link Increment}
+   * @param value null removes the attribute. The leader evaluates an {@link Increment}.
+   * @param set the set for a new attribute; null for the default set
    * @param createPrivate whether to hide the attribute from the scheduler if no node has it yet
    * @param delayMs how long the leader delays the update, so that a later one can replace it
    */
-  record Update(String node, String name, String value, boolean createPrivate, long delayMs) {
-    Update {
-      try {
-        new Command.Dampen(new Event.AttributeChanged(node, name, value), delayMs);
-      } catch (Require.InvalidFieldException e) { // Fail now, not later in the background.
-        throw ExitStatus.USAGE.exception(e.getMessage());
-      }
-    }
-  }
-
-  LiveAttributes(LiveCluster cluster) {
-    this.admin = cluster.admin();
-    this.background = cluster.backgroundUpdates();
-  }
+  record Update(
+      String node, String name, String value, String set, boolean createPrivate, long delayMs) {}
 
   /** Returns the regular or private values of an attribute, by node. */
   static Map<String, String> values(Element cib, String name, boolean isPrivate) {
@@ -67,53 +53,35 @@ final class LiveAttributes {
 
   /** Updates an attribute, and waits for the result unless the update is dampened. */
   void set(Update update) {
-    if (update.delayMs() == 0) {
-      Retry.apply(admin, context -> send(update, context));
-    } else {
-      background.submit(
-          List.of(update.node(), update.name()), isLatest -> sendDampened(update, isLatest));
-    }
-  }
-
-  private void sendDampened(Update update, BooleanSupplier isLatest) {
     try {
-      Retry.apply(
-          admin,
-          context -> {
-            if (isLatest.getAsBoolean()) {
-              send(update, context);
-            }
-          });
-    } catch (AdminException e) {
-      LOG.warn(
-          "Dropped a delayed update of attribute '{}' on node {}: {}",
-          update.name(),
-          update.node(),
-          e.getMessage());
-      if (background.isSynchronous()) {
-        throw e;
-      }
+      send(update);
+    } catch (Require.InvalidFieldException e) {
+      throw ExitStatus.USAGE.exception("%s", e.getMessage());
     }
   }
 
-  private static void send(Update update, ChangeContext context) {
-    Element cib = context.state().cib();
-    boolean isPrivate = isPrivate(update, cib);
-    String before = values(cib, update.name(), isPrivate).get(update.node());
-    String value = Increment.apply(before, update.value());
+  private void send(Update update) {
+    boolean isPrivate = isPrivate(update);
     Event.AttributeChanged event =
-        new Event.AttributeChanged(update.node(), update.name(), value, isPrivate);
-    String description = "Updated " + update.name() + " on " + update.node();
+        new Event.AttributeChanged(
+            update.node(), update.name(), update.value(), isPrivate, update.set());
+    String before = values(cib, update.name(), isPrivate).get(update.node());
     if (update.delayMs() > 0) {
+      if (Increment.matches(update.value())) {
+        throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
+            "An increment cannot be delayed, because the next one would replace it");
+      }
       // Send even an unchanged value, because it must replace any pending update.
-      context.submit(new Command.Dampen(event, update.delayMs()), description);
-    } else if (!Objects.equals(before, value)) {
-      context.submit(new Command.SubmitEvent(event), description);
+      cluster.dampen(new Command.Dampen(event, update.delayMs()));
+    } else if (!Objects.equals(before, update.value())) {
+      String description = "Updated " + update.name() + " on " + update.node();
+      Retry.apply(
+          cluster.admin(), context -> context.submit(new Command.SubmitEvent(event), description));
     }
   }
 
   /** An existing attribute keeps its visibility: that on the node itself, or else on the others. */
-  private static boolean isPrivate(Update update, Element cib) {
+  private boolean isPrivate(Update update) {
     Map<String, String> regular = values(cib, update.name(), false);
     Map<String, String> hidden = values(cib, update.name(), true);
     if (regular.containsKey(update.node()) || hidden.containsKey(update.node())) {

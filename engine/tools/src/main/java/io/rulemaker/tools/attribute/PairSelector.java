@@ -1,6 +1,7 @@
 package io.rulemaker.tools.attribute;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Increment;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import java.util.List;

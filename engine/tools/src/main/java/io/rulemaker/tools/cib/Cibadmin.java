@@ -1,5 +1,6 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.common.MatchingObjects;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
@@ -11,6 +12,7 @@ import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -101,11 +103,19 @@ public final class Cibadmin extends Tool {
       String user = options.accessStyle != null ? "root" : user();
       return CibFile.selectedBy(call.process())
           .<CibStore>map(path -> new FileStore(new CibFile(path, call.process(), user)))
-          .orElseGet(() -> new LiveStore(call.admin(), call.tool()));
+          .orElseGet(() -> new LiveStore(liveAdmin(), call.tool()));
     } catch (ToolException e) {
       throw e.status()
           .exception(e.getMessage() + "\nInit failed, could not perform requested operations");
     }
+  }
+
+  private Admin liveAdmin() {
+    if (options.timeout != null && !options.timeout.matches("\\d{1,9}")) {
+      throw ExitStatus.USAGE.exception("Invalid timeout '%s': expected seconds", options.timeout);
+    }
+    int seconds = options.timeout == null ? 0 : Integer.parseInt(options.timeout);
+    return seconds == 0 ? call.admin() : call.admin().withTimeout(Duration.ofSeconds(seconds));
   }
 
   private String user() {

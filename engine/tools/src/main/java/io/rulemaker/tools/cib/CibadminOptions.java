@@ -95,7 +95,7 @@ final class CibadminOptions {
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "SECONDS",
-      description = "Accept the option; the node service limits the time of a request.")
+      description = "Fail if a running cluster does not reply within this time.")
   String timeout;
 
   @Option(

@@ -13,12 +13,15 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.ToolException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Applies the operations of {@code cibadmin} to the running cluster. Only the configuration can be
  * changed, because the leader maintains the status and the attributes of the root element.
  */
 record LiveStore(Admin admin, String tool) implements CibStore {
+
+  private static final String STATUS_CHANGE = "Changing the status";
 
   /** Ignores status updates, which a change to the configuration cannot overwrite. */
   static final Comparator<CibVersion> BY_CONFIGURATION =
@@ -75,6 +78,9 @@ record LiveStore(Admin admin, String tool) implements CibStore {
     configure(
         cib -> {
           requireCurrent(replacement, cib);
+          if (editsStatus(replacement, cib)) {
+            throw unsupported(STATUS_CHANGE + " (use --scope configuration)");
+          }
           return replacement;
         });
   }
@@ -86,8 +92,31 @@ record LiveStore(Admin admin, String tool) implements CibStore {
           patch.requireApplicableTo(CibVersion.of(cib), BY_CONFIGURATION);
           Element changed = cib.copy();
           patch.applyTo(changed);
+          if (!status(changed).contentEquals(status(cib))) {
+            throw unsupported(STATUS_CHANGE);
+          }
           return changed;
         });
+  }
+
+  /**
+   * Returns whether a replacement would change the tickets, or has node states that were edited.
+   * Node states from another version are merely outdated, and the cluster keeps the current ones.
+   */
+  private static boolean editsStatus(Element replacement, Element cib) {
+    Element status = status(replacement);
+    boolean sameVersion = CibVersion.of(replacement).equals(CibVersion.of(cib));
+    return !status
+            .getOrCreateChild("tickets")
+            .contentEquals(status(cib).getOrCreateChild("tickets"))
+        || (sameVersion
+            && status.child("node_state") != null
+            && !status(replacement).contentEquals(status(cib)));
+  }
+
+  private static Element status(Element cib) {
+    Element status = cib.child("status");
+    return status == null ? new Element("status") : CibXml.withoutComments(status.copy());
   }
 
   /** Commits the configuration of an edited CIB. The edit must not change its argument. */
@@ -112,6 +141,10 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   private static void requireAcceptable(Element before, Element after) {
     if (CibVersion.of(after).adminEpoch() != CibVersion.of(before).adminEpoch()) {
       throw unsupported("Changing admin_epoch");
+    }
+    if (Stream.of("remote-tls-port", "remote-clear-port")
+        .anyMatch(port -> after.has(port) && !before.has(port))) {
+      throw unsupported("Remote access to the CIB");
     }
     // A configuration that already violates the schema must remain repairable.
     if (after.child("configuration") == null || (!conforms(after) && conforms(before))) {

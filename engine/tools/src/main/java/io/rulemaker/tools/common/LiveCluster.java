@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.membership.Command;
 
 /** Access to the running cluster with the caller's identity. */
 public interface LiveCluster {
@@ -16,10 +17,10 @@ public interface LiveCluster {
   String localNode();
 
   /**
-   * Returns the queue for dampened updates. By default, they are sent before the call returns. The
-   * node service shares one queue between all calls, and keeps {@link #admin} usable for it.
+   * Sends a dampened attribute update. By default, this waits until the update has taken effect.
+   * The node service returns at once.
    */
-  default BackgroundUpdates backgroundUpdates() {
-    return BackgroundUpdates.synchronous();
+  default void dampen(Command.Dampen update) {
+    Retry.apply(admin(), context -> context.submit(update, "Updated " + update.change().name()));
   }
 }

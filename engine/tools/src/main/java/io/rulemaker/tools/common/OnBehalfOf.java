@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.membership.Command;
 
 /**
  * The running cluster for a call that names a user in {@code CIB_user}, as privileged front ends
@@ -25,7 +26,8 @@ record OnBehalfOf(String user, LiveCluster cluster) implements LiveCluster {
   }
 
   @Override
-  public BackgroundUpdates backgroundUpdates() {
-    return cluster.backgroundUpdates();
+  public void dampen(Command.Dampen update) {
+    admin(); // refuses a restricted user
+    cluster.dampen(update);
   }
 }

@@ -9,7 +9,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Repeats a change during an election, because an agent would treat the error as a failure. */
 public final class Retry {
-  private static final long DELAY_MS = 500;
+  /** The time between two attempts. */
+  public static final long DELAY_MS = 500;
+
   private static final int MAX_ATTEMPTS = 20;
 
   private Retry() {}
@@ -21,13 +23,18 @@ public final class Retry {
         admin.apply(change, ChangeOptions.DEFAULT);
         return;
       } catch (AdminException e) {
-        boolean temporary =
-            e.kind() == AdminException.Kind.TRY_AGAIN || e.kind() == AdminException.Kind.NO_QUORUM;
-        if (attempt == MAX_ATTEMPTS || !temporary) {
+        if (!isDue(e, attempt)) {
           throw e;
         }
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
       }
     }
+  }
+
+  /** Returns whether to repeat a change that has failed after a number of attempts. */
+  public static boolean isDue(AdminException failure, int attempts) {
+    return attempts < MAX_ATTEMPTS
+        && (failure.kind() == AdminException.Kind.TRY_AGAIN
+            || failure.kind() == AdminException.Kind.NO_QUORUM);
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
@@ -18,6 +19,8 @@ import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -75,35 +78,30 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-T", "--tag"},
       paramLabel = "TAG",
-      description = "Accepted, but not recorded.")
-  String tag;
+      description = "Identify the client in the log and the fencing history.")
+  private String tag;
 
   @Option(
       names = {"-c", "--cleanup"},
-      hidden = true)
+      description = "With -H, clear the history.")
   private boolean cleanup;
 
   @Option(
-      names = {
-        "-R",
-        "--register",
-        "-D",
-        "--deregister",
-        "-r",
-        "--register-level",
-        "-d",
-        "--deregister-level",
-        "-i",
-        "--index",
-        "-v",
-        "--device",
-        "-Q",
-        "--query",
-        "-s",
-        "--list-targets"
-      },
+      names = {"-R", "--register", "-D", "--deregister"},
       hidden = true)
-  private String deviceOption;
+  private String registration;
+
+  @Option(
+      names = {"-i", "--index"},
+      paramLabel = "LEVEL",
+      description = "The level for -r and -d, from 1 to 9.")
+  private int index;
+
+  @Option(
+      names = {"-v", "--device"},
+      paramLabel = "DEVICE",
+      description = "A device for -r; can be repeated.")
+  private List<String> devices = new ArrayList<>();
 
   private Supplier<ExitStatus> command;
 
@@ -144,7 +142,43 @@ public final class StonithAdmin extends Tool {
       paramLabel = "NODE|*",
       description = "Print the history.")
   void history(String node) {
-    command = () -> printHistory(node);
+    command = () -> cleanup ? clearHistory(node) : printHistory(node);
+  }
+
+  @Option(
+      names = {"-r", "--register-level"},
+      paramLabel = "TARGET",
+      description = "Configure a level for NODE, @PATTERN or ATTRIBUTE=VALUE.")
+  void registerLevel(String target) {
+    command = () -> apply(new LevelEdit(target, index).set(devices));
+  }
+
+  @Option(
+      names = {"-d", "--deregister-level"},
+      paramLabel = "TARGET",
+      description = "Delete a level; without -i, all levels of the target.")
+  void deregisterLevel(String target) {
+    command = () -> apply(new LevelEdit(target, index).delete());
+  }
+
+  @Option(
+      names = {"-Q", "--query"},
+      paramLabel = "DEVICE",
+      description = "Check that a device responds.")
+  void query(String device) {
+    command =
+        () -> {
+          query(device, "monitor");
+          return ExitStatus.OK;
+        };
+  }
+
+  @Option(
+      names = {"-s", "--list-targets"},
+      paramLabel = "DEVICE",
+      description = "Print the targets that a device reports.")
+  void targets(String device) {
+    command = () -> printList("fence targets", DeviceTargets.names(query(device, "list")));
   }
 
   @Option(
@@ -198,14 +232,12 @@ public final class StonithAdmin extends Tool {
 
   @Override
   protected ExitStatus run() {
-    if (deviceOption != null) {
+    if (registration != null) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "Registering and querying devices is not supported. Configure devices and levels in the"
-              + " CIB, and test them with 'rulemaker fence check'.");
+          "--register and --deregister are not supported; configure the device as a resource");
     }
-    if (cleanup || delaySeconds < 0) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "--cleanup and a negative --delay are not supported");
+    if (delaySeconds < 0) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("A negative --delay is not supported");
     }
     if (command == null) {
       throw ExitStatus.USAGE.exception("Must specify a command");
@@ -230,7 +262,7 @@ public final class StonithAdmin extends Tool {
             .isPresent()) {
       return ExitStatus.OK;
     }
-    return await(() -> apply(FencingChanges.fence(node, action)));
+    return await(() -> apply(FencingChanges.fence(node, action, tag)));
   }
 
   /** Runs a request after the delay, and stops waiting for it after the timeout. */
@@ -249,6 +281,19 @@ public final class StonithAdmin extends Tool {
 
   private ExitStatus apply(Change change) {
     call.live().admin().apply(change, ChangeOptions.DEFAULT.withForce(true));
+    return ExitStatus.OK;
+  }
+
+  private String query(String device, String action) {
+    call.process().requireOwnProcess();
+    return new DeviceQuery(state(), Path.of("/usr/sbin")).run(device, action, timeoutSeconds);
+  }
+
+  private ExitStatus clearHistory(String node) {
+    apply(FencingChanges.clearHistory(node.equals("*") ? null : node));
+    if (!quiet) {
+      output.line("cleaning up fencing-history for node %s", node);
+    }
     return ExitStatus.OK;
   }
 
@@ -281,13 +326,14 @@ public final class StonithAdmin extends Tool {
           "registered fence devices",
           cluster.primitives().stream()
               .filter(d -> d.config.fenceDevice())
-              .map(d -> d.id)
+              .map(d -> InstanceIds.stripInstanceNumber(d.id))
               .toList());
     }
     Node node = cluster.nodes.named(target);
     List<Primitive> devices =
         node == null ? List.of() : new FenceDeviceCoverage(cluster).devicesTargeting(node);
-    return printList("fence devices", devices.stream().map(device -> device.id).toList());
+    return printList(
+        "fence devices", devices.stream().map(d -> InstanceIds.stripInstanceNumber(d.id)).toList());
   }
 
   private ExitStatus printAgents() {
@@ -298,13 +344,14 @@ public final class StonithAdmin extends Tool {
   }
 
   private ExitStatus printList(String title, List<String> entries) {
-    List<String> names = entries.stream().map(InstanceIds::stripInstanceNumber).distinct().toList();
+    List<String> names = entries.stream().distinct().toList();
     XmlNode list = output.xml().add("list").set("name", title).set("count", names.size());
     for (String name : names) {
       output.line(name);
       list.add("item").set("name", "device").text(name);
     }
-    output.line("%d fence device%s found", names.size(), names.size() == 1 ? "" : "s");
+    String noun = title.endsWith("targets") ? "target" : "device";
+    output.line("%d fence %s%s found", names.size(), noun, names.size() == 1 ? "" : "s");
     return ExitStatus.OK;
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.tools.membership;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.membership.Reply;
@@ -12,7 +14,9 @@ import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,7 +39,7 @@ public final class Crmadmin extends Tool {
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "DURATION",
-      description = "Accepted for compatibility; the local service answers without waiting.")
+      description = "How long -D waits for a leader, and -S for the node.")
   private String timeout = "0";
 
   @Option(
@@ -43,6 +47,7 @@ public final class Crmadmin extends Tool {
       description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbose;
 
+  private long timeoutMs;
   private Runnable command;
 
   @Option(
@@ -91,15 +96,34 @@ public final class Crmadmin extends Tool {
     if (command == null) {
       throw ExitStatus.USAGE.exception("Must specify a command option");
     }
-    if (Durations.interval(timeout).isEmpty()) {
-      throw ExitStatus.USAGE.exception("Invalid timeout '%s'", timeout);
-    }
+    timeoutMs =
+        Durations.interval(timeout)
+            .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid timeout '%s'", timeout));
     command.run();
     return ExitStatus.OK;
   }
 
+  /** Returns the current state or, with a timeout, the first that satisfies a condition. */
+  private Reply.State await(Predicate<Reply.State> condition) {
+    if (timeoutMs == 0) {
+      return call.live().admin().state();
+    }
+    Admin admin = call.live().admin().withTimeout(Duration.ofMillis(timeoutMs));
+    Reply.State state = admin.state();
+    if (condition.test(state)) {
+      return state;
+    }
+    call.process().requireOwnProcess();
+    int seconds = (int) Math.min(Integer.MAX_VALUE, (timeoutMs + 999) / 1000);
+    if (!ConvergenceWaiter.poll(seconds, () -> condition.test(admin.state()))) {
+      throw ExitStatus.TIMEOUT.exception(
+          "No reply received from controller before timeout (%dms)", timeoutMs);
+    }
+    return admin.state();
+  }
+
   private void printController(String node) {
-    Reply.State state = call.live().admin().state();
+    Reply.State state = await(each -> each.members().contains(node));
     if (!state.members().contains(node)) {
       throw ExitStatus.DISCONNECT.exception("Node %s is not connected", node);
     }
@@ -116,7 +140,7 @@ public final class Crmadmin extends Tool {
   }
 
   private void printLeader() {
-    String leader = call.live().admin().state().leader();
+    String leader = await(state -> state.leader() != null).leader();
     if (leader == null) {
       throw ExitStatus.TIMEOUT.exception("The cluster has no leader");
     }
@@ -125,7 +149,7 @@ public final class Crmadmin extends Tool {
   }
 
   private void printService() {
-    call.live().admin().state(); // fails unless the service answers
+    await(state -> true); // fails unless the service answers
     String now = LocalTimes.numeric(Cibs.nowSeconds());
     output.line(
         quiet

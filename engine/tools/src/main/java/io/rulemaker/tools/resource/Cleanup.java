@@ -9,14 +9,8 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.tools.common.ExitStatus;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Clears operation history and fail counts.
@@ -45,7 +39,7 @@ record Cleanup(Request request, boolean failuresOnly) {
       cleared.forEach(what -> request.output.error(dryRun(what)));
       return;
     }
-    submit(resource.primitives(), Request.configuredId(resource), node);
+    submit(Request.configuredId(resource), node);
     cleared.forEach(what -> request.inform("Cleaned up %s", what));
     if (!request.options.quiet) {
       new Reasons(request).check(resource, node, request.output.xml());
@@ -59,7 +53,7 @@ record Cleanup(Request request, boolean failuresOnly) {
       request.inform(dryRun(where));
       return;
     }
-    submit(request.cluster().primitives(), null, node);
+    submit(null, node);
     if (failuresOnly) {
       request.inform("Cleaned up all resources on %s", where);
     }
@@ -72,74 +66,66 @@ record Cleanup(Request request, boolean failuresOnly) {
 
   private void confirmRefresh() {
     if (!failuresOnly) {
-      request.inform("Waiting for 1 reply from the controller\n... got reply (done)");
+      confirmReply();
     }
   }
 
-  private void submit(List<Primitive> scope, String id, Node node) {
-    if (!failuresOnly || request.options.operation == null) {
-      submit(id, node);
-      return;
-    }
-    Map<Node, Set<String>> failed = new LinkedHashMap<>();
-    for (Node each : node == null ? request.cluster().nodes : List.of(node)) {
-      failed.put(
-          each,
-          scope.stream()
-              .map(Request::configuredId)
-              .filter(resource -> failedOnlyInOperation(resource, each))
-              .collect(Collectors.toCollection(TreeSet::new)));
-    }
-    failed.forEach((each, resources) -> resources.forEach(resource -> submit(resource, each)));
+  private void confirmReply() {
+    request.inform("Waiting for 1 reply from the controller\n... got reply (done)");
   }
 
   private void submit(String id, Node node) {
-    String name = node == null ? null : node.name;
+    submit(
+        new Event.HistoryCleared(id, node == null ? null : node.name, failuresOnly, operation()));
+  }
+
+  private void submit(Event event) {
     request
         .call
         .admin()
         .apply(
-            context ->
-                context.submit(
-                    new Command.SubmitEvent(new Event.HistoryCleared(id, name, failuresOnly)),
-                    "Cleaned up"),
+            context -> context.submit(new Command.SubmitEvent(event), "Updated the history"),
             ChangeOptions.DEFAULT);
   }
 
-  /**
-   * Returns whether the operation of {@code --operation} has a fail count.
-   *
-   * @throws ToolException if another operation has one too, because the cluster would clear both
-   */
-  private boolean failedOnlyInOperation(String resource, Node node) {
+  /** Returns the operation to which a cleanup is limited, or null. */
+  private String operation() {
     ResourceOptions options = request.options;
+    if (!failuresOnly || options.operation == null) {
+      return null;
+    }
     long interval =
         Durations.interval(Objects.requireNonNullElse(options.interval, "0"))
             .orElseThrow(
                 () -> ExitStatus.USAGE.exception("Invalid interval: %s", options.interval));
-    List<String> operations =
-        node.attributes.keySet().stream()
-            .filter(name -> name.matches("fail-count-" + Pattern.quote(resource) + "(:\\d+)?#.*"))
-            .map(name -> name.substring(name.indexOf('#') + 1))
-            .distinct()
-            .toList();
-    boolean failed = operations.contains(options.operation + "_" + interval);
-    if (failed && operations.size() > 1) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "Several operations of %s have failed on %s, and clearing only one is not supported. Omit --operation.",
-          resource, node.name);
-    }
-    return failed;
+    return Event.HistoryCleared.operation(options.operation, interval);
   }
 
+  /** Reports a failure, which the cluster then recovers like that of a monitor. */
   void fail() {
-    request.resource();
-    request.requiredNode();
+    Resource resource = request.resource();
+    Node node = request.requiredNode();
     if (request.call.isOnFile()) {
       throw ExitStatus.DISCONNECT.exception(
           "Error connecting to the controller: Connection refused");
     }
-    throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-        "--fail is not supported; use --restart or --ban");
+    Primitive instance = activeInstance(resource, node);
+    submit(
+        new Event.FailureReported(
+            Objects.requireNonNullElse(instance.seen.historyName(), instance.id), node.name));
+    confirmReply();
+  }
+
+  /** Returns the primitive that is active on a node; for an anonymous clone, any instance. */
+  private Primitive activeInstance(Resource resource, Node node) {
+    if (!(resource instanceof Primitive)) {
+      throw ExitStatus.INVALID_PARAM.exception("Only a primitive resource can fail");
+    }
+    String id = request.options.resource;
+    return resource.top().primitives().stream()
+        .filter(each -> id.equals(each.id) || id.equals(Request.configuredId(each)))
+        .filter(each -> each.seen.activeOn.contains(node))
+        .findFirst()
+        .orElseThrow(() -> ExitStatus.NOSUCH.exception("%s is not active on %s", id, node.name));
   }
 }

@@ -10,8 +10,6 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.LiveCalls;
-import io.rulemaker.tools.common.BackgroundUpdates;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,8 +34,8 @@ class LiveAttributesTest {
     "crm_attribute -l reboot -n pingd -D, pingd,",
     "crm_attribute -l reboot -P ^ping -v 1, pingd, 1",
     "crm_standby -l reboot -v on, standby, on",
-    "attrd_updater -n pingd -U value++, pingd, 101",
-    "attrd_updater -n pingd -U value+=INFINITY, pingd, INFINITY",
+    "attrd_updater -n pingd -U value++, pingd, value++",
+    "attrd_updater -n pingd -U value+=INFINITY, pingd, value+=INFINITY",
     "attrd_updater -n pingd -p -U 7, pingd, 7"
   })
   void changesTransientAttribute(String line, String name, String value) {
@@ -77,13 +75,8 @@ class LiveAttributesTest {
   }
 
   @Test
-  void sendsOnlyLatestDampenedUpdateInBackground() {
-    List<Runnable> queued = new ArrayList<>();
-    calls.background = new BackgroundUpdates(queued::add);
-    assertEquals(List.of(), calls.commands("attrd_updater -n pingd -U 0 -d 2s"));
-    assertEquals(List.of(), calls.commands("attrd_updater -n pingd -B 100 -d 2"));
-
-    queued.forEach(Runnable::run);
+  void sendsDampenedUpdateEvenIfTheValueIsUnchanged() {
+    calls.output("attrd_updater -n pingd -B 100 -d 2");
 
     assertEquals(
         List.of(new Command.Dampen(new Event.AttributeChanged("n1", "pingd", "100"), 2000)),
@@ -125,17 +118,27 @@ class LiveAttributesTest {
     assertEquals(
         List.of(new Command.SubmitEvent(new Event.HistoryCleared("db", "n2", true))),
         calls.commands("crm_failcount -D -r db -N n2"));
+    assertEquals(
+        List.of(new Command.SubmitEvent(new Event.HistoryCleared("db", "n2", true, "start_0"))),
+        calls.commands("crm_failcount -D -r db -N n2 -n start"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"attrd_updater -n a -U 2 -s x", "crm_attribute -l reboot -n a -v 2 -s x"})
+  void namesTheSet(String line) {
+    assertEquals(
+        List.of(new Command.SubmitEvent(new Event.AttributeChanged("n1", "a", "2", false, "x"))),
+        calls.commands(line));
   }
 
   @ParameterizedTest
   @CsvSource({
     "crm_attribute -l rebot -n rack -v 2, 76",
     "crm_attribute -z -l reboot -n cpu -v 2, 3",
-    "crm_attribute -l reboot -s other -n a -v 2, 3",
     "crm_attribute -t tickets -n a -v 2, 3",
     "crm_attribute -n a/b -v 2, 78",
     "crm_attribute -n a -i vip -v 2, 78",
-    "crm_failcount -D -r db -n start, 3",
+    "attrd_updater -n a -U value++ -d 5, 3",
     "attrd_updater -n a -U 1 -d 48h, 64",
     "attrd_updater -n a -Y -d 5, 3"
   })

@@ -10,6 +10,7 @@ import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.LiveCluster;
@@ -23,7 +24,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what {@code cibadmin} and {@code crm_shadow} do to a running cluster. */
@@ -108,6 +111,32 @@ class LiveCibTest implements LiveCluster {
     run(3, "cibadmin", "-M", "-X", "<cib admin_epoch='admin_epoch++'/>");
 
     assertEquals(before, CibWriter.write(cluster.cib));
+  }
+
+  @Test
+  void rejectsAReplacementOrPatchThatEditsTheStatus() {
+    String original = run(0, "cibadmin", "-Q");
+    String edited = original.replace("10.0.0.1", "10.0.0.2").replace("\"100\"", "\"0\"");
+
+    run(3, "cibadmin", "-R", "-X", edited);
+    run(3, "cibadmin", "-P", "-X", run(1, "crm_diff", "-u", "-O", original, "-N", edited));
+    StatusDocument.ticketState(cluster.cib.set("num_updates", "4").child("status"), "T");
+    run(3, "cibadmin", "-R", "-X", original);
+
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  @Timeout(60)
+  void stopsWaitingForAReplyAfterTheTimeout() {
+    cluster.meanwhile =
+        () -> {
+          while (!Thread.interrupted()) {
+            LockSupport.park();
+          }
+        };
+
+    run(124, "cibadmin", "--timeout=1", "-C", "-o", "constraints", "-X", BAN);
   }
 
   @Test

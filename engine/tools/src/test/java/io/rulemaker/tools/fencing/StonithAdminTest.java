@@ -2,14 +2,20 @@ package io.rulemaker.tools.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.LiveCalls;
+import io.rulemaker.tools.common.ToolException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +35,7 @@ class StonithAdminTest {
   @ParameterizedTest
   @CsvSource({
     "--fence n3, n3, off",
-    "--fence n3 --tolerance 5s --tag drbd, n3, off",
+    "--fence n3 --tolerance 5s, n3, off",
     "--fence n2 --tolerance 1h, n2, off",
     "--reboot n3 --tolerance 1h, n3, reboot",
     "--unfence n3, n3, on"
@@ -71,7 +77,51 @@ class StonithAdminTest {
   }
 
   @Test
-  void listsDevicesByTarget() {
+  void sendsTagAndCleanup() {
+    assertEquals(
+        List.of(new Command.FenceNow("n2", "off", "drbd")),
+        calls.commands("stonith_admin -F n2 --tag drbd"));
+    assertEquals(
+        List.of(new Command.ClearFencingHistory(null)), calls.commands("stonith_admin -H * -c"));
+  }
+
+  @Test
+  void replacesAndDeletesLevels() {
+    addDevice();
+    calls.output("stonith_admin -r n2 -i 1 -v power");
+    calls.output("stonith_admin -r n2 -i 1 -v power");
+    calls.output("stonith_admin -r rack=b -i 2 -v power");
+    calls.output("stonith_admin -r @n.* -i 3 -v power");
+    assertEquals(105, calls.run("stonith_admin -r n2 -i 4 -v missing").code());
+    calls.output("stonith_admin -d @n.* -i 3");
+
+    assertEquals(
+        List.of("1 n2 power", "2 b power"),
+        calls.cluster.cib.descendants("fencing-level").stream()
+            .map(
+                level ->
+                    String.join(
+                        " ",
+                        level.get("index"),
+                        level.get("target", level.get("target-value")),
+                        level.get("devices")))
+            .toList());
+  }
+
+  @Test
+  void queriesTheAgentOfADevice(@TempDir Path agents) throws IOException {
+    addDevice();
+    Path agent = agents.resolve("fence_ipmilan");
+    Files.writeString(agent, "#!/bin/sh\ngrep -q action=list && echo n2,\n");
+    assertTrue(agent.toFile().setExecutable(true));
+    DeviceQuery query = new DeviceQuery(calls.admin().state(), agents);
+
+    assertEquals("n2,", query.run("power", "list", 60).strip());
+    assertThrows(ToolException.class, () -> query.run("power", "monitor", 60));
+    assertEquals(105, calls.run("stonith_admin -Q missing").code());
+  }
+
+  private void addDevice() {
     calls
         .cluster
         .cib
@@ -82,6 +132,11 @@ class StonithAdminTest {
         .set("type", "fence_ipmilan")
         .add("instance_attributes", "power-parameters")
         .addPair("power-hosts", "pcmk_host_list", "n2");
+  }
+
+  @Test
+  void listsDevicesByTarget() {
+    addDevice();
 
     assertEquals("power\n1 fence device found\n", calls.output("stonith_admin -L"));
     assertEquals("power\n1 fence device found\n", calls.output("stonith_admin -l n2"));
@@ -89,7 +144,7 @@ class StonithAdminTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-H * --cleanup", "-R power -a fence_ipmilan", "-F n2 --delay=-1"})
+  @ValueSource(strings = {"-R power -a fence_ipmilan", "-F n2 --delay=-1"})
   void rejectsUnsupportedRequest(String options) {
     assertEquals(3, calls.run("stonith_admin " + options).code());
     assertEquals(List.of(), calls.cluster.receivedCommands);

@@ -68,16 +68,22 @@ class LiveResourceTest implements LiveCluster {
   }
 
   @Test
-  void neverClearsTheFailuresOfAnotherOperation() {
-    Element state = cluster.cib.child("status").child("node_state");
-    Element counts =
-        state.getOrCreateChild("transient_attributes").add("instance_attributes", "counts");
-    counts.addPair("first", "fail-count-vip#monitor_10000", "1");
-    run(0, "-C -r vip -n start");
-    run(0, "-C -r vip -n monitor -I 10s");
-    counts.addPair("second", "fail-count-vip#start_0", "1");
-    run(3, "-C -r vip -n start");
-    assertEquals(List.of(cleared("vip", "n1", true)), cluster.receivedCommands);
+  void limitsACleanupToAnOperation() {
+    run(0, "-C -r db -n monitor -I 10s");
+    assertEquals(
+        List.of(
+            new Command.SubmitEvent(new Event.HistoryCleared("db", null, true, "monitor_10000"))),
+        cluster.receivedCommands);
+  }
+
+  @Test
+  void reportsAFailureOnlyWhereThePrimitiveIsActive() {
+    run(105, "--fail -r vip -N n2");
+    run(2, "--fail -r web -N n1");
+    run(0, "--fail -r st -N n2");
+    assertEquals(
+        List.of(new Command.SubmitEvent(new Event.FailureReported("st", "n2"))),
+        cluster.receivedCommands);
   }
 
   @Test
