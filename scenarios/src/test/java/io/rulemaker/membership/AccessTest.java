@@ -147,6 +147,9 @@ class AccessTest {
     commands.put("leave: ", new Command.SubmitEvent(new Event.ShutdownRequested("c")));
     commands.put("fence: ", new Command.FenceNow("c", "off"));
     commands.put("confirm: ", new Command.ConfirmDown("c"));
+    commands.put("clear the fencing history: ", new Command.ClearFencingHistory(null));
+    commands.put(
+        "report a failure: ", new Command.SubmitEvent(new Event.FailureReported("db", "a")));
     commands.put(
         "add a member: ",
         new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
