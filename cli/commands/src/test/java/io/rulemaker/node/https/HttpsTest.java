@@ -102,7 +102,8 @@ abstract class HttpsTest {
               return () -> {};
             },
             Set.of());
-    service.start(timeouts);
+    // With a stopped clock, failed logins do not expire while a slow test counts them.
+    service.start(timeouts, new LoginRateLimiter(() -> 0));
   }
 
   MemberAccess members() {

@@ -17,10 +17,11 @@ final class Authentication {
   private static final int MAX_HEADER_LENGTH = 512;
 
   private final Users users;
-  private final LoginRateLimiter attempts = new LoginRateLimiter(System::nanoTime);
+  private final LoginRateLimiter attempts;
 
-  Authentication(Users users) {
+  Authentication(Users users, LoginRateLimiter attempts) {
     this.users = users;
+    this.attempts = attempts;
   }
 
   /**

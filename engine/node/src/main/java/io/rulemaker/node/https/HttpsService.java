@@ -71,16 +71,16 @@ public final class HttpsService implements AutoCloseable {
 
   /** Starts the server, retrying periodically if it cannot start now. */
   public void start() {
-    start(ConnectionDeadlines.Timeouts.DEFAULT);
+    start(ConnectionDeadlines.Timeouts.DEFAULT, new LoginRateLimiter(System::nanoTime));
   }
 
-  synchronized void start(ConnectionDeadlines.Timeouts timeouts) {
+  synchronized void start(ConnectionDeadlines.Timeouts timeouts, LoginRateLimiter logins) {
     if (closed) {
       return;
     }
     try {
       ServerTls tls = new ServerTls(settings.certificate());
-      server = createServer(tls, timeouts);
+      server = createServer(tls, timeouts, logins);
       server.start();
       LOG.info("Listening for HTTPS requests on {}", settings.listen());
       reloadPeriodically(tls);
@@ -91,7 +91,7 @@ public final class HttpsService implements AutoCloseable {
         LOG.error("Cannot start the HTTPS server: {}; retrying", failure);
         lastFailure = failure;
       }
-      next = timers.after(RETRY_INTERVAL_MS, () -> start(timeouts));
+      next = timers.after(RETRY_INTERVAL_MS, () -> start(timeouts, logins));
     }
   }
 
@@ -102,7 +102,8 @@ public final class HttpsService implements AutoCloseable {
     }
   }
 
-  private Server createServer(ServerTls tls, ConnectionDeadlines.Timeouts timeouts)
+  private Server createServer(
+      ServerTls tls, ConnectionDeadlines.Timeouts timeouts, LoginRateLimiter logins)
       throws IOException {
     QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 1, THREAD_IDLE_MS);
     threads.setName("https");
@@ -110,7 +111,7 @@ public final class HttpsService implements AutoCloseable {
     threads.setStopTimeout(THREAD_STOP_MS);
     Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
 
-    Router router = new Router(new Authentication(new Users(settings.users())));
+    Router router = new Router(new Authentication(new Users(settings.users()), logins));
     StateCache cache = new StateCache(member.forUser(null), analyzer);
     new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs).addRoutes(router);
     SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);
