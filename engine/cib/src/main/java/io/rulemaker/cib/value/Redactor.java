@@ -2,8 +2,8 @@ package io.rulemaker.cib.value;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URLEncoder;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,6 +44,8 @@ public final class Redactor {
   private static final Pattern URL_CREDENTIALS =
       Pattern.compile("://([^\\s/?#\"<>]+|[^\\s/:@\"<>]++:(?!\\d++/)[^\\s@\"<>]{1,256}+)(?=@)");
 
+  private static final Pattern RESERVED_IN_URL = Pattern.compile("[^\\w.~-]++");
+
   /** Other notations. Group 1 is the secret. */
   private static final List<Pattern> NOTATIONS =
       List.of(
@@ -69,7 +71,7 @@ public final class Redactor {
   public void add(String secret) {
     for (String line : secret.lines().map(String::strip).filter(each -> !each.isEmpty()).toList()) {
       values.add(line);
-      values.add(URLEncoder.encode(line, UTF_8));
+      values.add(percentEncoded(line));
       values.add(line.replace("\\", "\\\\").replace("\"", "\\\""));
       values.add(
           line.replace("&", "&amp;")
@@ -77,6 +79,13 @@ public final class Redactor {
               .replace(">", "&gt;")
               .replace("\"", "&quot;"));
     }
+  }
+
+  private static String percentEncoded(String text) {
+    HexFormat hex = HexFormat.of().withPrefix("%").withUpperCase();
+    return RESERVED_IN_URL
+        .matcher(text)
+        .replaceAll(run -> hex.formatHex(run.group().getBytes(UTF_8)));
   }
 
   /** Adds a presumed password, unless it is too common to be told from other text. */
