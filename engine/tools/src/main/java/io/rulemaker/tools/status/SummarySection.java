@@ -103,7 +103,7 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
     String now = page.times.calendar(view.cluster().now);
     page.text.item("Last updated", now);
     xml.add("last_update").set("time", now);
-    String written = cib.get(CibVersion.WRITTEN, "");
+    String written = page.times.calendar(cib.get(CibVersion.WRITTEN, ""));
     XmlNode change = xml.add("last_change").set("time", written);
     StringBuilder line = new StringBuilder(" " + written);
     for (List<String> part :

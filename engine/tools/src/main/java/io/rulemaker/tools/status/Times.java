@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.LocalTime;
 import io.rulemaker.tools.common.CallingProcess;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -25,6 +26,15 @@ public record Times(ZoneId zone) {
   /** Formats a time such as {@code Mon Jan 12 08:00:00 2026}. */
   public String calendar(long seconds) {
     return CALENDAR.format(Instant.ofEpochSecond(seconds).atZone(zone));
+  }
+
+  /** Converts a timestamp that Rulemaker wrote. Other text is returned unchanged. */
+  String calendar(String timestamp) {
+    try {
+      return calendar(Instant.parse(timestamp).getEpochSecond());
+    } catch (DateTimeException e) {
+      return timestamp;
+    }
   }
 
   /** Formats a time such as {@code 2026-01-12 08:00:00 +01:00}. */

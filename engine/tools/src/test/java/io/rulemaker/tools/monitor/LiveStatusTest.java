@@ -54,6 +54,12 @@ class LiveStatusTest implements LiveCluster {
   }
 
   @Test
+  void printsTheTimeOfTheLastChangeInTheFormatThatExportersParse() {
+    String printed = run(0, "crm_mon", "-X");
+    assertTrue(printed.contains("<last_change time=\"Sat Nov 21 12:00:00 2026\""), printed);
+  }
+
+  @Test
   void simulatesWithoutChangingTheCluster() {
     String printed = run(0, "crm_simulate", "-sSL", "--node-down=n1");
     assertTrue(printed.contains("vip allocation score on n2: "), printed);
