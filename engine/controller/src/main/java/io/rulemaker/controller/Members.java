@@ -71,6 +71,11 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
       addresses = List.copyOf(addresses);
     }
 
+    /** Returns the positive number that identifies this member in Corosync's formats. */
+    public int nodeId() {
+      return number + 1;
+    }
+
     private MemberEntry withState(State other) {
       return new MemberEntry(number, addresses, other);
     }

@@ -166,6 +166,7 @@ public final class NodeService {
             store,
             timeline,
             network.reports,
+            configuredMembers(),
             network::links,
             decisions.requests(),
             decisions::userPolicies);

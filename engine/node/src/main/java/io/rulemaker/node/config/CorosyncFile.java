@@ -58,7 +58,6 @@ public record CorosyncFile(Path file, String cluster) {
       String host = member.addresses().get(link).replaceAll(":\\d+$|[\\[\\]]", "");
       text.append("        ring%d_addr: %s\n".formatted(link, host));
     }
-    return text
-        + "        name: %s\n        nodeid: %d\n    }\n".formatted(name, member.number() + 1);
+    return text + "        name: %s\n        nodeid: %d\n    }\n".formatted(name, member.nodeId());
   }
 }

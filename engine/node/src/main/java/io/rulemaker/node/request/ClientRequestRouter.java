@@ -1,5 +1,6 @@
 package io.rulemaker.node.request;
 
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
@@ -23,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * Routes the commands of this node's clients: version queries to the store, incident queries to the
  * timeline, report requests to the respective host, and everything else to the member.
  *
+ * @param configuredMembers the list in node.yaml, which applies until the CIB has its own
  * @param links supplies this node's connections, which the member does not track
  * @param analyses tests configuration changes
  * @param policies supplies the active custom policies
@@ -33,6 +35,7 @@ public record ClientRequestRouter(
     FileConfigurationStore store,
     TimelineRecorder timeline,
     HostReports reports,
+    Members configuredMembers,
     Supplier<List<PeerLink>> links,
     Worker analyses,
     Supplier<List<PolicySource>> policies)
@@ -66,7 +69,13 @@ public record ClientRequestRouter(
   }
 
   private Reply withLocalState(Reply reply) {
-    return reply instanceof Reply.State state ? state.with(links.get(), policies.get()) : reply;
+    if (!(reply instanceof Reply.State state)) {
+      return reply;
+    }
+    if (state.cib() != null && Members.of(state.cib()).isEmpty()) {
+      configuredMembers.writeTo(state.cib()); // each reply has its own copy of the CIB
+    }
+    return state.with(links.get(), policies.get());
   }
 
   private Reply history(Command.GetVersions request) {

@@ -6,12 +6,24 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import java.util.List;
+import java.util.Optional;
 
 /** The members and their links, in the terms of Corosync's tools. */
 record MemberView(Reply.State state) {
 
+  /** Numbers the members as the generated corosync.conf does: an ID in the CIB can be a name. */
   List<KnownNode> all() {
-    return KnownNode.members(state.cib());
+    return KnownNode.members(state.cib()).stream()
+        .map(
+            node ->
+                entry(node)
+                    .map(entry -> new KnownNode(node.type(), node.name(), "" + entry.nodeId()))
+                    .orElse(node))
+        .toList();
+  }
+
+  private Optional<Members.MemberEntry> entry(KnownNode node) {
+    return Members.of(state.cib()).map(members -> members.all().get(node.name()));
   }
 
   List<KnownNode> connected() {
@@ -35,8 +47,7 @@ record MemberView(Reply.State state) {
 
   /** Returns the host of each link of a member, or its name if it has no address. */
   List<String> addresses(KnownNode node) {
-    return Members.of(state.cib())
-        .map(members -> members.all().get(node.name()))
+    return entry(node)
         .map(Members.MemberEntry::addresses)
         .filter(addresses -> !addresses.isEmpty())
         .map(all -> all.stream().map(each -> each.replaceAll(":\\d+$|[\\[\\]]", "")).toList())

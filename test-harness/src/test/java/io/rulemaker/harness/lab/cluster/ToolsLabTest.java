@@ -77,6 +77,11 @@ class ToolsLabTest {
     assertTrue(text.matches("(?s).*ring0_addr: [\\d.]+\n +name: node1\n +nodeid: 1\n.*"), text);
   }
 
+  @Test
+  void corosyncToolsReportTheIdAndAddressOfAnInitialMember() throws LabException {
+    assertEquals("10.77.0.1\n", run("corosync-cfgtool -a 1"));
+  }
+
   private static String run(String script) throws LabException {
     return cluster.lab().script(HOST, script);
   }
