@@ -17,6 +17,7 @@ import io.rulemaker.harness.lab.cluster.PacemakerStack;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.SafetyFault;
 import io.rulemaker.harness.lab.cluster.SafetyTestRun;
+import io.rulemaker.harness.lab.cluster.ToolsBenchmark;
 import io.rulemaker.harness.lab.cluster.WebCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
     FENCED_OUTAGE,
     MOVE,
     LOAD,
-    SAFETY;
+    SAFETY,
+    TOOLS;
 
     @Override
     public String toString() {
@@ -83,14 +85,15 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
         "move: measure downtime during a planned move of the virtual IP address.",
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
-        "For faults that target executors, the lab includes two executor hosts."
+        "For faults that target executors, the lab includes two executor hosts.",
+        "tools: time crm_mon, cibadmin and crm_attribute alternately with Pacemaker's."
       })
   private List<BenchmarkKind> benchmarks;
 
   @Option(
       names = "--runs",
       defaultValue = "10",
-      description = "Number of times to repeat each outage, move or fault (default: 10).")
+      description = "Number of times to repeat each outage, move, fault or call (default: 10).")
   private int runs;
 
   @Option(
@@ -161,7 +164,9 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
     checks.onlyIf(benchmarks.contains(BenchmarkKind.SAFETY), "to the safety benchmark", "--fault");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
     List<SafetyFault> faults = faults();
-    requireLab(stackName == Stack.PACEMAKER);
+    boolean tools = benchmarks.contains(BenchmarkKind.TOOLS);
+    checks.onlyIf(!tools, "to benchmarks other than tools", "--stack");
+    requireLab(tools || stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
     boolean passed = true;
@@ -194,6 +199,12 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       int hosts = stackName == Stack.RULEMAKER_WITNESS ? 2 : 3;
       return safety(WebCluster.hosts(hosts), faults, false, random)
           & safety(WebCluster.hosts(3, 2), faults, true, random);
+    }
+    if (benchmark == BenchmarkKind.TOOLS) {
+      try (WebCluster cluster = start(WebCluster.hosts(1), benchmark)) {
+        print(ToolsBenchmark.run(cluster, runs));
+        return true;
+      }
     }
     try (WebCluster cluster =
         start(WebCluster.hosts(benchmark == BenchmarkKind.LOAD ? 3 : 2), benchmark)) {

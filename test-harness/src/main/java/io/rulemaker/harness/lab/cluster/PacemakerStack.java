@@ -67,6 +67,13 @@ public final class PacemakerStack implements ClusterStack {
     }
   }
 
+  /** Starts Corosync and Pacemaker on a host without making them its cluster service. */
+  static void startUnsupervised(Lab lab, String host) throws LabException {
+    lab.write(host, "/etc/corosync/corosync.conf", "644", corosyncConfiguration(lab.plan()));
+    lab.write(host, "/tmp/pacemaker", "755", SERVICE);
+    lab.script(host, "setsid /tmp/pacemaker > /dev/null 2>&1 &");
+  }
+
   /** Returns the text of {@code corosync.conf}. */
   static String corosyncConfiguration(LabPlan plan) {
     StringBuilder text = new StringBuilder();
