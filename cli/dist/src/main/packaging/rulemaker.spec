@@ -20,18 +20,27 @@ Pacemaker configurations. The package includes its own Java runtime.
 Summary: Pacemaker-compatible tools for Rulemaker
 BuildArch: noarch
 Requires: rulemaker pacemaker-schemas
-Conflicts: pacemaker pacemaker-cli corosync
+Provides: corosync = 3.1.7, pacemaker = 2.1.5, pacemaker-cli = 2.1.5
+Conflicts: corosync pacemaker pacemaker-cli pacemaker-remote
 
 %description commands
 Provides cibadmin, crm_mon, crm_resource and the other low-level tools for a
-Rulemaker cluster.
+Rulemaker cluster. It replaces Pacemaker and Corosync.
 
 %install
 cp -a %{tree}/. %{buildroot}
+# RPM-based distributions keep Pacemaker's daemons in /usr/libexec.
+mkdir -p %{buildroot}/usr/libexec/pacemaker
+for daemon in %{tree}/usr/lib/rulemaker/commands/pacemaker-*; do
+  ln -s "../../lib/rulemaker/commands/${daemon##*/}" %{buildroot}/usr/libexec/pacemaker
+done
 
 %post -f %{scripts}/postinst
 %preun -f %{scripts}/prerm
 %postun -f %{scripts}/postrm
+
+%post commands -f %{scripts}/postinst-commands
+%postun commands -f %{scripts}/postrm-commands
 
 %files
 /usr/bin/rulemaker
@@ -48,3 +57,4 @@ cp -a %{tree}/. %{buildroot}
 
 %files commands
 /usr/sbin/*
+/usr/libexec/pacemaker

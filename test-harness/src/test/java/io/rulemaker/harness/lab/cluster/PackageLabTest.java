@@ -64,29 +64,35 @@ class PackageLabTest {
     lab.script(
         host,
         """
-        rulemaker cluster init demo web1=192.168.1.24 --now
+        rulemaker cluster init demo web1=192.168.1.24
+        echo socket-group: haclient >> /etc/rulemaker/node.yaml
+        systemctl enable --now rulemaker
         man rulemaker-cluster | grep -q adopt
         bash -c 'source /usr/share/bash-completion/completions/rulemaker; complete -p rulemaker'
         ls /var/cache/rulemaker/*.jsa
         ls /usr/lib/rulemaker/integrations/*http*.jar
         """);
-    WebCluster.await(
-        "the node becomes leader",
-        LIMIT_MS,
-        () -> lab.run(host, "rulemaker", "status").contains("web1"));
+    settle();
     BareHosts.share(lab, BareHosts.packaged("rulemaker-commands_.*", "deb"), "commands.deb");
     lab.script(
         host,
         """
-        apt-get install --yes /shared/commands.deb pcs crmsh
+        set -x
+        apt-get install --yes /shared/commands.deb \
+          pcs crmsh resource-agents-paf drbd-utils booth-pacemaker
+        apt-get check
+        test -z "$(dpkg-query -Wf '${db:Status-Status}\\n' corosync pacemaker | grep -x installed)"
+        test "$(readlink /etc/corosync/corosync.conf)" = /var/lib/rulemaker/corosync.conf
         crm_mon -1 | grep 'Online: .* web1 '
         pcs property set maintenance-mode=true
         crm configure show | grep maintenance-mode=true
-        crm_simulate -sL
+        crm_simulate -sL | grep 'Online: .* web1 '
+        corosync-quorumtool -s | grep 'Quorate: *Yes'
+        runuser -u hacluster -- crm_node --name | grep -x web1
         """);
     lab.run(host, "dpkg", "--purge", "--force-depends", "rulemaker-commands", "rulemaker");
     assertEquals(before, lab.script(host, LIST_FILES));
-    assertEquals("", lab.script(host, "pgrep -a java || true"));
+    awaitNoJvm(host);
   }
 
   /**
@@ -105,15 +111,24 @@ class PackageLabTest {
         rpm --install --nodeps /shared/rulemaker.rpm
         rulemaker cluster init demo web1=192.168.1.24 --now
         """);
-    WebCluster.await(
-        "the node becomes leader",
-        LIMIT_MS,
-        () -> lab.run(host, "rulemaker", "status").contains("web1"));
+    settle();
+    BareHosts.share(lab, BareHosts.packaged("rulemaker-commands-.*", "rpm"), "commands.rpm");
+    lab.script(
+        host,
+        """
+        rpm --install --nodeps /shared/commands.rpm
+        rpm --query --whatprovides corosync pacemaker pacemaker-cli
+        crm_mon -1 | grep 'Online: .* web1 '
+        /usr/libexec/pacemaker/pacemaker-schedulerd metadata | grep no-quorum-policy
+        grep 'name: web1' /etc/corosync/corosync.conf
+        rpm --erase rulemaker-commands
+        test ! -L /etc/corosync/corosync.conf
+        """);
     String service = lab.run(host, "systemctl", "show", "--property", "MainPID", "rulemaker");
     lab.run(host, "rpm", "--upgrade", "--nodeps", "--force", "/shared/rulemaker.rpm");
     assertEquals(service, lab.run(host, "systemctl", "show", "--property", "MainPID", "rulemaker"));
     lab.run(host, "rpm", "--erase", "--nodeps", "rulemaker");
-    assertEquals("", lab.script(host, "pgrep -a java || true"));
+    awaitNoJvm(host);
     assertEquals(
         "/etc/rulemaker/node.yaml\n",
         lab.script(host, "ls /etc/rulemaker/*.yaml /usr/bin/rul* || true"));
@@ -160,6 +175,12 @@ class PackageLabTest {
           1, client.pages(begin).size(), "several hosts served the page: " + client.pages(begin));
       System.out.println("No failures in " + figures);
     }
+  }
+
+  /** A worker that is still starting notices the end of the service only once it has started. */
+  private void awaitNoJvm(String host) throws LabException {
+    WebCluster.await(
+        "no JVM remains", LIMIT_MS, () -> lab.script(host, "pgrep java || true").isEmpty());
   }
 
   private void settle() throws LabException {
