@@ -23,7 +23,9 @@ final class AdoptionBlockers {
   /** The reason why each unsupported agent type cannot work. */
   private static final Map<String, String> UNSUPPORTED_TYPES =
       Map.of(
-          "booth-site", "needs booth, which is not supported: its tickets would not be renewed",
+          "booth-site",
+              "runs booth, which cannot renew tickets during the migration: move them to another"
+                  + " site, delete the resource, and add it again afterwards",
           "remote",
               "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)",
           "fence_watchdog",

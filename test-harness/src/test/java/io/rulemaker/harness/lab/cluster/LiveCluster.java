@@ -103,9 +103,9 @@ final class LiveCluster implements AutoCloseable {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
-  /** Puts the low-level tools of a host's running service on its {@code PATH}. */
+  /** Replaces Pacemaker's and Corosync's tools on a host with those of its running service. */
   void installTools(String host) throws LabException {
-    lab().script(host, "cp -P /var/lib/rulemaker/tools/* /usr/local/sbin");
+    lab().script(host, "cp -P --remove-destination /var/lib/rulemaker/tools/* /usr/sbin");
   }
 
   Lab lab() {
@@ -121,6 +121,12 @@ final class LiveCluster implements AutoCloseable {
     int begin = cib.indexOf("<configuration>");
     int end = cib.indexOf("</configuration>");
     configure(cib.substring(begin, end) + "</configuration>");
+  }
+
+  /** Adds a configuration in crmsh syntax, and waits until the cluster is idle. */
+  void load(String host, String configuration) throws LabException {
+    cluster.stack().load(lab(), host, configuration);
+    settle();
   }
 
   /** Replaces the configuration. */
@@ -145,8 +151,13 @@ final class LiveCluster implements AutoCloseable {
 
   /** Waits until a condition is true. */
   void await(String what, WebCluster.Condition condition) throws LabException {
+    await(what, LIMIT_MS, condition);
+  }
+
+  /** Waits until a condition is true, with a custom timeout. */
+  void await(String what, long limitMs, WebCluster.Condition condition) throws LabException {
     try {
-      WebCluster.await(what, LIMIT_MS, condition);
+      WebCluster.await(what, limitMs, condition);
     } catch (LabException e) {
       fail(e.getMessage() + "\n" + diagnostics());
     }
