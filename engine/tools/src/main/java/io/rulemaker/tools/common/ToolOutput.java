@@ -42,6 +42,11 @@ public final class ToolOutput {
     return new ToolOutput(call, Format.TEXT, null);
   }
 
+  /** Returns the format for times in the caller's time zone. */
+  public Times times() {
+    return Times.of(call.process());
+  }
+
   public boolean isXml() {
     return format == Format.XML;
   }

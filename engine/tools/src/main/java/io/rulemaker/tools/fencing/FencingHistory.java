@@ -1,7 +1,6 @@
 package io.rulemaker.tools.fencing;
 
 import io.rulemaker.membership.Reply;
-import io.rulemaker.tools.common.LocalTimes;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.Comparator;
@@ -37,7 +36,7 @@ record FencingHistory(List<Reply.Fencing> events, ToolOutput output) {
   private void print(Reply.Fencing event, boolean all, XmlNode xml) {
     boolean pending = event.outcome().equals("pending");
     String result = pending ? "pending" : succeeded(event) ? "successful" : "failed";
-    String time = pending ? null : LocalTimes.numeric(event.atMs() / 1000);
+    String time = pending ? null : output.times().iso(event.atMs() / 1000);
     String delegate = event.outcome().equals("confirmed") ? "a human" : null;
     output.line(
         "%s of %s %s: %sclient=rulemaker, origin=%s%s",
@@ -71,12 +70,12 @@ record FencingHistory(List<Reply.Fencing> events, ToolOutput output) {
       output.line("Node %s has never been fenced", node);
       return;
     }
-    output.line("Node %s last fenced at: %s", node, LocalTimes.calendar(seconds.get()));
+    output.line("Node %s last fenced at: %s", node, output.times().calendar(seconds.get()));
     output
         .xml()
         .add("last-fenced")
         .set("target", node)
-        .set("when", LocalTimes.numeric(seconds.get()));
+        .set("when", output.times().iso(seconds.get()));
   }
 
   private static boolean succeeded(Reply.Fencing event) {

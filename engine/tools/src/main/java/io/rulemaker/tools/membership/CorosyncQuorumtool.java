@@ -4,7 +4,6 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.QuorumStatus;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
-import io.rulemaker.tools.common.LocalTimes;
 import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine;
@@ -82,7 +81,7 @@ public final class CorosyncQuorumtool extends CorosyncTool {
         Ring ID:          %x.%x
         Quorate:          %s
         """,
-        LocalTimes.calendar(Cibs.nowSeconds()),
+        output.times().calendar(Cibs.nowSeconds()),
         members.connected().size(),
         id(members.local()),
         members.connected().stream().mapToLong(CorosyncQuorumtool::number).min().orElse(0),

@@ -7,7 +7,6 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
-import io.rulemaker.tools.common.LocalTimes;
 import io.rulemaker.tools.common.OptionalValue;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
@@ -150,7 +149,7 @@ public final class Crmadmin extends Tool {
 
   private void printService() {
     await(state -> true); // fails unless the service answers
-    String now = LocalTimes.numeric(Cibs.nowSeconds());
+    String now = output.times().iso(Cibs.nowSeconds());
     output.line(
         quiet
             ? "running"

@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
@@ -20,7 +21,6 @@ import io.rulemaker.tools.status.Section;
 import io.rulemaker.tools.status.Selection;
 import io.rulemaker.tools.status.StatusSections;
 import io.rulemaker.tools.status.SummarySection;
-import io.rulemaker.tools.status.Times;
 import io.rulemaker.tools.status.View;
 import java.util.Set;
 import picocli.CommandLine;
@@ -178,7 +178,7 @@ public final class CrmMon extends Tool {
     StringBuilder text = new StringBuilder();
     XmlNode xml =
         legacyXml ? new XmlNode("crm_mon").set("version", PACEMAKER_VERSION) : output.xml();
-    Times times = Times.of(call.process());
+    Times times = output.times();
     if (!isOnFile()) {
       String now = times.iso(status.cluster().now);
       text.append("Status of pacemakerd: 'Pacemaker is running' (last updated " + now + ")\n");

@@ -23,6 +23,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.ResultText;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -45,18 +46,6 @@ final class ManualRun {
           "HA_RSCTMP",
           "OCF_TRACE_RA",
           "OCF_TRACE_FILE");
-  private static final List<String> EXIT_TEXTS =
-      List.of(
-          "ok",
-          "error",
-          "invalid parameter",
-          "unimplemented feature",
-          "insufficient privileges",
-          "not installed",
-          "not configured",
-          "not running",
-          "promoted",
-          "promoted (failed)");
 
   private final Request request;
   private final ResourceOptions options;
@@ -251,7 +240,7 @@ final class ManualRun {
       throw Request.failure(late ? ExitStatus.ERROR : ExitStatus.NOT_INSTALLED);
     }
     int code = exitCode(outcome);
-    String text = code >= 0 && code < EXIT_TEXTS.size() ? EXIT_TEXTS.get(code) : "unknown";
+    String text = ResultText.ofExitCode(code);
     String reason =
         outcome
             .errors()

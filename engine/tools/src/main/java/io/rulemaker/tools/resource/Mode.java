@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.tools.common.OptionalValue;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
@@ -66,15 +67,7 @@ enum Mode {
     }
     if (this == VALIDATE || this == FORCE_CHECK) {
       // The level is optional, and the next option is not a level.
-      option
-          .arity("0..1")
-          .preprocessor(
-              (words, command, spec, info) -> {
-                if (words.isEmpty() || words.peek().startsWith("-")) {
-                  words.push("");
-                }
-                return false;
-              });
+      option.arity("0..1").preprocessor(new OptionalValue());
     }
     return option.build();
   }

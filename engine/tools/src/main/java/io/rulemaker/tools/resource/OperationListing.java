@@ -2,26 +2,22 @@ package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
+import io.rulemaker.tools.status.ResultText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
 /** Prints the recorded operations, by node and resource. */
 record OperationListing(Request request) {
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US);
 
   /** Returns the {@code lrm_resource} elements of a node. */
   static List<Element> histories(Cluster cluster, String node) {
@@ -29,18 +25,6 @@ record OperationListing(Request request) {
         .filter(state -> node.equals(state.get("uname")))
         .flatMap(state -> state.descendants("lrm_resource").stream())
         .toList();
-  }
-
-  /** Returns the display text for the execution status of an operation. */
-  private static String statusText(String code) {
-    return switch (code) {
-      case "-1" -> "pending";
-      case "0" -> "complete";
-      case "1" -> "Cancelled";
-      case "2" -> "Timed Out";
-      case "3" -> "NOT SUPPORTED";
-      default -> ExitText.ofState(Integer.parseInt(code));
-    };
   }
 
   void print(boolean activeOnly) {
@@ -106,7 +90,7 @@ record OperationListing(Request request) {
   private String describe(Element entry, Node node, XmlNode xml) {
     String id = entry.parent().id();
     String key = entry.get("operation_key", entry.id());
-    String status = statusText(entry.get("op-status", "-1"));
+    String status = ResultText.ofState(Integers.parse(entry.get("op-status"), -1));
     xml.set("op", key)
         .set("node", node.name)
         .set("call", entry.get("call-id"))
@@ -119,10 +103,7 @@ record OperationListing(Request request) {
                 .set("agent", agentText(found.config.agent())));
     String times = "";
     if (entry.has("last-rc-change")) {
-      String time =
-          TIME.format(
-              Instant.ofEpochSecond(Long.parseLong(entry.get("last-rc-change")))
-                  .atZone(ZoneId.systemDefault()));
+      String time = request.output.times().calendar(Times.read(entry, "last-rc-change"));
       xml.set("last-rc-change", time).set("exec-time", entry.get("exec-time"));
       times = ", last-rc-change='%s', exec=%sms".formatted(time, entry.get("exec-time"));
     }

@@ -18,16 +18,15 @@ import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.status.Times;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,9 +39,6 @@ public final class CrmSimulate extends Tool {
   @Mixin private SimulateOptions.DisplayOptions shown = new SimulateOptions.DisplayOptions();
   @Mixin private SimulateOptions.Changes changes = new SimulateOptions.Changes();
   @Mixin private SimulateOptions.Files files = new SimulateOptions.Files();
-
-  @Option(names = "-h", hidden = true)
-  private boolean shortHelp;
 
   @Option(names = "--text-fancy", description = "Print titles and bullets even with scores.")
   private boolean fancy;
@@ -89,10 +85,7 @@ public final class CrmSimulate extends Tool {
 
   @Override
   protected ExitStatus run() {
-    if (shortHelp) {
-      call.process().print(parser().getUsageMessage(CommandLine.Help.Ansi.OFF));
-      return ExitStatus.OK;
-    }
+
     call.process().requireOwnProcess();
     if (stages.profile != null || stages.repeat != 1) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
@@ -130,7 +123,7 @@ public final class CrmSimulate extends Tool {
     SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, time);
     OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, this::write);
     long now = Cibs.nowSeconds();
-    Times times = Times.of(call.process());
+    Times times = output.times();
     SimulationListener report =
         output.isXml()
             ? new SimulationXml(output, shown, request.injections(), times)

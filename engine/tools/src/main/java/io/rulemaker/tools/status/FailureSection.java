@@ -4,6 +4,7 @@ import io.rulemaker.analysis.report.FailureFormatter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.Set;

@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.FailCounts;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.Comparator;
 import java.util.HashMap;

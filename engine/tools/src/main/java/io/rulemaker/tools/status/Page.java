@@ -1,6 +1,7 @@
 package io.rulemaker.tools.status;
 
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 

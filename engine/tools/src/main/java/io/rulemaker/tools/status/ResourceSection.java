@@ -7,6 +7,7 @@ import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Ticket;
+import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -30,10 +30,11 @@ public final class ResultText {
     };
   }
 
-  static String ofState(int state) {
+  public static String ofState(int state) {
     return switch (state) {
       case -1 -> "pending";
       case 0 -> "complete";
+      case 1 -> "Cancelled";
       case 2 -> "Timed Out";
       case 3 -> "NOT SUPPORTED";
       default -> ExitText.ofState(state);

@@ -129,7 +129,7 @@ public final class CrmTicket extends Tool {
           command == null ? "Must supply a command" : "Cannot combine a change with this command");
     }
     cib = read(call.admin());
-    tickets = new TicketView(cib);
+    tickets = new TicketView(cib, output.times());
     return command == null ? modify(update) : command.get();
   }
 

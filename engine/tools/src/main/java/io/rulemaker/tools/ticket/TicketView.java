@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.LocalTimes;
+import io.rulemaker.tools.common.Times;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +16,12 @@ final class TicketView {
   private static final Set<String> TIMES = Set.of("last-granted", "expires");
 
   private final Element cib;
+  private final Times times;
   private final Map<String, Map<String, String>> tickets = new LinkedHashMap<>();
 
-  TicketView(Element cib) {
+  TicketView(Element cib, Times times) {
     this.cib = cib;
+    this.times = times;
     for (Element state : states(cib, null)) {
       state.forEachAttribute(tickets.computeIfAbsent(state.id(), id -> new LinkedHashMap<>())::put);
       tickets.get(state.id()).remove("id");
@@ -79,8 +81,8 @@ final class TicketView {
         : line;
   }
 
-  private static String pair(String name, String value) {
+  private String pair(String name, String value) {
     boolean isTime = TIMES.contains(name) && value.matches("-?\\d{1,12}");
-    return name + "=" + (isTime ? "'" + LocalTimes.calendar(Long.parseLong(value)) + "'" : value);
+    return name + "=" + (isTime ? "'" + times.calendar(Long.parseLong(value)) + "'" : value);
   }
 }

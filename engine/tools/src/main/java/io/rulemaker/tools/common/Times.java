@@ -1,9 +1,8 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.tools.common;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.LocalTime;
-import io.rulemaker.tools.common.CallingProcess;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -29,7 +28,7 @@ public record Times(ZoneId zone) {
   }
 
   /** Converts a timestamp that Rulemaker wrote. Other text is returned unchanged. */
-  String calendar(String timestamp) {
+  public String calendar(String timestamp) {
     try {
       return calendar(Instant.parse(timestamp).getEpochSecond());
     } catch (DateTimeException e) {
@@ -45,7 +44,7 @@ public record Times(ZoneId zone) {
   }
 
   /** Reads a time from an attribute; 0 if it is missing or invalid. */
-  static long read(Element element, String attribute) {
+  public static long read(Element element, String attribute) {
     long seconds = Integers.parse(element.get(attribute)).orElse(0);
     return seconds > 0 && seconds < 1L << 40 ? seconds : 0;
   }
