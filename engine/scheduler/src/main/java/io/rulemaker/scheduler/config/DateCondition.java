@@ -19,7 +19,15 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** Evaluates a {@code <date_expression>} condition (CF-23). */
-final class DateCondition {
+public final class DateCondition {
+  /** The position of the current time relative to the period of a condition. */
+  public enum Timing {
+    EARLY,
+    WITHIN,
+    LATE,
+    MALFORMED
+  }
+
   /**
    * The duration units in the order in which they are added to the start date. The order matters at
    * the end of a month: adding one month to January 31 gives the last day of February.
@@ -34,58 +42,63 @@ final class DateCondition {
           ChronoUnit.MINUTES,
           ChronoUnit.SECONDS);
 
-  private static final Map<String, TemporalField> FIELDS =
-      Map.of(
-          "years", ChronoField.YEAR,
-          "months", ChronoField.MONTH_OF_YEAR,
-          "monthdays", ChronoField.DAY_OF_MONTH,
-          "hours", ChronoField.HOUR_OF_DAY,
-          "minutes", ChronoField.MINUTE_OF_HOUR,
-          "seconds", ChronoField.SECOND_OF_MINUTE,
-          "yeardays", ChronoField.DAY_OF_YEAR,
-          "weekyears", IsoFields.WEEK_BASED_YEAR,
-          "weeks", IsoFields.WEEK_OF_WEEK_BASED_YEAR,
-          "weekdays", ChronoField.DAY_OF_WEEK);
+  /** The fields of a {@code date_spec}. The first that is out of range determines the timing. */
+  private static final List<Map.Entry<String, TemporalField>> FIELDS =
+      List.of(
+          Map.entry("years", ChronoField.YEAR),
+          Map.entry("months", ChronoField.MONTH_OF_YEAR),
+          Map.entry("monthdays", ChronoField.DAY_OF_MONTH),
+          Map.entry("hours", ChronoField.HOUR_OF_DAY),
+          Map.entry("minutes", ChronoField.MINUTE_OF_HOUR),
+          Map.entry("seconds", ChronoField.SECOND_OF_MINUTE),
+          Map.entry("yeardays", ChronoField.DAY_OF_YEAR),
+          Map.entry("weekyears", IsoFields.WEEK_BASED_YEAR),
+          Map.entry("weeks", IsoFields.WEEK_OF_WEEK_BASED_YEAR),
+          Map.entry("weekdays", ChronoField.DAY_OF_WEEK));
 
   private DateCondition() {}
 
   static boolean passes(Cluster cluster, Element condition) {
+    return timing(cluster, condition) == Timing.WITHIN;
+  }
+
+  /** Evaluates a condition at the time of the cluster, and reports it there if it is malformed. */
+  public static Timing timing(Cluster cluster, Element condition) {
     String operation = condition.get("operation", "in_range").toLowerCase(Locale.ROOT);
     return switch (operation) {
       case "in_range" -> inRange(cluster, condition);
       case "gt" -> after(cluster, condition);
       case "lt" -> before(cluster, condition);
       case "date_spec" -> matchesSpec(cluster, condition);
-      default ->
-          CibRuleEvaluator.malformed(cluster, condition, "unknown operation '" + operation + "'");
+      default -> malformed(cluster, condition, "unknown operation '" + operation + "'");
     };
   }
 
-  private static boolean after(Cluster cluster, Element condition) {
+  private static Timing after(Cluster cluster, Element condition) {
     OptionalLong start = date(cluster, condition, "start");
     if (start.isEmpty()) {
       return invalid(cluster, condition, "start");
     }
     if (cluster.now > start.getAsLong()) {
-      return true;
+      return Timing.WITHIN;
     }
     cluster.requestRecheckAt(start.getAsLong() + 1);
-    return false;
+    return Timing.EARLY;
   }
 
-  private static boolean before(Cluster cluster, Element condition) {
+  private static Timing before(Cluster cluster, Element condition) {
     OptionalLong end = date(cluster, condition, "end");
     if (end.isEmpty()) {
       return invalid(cluster, condition, "end");
     }
     if (cluster.now >= end.getAsLong()) {
-      return false;
+      return Timing.LATE;
     }
     cluster.requestRecheckAt(end.getAsLong());
-    return true;
+    return Timing.WITHIN;
   }
 
-  private static boolean inRange(Cluster cluster, Element condition) {
+  private static Timing inRange(Cluster cluster, Element condition) {
     OptionalLong start = date(cluster, condition, "start");
     OptionalLong end = date(cluster, condition, "end");
     if (start.isEmpty() && condition.has("start")) {
@@ -98,34 +111,33 @@ final class DateCondition {
     if (end.isEmpty() && duration != null) {
       end = start.isEmpty() ? start : plus(cluster, start.getAsLong(), duration);
       if (end.isEmpty()) {
-        return CibRuleEvaluator.malformed(
-            cluster, condition, "the duration is invalid or has no start");
+        return malformed(cluster, condition, "the duration is invalid or has no start");
       }
     }
     if (start.isEmpty() && end.isEmpty()) {
-      return CibRuleEvaluator.malformed(cluster, condition, "in_range has neither start nor end");
+      return malformed(cluster, condition, "in_range has neither start nor end");
     }
     if (start.isPresent() && end.isPresent() && end.getAsLong() < start.getAsLong()) {
-      CibRuleEvaluator.malformed(cluster, condition, "the end is before the start");
+      malformed(cluster, condition, "the end is before the start");
     }
     if (start.isPresent() && cluster.now < start.getAsLong()) {
       cluster.requestRecheckAt(start.getAsLong());
-      return false;
+      return Timing.EARLY;
     }
     if (end.isPresent() && cluster.now > end.getAsLong()) {
-      return false;
+      return Timing.LATE;
     }
     end.ifPresent(instant -> cluster.requestRecheckAt(instant + 1));
-    return true;
+    return Timing.WITHIN;
   }
 
   private static OptionalLong date(Cluster cluster, Element condition, String attribute) {
     return Dates.parse(condition.get(attribute), cluster.now, cluster.zone);
   }
 
-  private static boolean invalid(Cluster cluster, Element condition, String attribute) {
+  private static Timing invalid(Cluster cluster, Element condition, String attribute) {
     String text = condition.get(attribute);
-    return CibRuleEvaluator.malformed(
+    return malformed(
         cluster,
         condition,
         text == null ? attribute + " is missing" : "invalid date '" + text + "' in " + attribute);
@@ -154,24 +166,26 @@ final class DateCondition {
     }
   }
 
-  private static boolean matchesSpec(Cluster cluster, Element condition) {
+  private static Timing matchesSpec(Cluster cluster, Element condition) {
     Element written = condition.child("date_spec");
     Element spec = written == null ? null : cluster.document.resolve(written);
     if (spec == null) {
-      return CibRuleEvaluator.malformed(cluster, condition, "the date_spec is missing");
+      return malformed(cluster, condition, "the date_spec is missing");
     }
     ZonedDateTime now = Instant.ofEpochSecond(cluster.now).atZone(cluster.zone);
-    for (int i = 0; i < spec.attributeCount(); i++) {
-      TemporalField field = FIELDS.get(spec.attributeName(i));
-      if (field != null && !contains(cluster, spec, i, now.get(field))) {
-        return false;
+    for (Map.Entry<String, TemporalField> field : FIELDS) {
+      if (spec.has(field.getKey())) {
+        Timing timing = compare(cluster, spec, field.getKey(), now.get(field.getValue()));
+        if (timing != Timing.WITHIN) {
+          return timing;
+        }
       }
     }
-    return true;
+    return Timing.WITHIN;
   }
 
-  private static boolean contains(Cluster cluster, Element spec, int attribute, int value) {
-    String range = spec.attributeValue(attribute);
+  private static Timing compare(Cluster cluster, Element spec, String field, int value) {
+    String range = spec.get(field);
     int dash = range.indexOf('-');
     String low = dash < 0 ? range : range.substring(0, dash);
     String high = dash < 0 ? range : range.substring(dash + 1);
@@ -181,12 +195,19 @@ final class DateCondition {
         (from.isPresent() || (low.isEmpty() && to.isPresent()))
             && (to.isPresent() || (high.isEmpty() && from.isPresent()));
     if (!valid) {
-      return CibRuleEvaluator.malformed(
+      return malformed(
           cluster,
           spec,
-          "invalid %s '%s', expected a number or a range such as 1-5"
-              .formatted(spec.attributeName(attribute), range));
+          "invalid %s '%s', expected a number or a range such as 1-5".formatted(field, range));
     }
-    return value >= from.orElse(Long.MIN_VALUE) && value <= to.orElse(Long.MAX_VALUE);
+    if (value < from.orElse(Long.MIN_VALUE)) {
+      return Timing.EARLY;
+    }
+    return value > to.orElse(Long.MAX_VALUE) ? Timing.LATE : Timing.WITHIN;
+  }
+
+  private static Timing malformed(Cluster cluster, Element condition, String why) {
+    CibRuleEvaluator.malformed(cluster, condition, why);
+    return Timing.MALFORMED;
   }
 }

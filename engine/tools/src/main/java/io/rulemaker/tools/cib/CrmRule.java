@@ -1,13 +1,18 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Dates;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.config.DateCondition;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
-import java.time.ZonedDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -58,17 +63,20 @@ public final class CrmRule extends Tool {
     if (rules.isEmpty()) {
       throw ExitStatus.USAGE.exception("--check requires use of --rule=");
     }
-    ZonedDateTime now = DateExpression.now(call.process());
-    ZonedDateTime time =
+    if (call.process().variable("TZ").isPresent()) {
+      call.process().requireOwnProcess(); // The node service has another default time zone.
+    }
+    long now = Cibs.nowSeconds();
+    long time =
         date == null
             ? now
-            : DateExpression.parse(date, now)
+            : Dates.parse(date, now, ZoneId.systemDefault())
                 .orElseThrow(
                     () -> ExitStatus.DATAERR.exception("Invalid date specified: '%s'", date));
-    Element cib = read();
+    Cluster cluster = new Cluster(CibXml.withoutComments(read()), time, PolicySet.builtIn());
     ExitStatus result = ExitStatus.OK;
     for (String id : rules) {
-      ExitStatus status = check(cib, id, time);
+      ExitStatus status = check(cluster, id);
       output.xml().add("rule-check").set("rule-id", id).set("rc", status.code());
       result = status == ExitStatus.OK ? result : status;
     }
@@ -87,16 +95,22 @@ public final class CrmRule extends Tool {
                 () -> ExitStatus.DATAERR.exception("Couldn't parse input string: %s\n", text));
   }
 
-  private ExitStatus check(Element cib, String id, ZonedDateTime time) {
+  private ExitStatus check(Cluster cluster, String id) {
     Element expression;
     try {
-      expression = dateExpression(cib, id);
+      expression = dateExpression(cluster.cib, id);
     } catch (ToolException e) {
       output.error(
           "Could not determine whether rule %s is in effect: %s".formatted(id, e.getMessage()));
       return e.status();
     }
-    ExitStatus status = new DateExpression(expression, time).evaluate();
+    ExitStatus status =
+        switch (DateCondition.timing(cluster, expression)) {
+          case EARLY -> ExitStatus.NOT_YET_IN_EFFECT;
+          case WITHIN -> ExitStatus.OK;
+          case LATE -> ExitStatus.EXPIRED;
+          case MALFORMED -> ExitStatus.INDETERMINATE;
+        };
     output.line(
         switch (status) {
           case OK ->

@@ -1,8 +1,12 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.value.Dates;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -82,7 +86,7 @@ public final class Iso8601 extends Tool {
     if (call.arguments().isEmpty()) {
       throw ExitStatus.USAGE.exception("Specify a command; see 'iso8601 --help'.");
     }
-    ZonedDateTime time = now ? DateExpression.now(call.process()) : null;
+    ZonedDateTime time = now ? ZonedDateTime.now(ZoneId.systemDefault()).withNano(0) : null;
     if (date != null && !now) {
       time = parse(date).orElseThrow(() -> invalid("date/time", date));
     }
@@ -127,10 +131,10 @@ public final class Iso8601 extends Tool {
 
   private Optional<ZonedDateTime> parse(String text) {
     Matcher offset = OFFSET.matcher(text);
-    return DateExpression.parse(text, DateExpression.now(call.process()))
-        .map(
-            time ->
-                offset.find() ? time.withZoneSameInstant(ZoneOffset.of(offset.group(1))) : time);
+    ZoneId zone = offset.find() ? ZoneOffset.of(offset.group(1)) : ZoneId.systemDefault();
+    return Dates.parse(text, Cibs.nowSeconds(), ZoneId.systemDefault()).stream()
+        .mapToObj(time -> Instant.ofEpochSecond(time).atZone(zone))
+        .findFirst();
   }
 
   private String format(ZonedDateTime time) {
