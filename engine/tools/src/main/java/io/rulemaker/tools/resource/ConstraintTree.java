@@ -108,7 +108,12 @@ final class ConstraintTree {
             .takeWhile(each -> each != location)
             .filter(each -> each.id().equals(location.id()))
             .count();
-    return MoveConstraints.locations(request.cluster().cib.child("configuration")).stream()
+    return request
+        .cluster()
+        .cib
+        .child("configuration")
+        .childrenOf("constraints", "rsc_location")
+        .stream()
         .filter(constraint -> location.id().equals(constraint.id()))
         .flatMap(constraint -> constraint.children("rule").stream())
         .skip(position)

@@ -4,30 +4,36 @@ import io.rulemaker.admin.ResourceChanges;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.MoveTarget;
+import io.rulemaker.cib.edit.PlacementEdit;
+import io.rulemaker.cib.value.Dates;
+import io.rulemaker.scheduler.config.Lifetime;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.tools.common.ExitStatus;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The commands {@code --move}, {@code --ban} and {@code --clear}. */
 final class Moves {
   private final Request request;
   private final ResourceOptions options;
-  private final MoveConstraints constraints;
+
   private final List<Consumer<Element>> edits = new ArrayList<>();
   private boolean promotedOnly;
 
   Moves(Request request) {
     this.request = request;
     this.options = request.options;
-    this.constraints = new MoveConstraints(options.resource);
+
     this.promotedOnly = options.promoted;
   }
 
@@ -58,9 +64,12 @@ final class Moves {
     if (alreadyThere && !options.force) {
       throw Request.failure(ExitStatus.EXISTS);
     }
-    edits.addAll(constraints.clear(target.name, false));
-    edits.add(constraints.removePreference());
-    edits.add(constraints.prefer(target.name, role(), end()));
+    clear(target, false);
+    remove(this::isPreference);
+    MoveTarget preferred = target(target);
+    edits.add(
+        configuration ->
+            new PlacementEdit(configuration).writePreference(options.resource, preferred));
     if (options.force && !alreadyThere) {
       leave(current, target);
     }
@@ -82,12 +91,13 @@ final class Moves {
   }
 
   private void addBan(Node node) {
-    edits.add(constraints.ban(node.name, role(), end()));
+    MoveTarget banned = target(node);
+    edits.add(configuration -> new PlacementEdit(configuration).writeBan(options.resource, banned));
     request.inform(
         "WARNING: Creating rsc_location constraint '%1$s' with a score of -INFINITY for resource %2$s on %3$s.\n"
             + "\tThis will prevent %2$s from %4$s on %3$s until the constraint is removed using the clear option or by editing the CIB with an appropriate tool\n"
             + "\tThis will be the case even if %3$s is the last node in the cluster",
-        constraints.banId(node.name),
+        PlacementEdit.banId(options.resource, node.name),
         options.resource,
         node.name,
         promotedOnly ? "being promoted" : "running");
@@ -124,8 +134,8 @@ final class Moves {
         : List.of();
   }
 
-  private String role() {
-    return promotedOnly ? "Promoted" : "Started";
+  private MoveTarget target(Node node) {
+    return new MoveTarget(node.name, promotedOnly ? "Promoted" : "Started", end());
   }
 
   /** Announces and returns the end of the lifetime, or returns null if there is none. */
@@ -151,13 +161,12 @@ final class Moves {
     }
     Set<String> removed = constraintIds();
     if (options.expired) {
-      MoveConstraints.locations(request.cib().child("configuration")).stream()
+      request.locations().stream()
           .filter(this::isSelectedAndExpired)
-          .forEach(
-              expired -> edits.add(MoveConstraints.remove(each -> each.id().equals(expired.id()))));
+          .forEach(expired -> remove(each -> each.id().equals(expired.id())));
     } else {
       for (Node node : request.node().map(List::of).orElse(request.cluster().nodes)) {
-        edits.addAll(constraints.clear(node.name, options.force));
+        clear(node, options.force);
       }
     }
     request.edit(edits);
@@ -165,15 +174,36 @@ final class Moves {
     removed.forEach(id -> request.inform("Removing constraint: %s", id));
   }
 
+  /** Removes the ban from a node, and the preference for it or for any node. */
+  private void clear(Node node, boolean anyPreference) {
+    String ban = PlacementEdit.banId(options.resource, node.name);
+    remove(
+        each ->
+            ban.equals(each.id())
+                || (isPreference(each) && (anyPreference || node.name.equals(each.get("node")))));
+    // A preference with a lifetime is removed in a separate version of the file.
+    remove(each -> isPreference(each) && node.name.equals(PlacementEdit.nodeOf(each)));
+  }
+
+  private boolean isPreference(Element location) {
+    return PlacementEdit.preferenceId(options.resource).equals(location.id());
+  }
+
+  private void remove(Predicate<Element> condition) {
+    edits.add(configuration -> new PlacementEdit(configuration).deleteWhere(condition));
+  }
+
   private boolean isSelectedAndExpired(Element location) {
-    return MoveConstraints.isExpired(location, Cibs.nowSeconds())
+    long now = Cibs.nowSeconds();
+    return location.id().startsWith("cli-")
+        && Dates.parse(Lifetime.end(location), now, ZoneId.systemDefault()).orElse(now) < now
         && (options.resource == null || options.resource.equals(location.get("rsc")))
-        && (options.node == null || MoveConstraints.namesNode(location, options.node))
+        && (options.node == null || options.node.equals(PlacementEdit.nodeOf(location)))
         && (!promotedOnly || List.of("Promoted", "Master").contains(location.get("role", "")));
   }
 
   private Set<String> constraintIds() {
-    return MoveConstraints.locations(request.cib().child("configuration")).stream()
+    return request.locations().stream()
         .map(Element::id)
         .collect(Collectors.toCollection(TreeSet::new));
   }

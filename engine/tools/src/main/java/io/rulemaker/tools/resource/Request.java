@@ -64,6 +64,11 @@ final class Request {
     return call.admin().state().cib();
   }
 
+  /** Returns the current location constraints. */
+  List<Element> locations() {
+    return cib().child("configuration").childrenOf("constraints", "rsc_location");
+  }
+
   /** Returns the cluster as it was at the first call of this method. */
   Cluster cluster() {
     if (cluster == null) {

@@ -5,6 +5,8 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.edit.MoveTarget;
+import io.rulemaker.cib.edit.PlacementEdit;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Node;
@@ -84,18 +86,20 @@ record Restart(Request request) {
 
   /** Restarts one instance with a temporary ban. */
   private void restartOn(Resource resource, Node node) {
-    MoveConstraints constraints = new MoveConstraints(resource.id);
-    String id = constraints.banId(node.name);
-    if (MoveConstraints.locations(request.cib().child("configuration")).stream()
-        .anyMatch(each -> each.id().equals(id))) {
+    String id = PlacementEdit.banId(resource.id, node.name);
+    if (request.locations().stream().anyMatch(each -> each.id().equals(id))) {
       throw ExitStatus.EXISTS.exception(
           "Cannot restart %s on %s while '%s' exists", resource.id, node.name, id);
     }
-    request.edit(constraints.ban(node.name, "Started", null));
+    request.edit(
+        configuration ->
+            new PlacementEdit(configuration).writeBan(resource.id, MoveTarget.on(node.name)));
     try {
       awaitActive(resource, node, false);
     } finally {
-      request.edit(MoveConstraints.remove(each -> each.id().equals(id)));
+      request.edit(
+          configuration ->
+              new PlacementEdit(configuration).deleteWhere(each -> each.id().equals(id)));
     }
     awaitActive(resource, node, true);
   }
