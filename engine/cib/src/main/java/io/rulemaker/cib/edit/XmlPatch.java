@@ -1,21 +1,27 @@
 package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Applies a patch in the format that {@code crm_diff} writes ({@code <diff format="2">}). A patch
- * creates, deletes, moves or modifies elements, each addressed by a path. Changes outside the
- * configuration section are ignored.
+ * creates, deletes, moves or modifies elements, each addressed by a path.
  */
 public final class XmlPatch {
   private static final Pattern STEP =
-      Pattern.compile("([\\w-]+)(?:\\[(?:@id=['\"]([^'\"]*)['\"]|(\\d{1,9}))\\])?");
+      Pattern.compile("/([^/\\[]+)(?:\\[(?:@id=['\"]([^'\"]*)['\"]|([1-9]\\d{0,7}))\\])?");
   private static final String CONFIGURATION = "/cib/configuration";
+  private static final String MISMATCH = "; the patch was created from a different configuration";
 
   private final Element patch;
+
+  /** An element that is inserted after all deletions, when its position is meaningful. */
+  private record Placement(Element parent, Element child, int position) {}
 
   /** Creates a patch from a {@code <diff>} element. */
   public XmlPatch(Element patch) throws EditException {
@@ -36,88 +42,131 @@ public final class XmlPatch {
     return source == null ? null : source.get("admin_epoch", "0") + "." + source.get("epoch", "0");
   }
 
-  /** Applies all changes to a {@code <configuration>} element, in place. */
+  /**
+   * Applies the changes within the configuration to a {@code <configuration>} element, in place.
+   * Fails if an element to delete is missing, or an element to create exists.
+   */
   public void apply(Element configuration) throws EditException {
-    for (Element change : patch.children("change")) {
+    List<Element> changes =
+        patch.children("change").stream()
+            .filter(change -> (change.get("path", "") + "/").startsWith(CONFIGURATION + "/"))
+            .toList();
+    apply(changes, configuration, "/cib".length(), true);
+  }
+
+  /** Applies all changes to a document, in place. The caller must validate the result. */
+  public void applyToDocument(Element document) throws EditException {
+    apply(patch.children("change"), document, 0, false);
+  }
+
+  /** Applies changes whose paths name the root element from the given offset. */
+  private static void apply(List<Element> changes, Element root, int offset, boolean strict)
+      throws EditException {
+    List<Placement> placements = new ArrayList<>();
+    for (Element change : changes) {
       String path = change.get("path", "");
-      if (path.equals(CONFIGURATION) || path.startsWith(CONFIGURATION + "/")) {
-        apply(change, path, find(configuration, path));
+      String operation = change.get("operation", "");
+      Element target = find(root, path.substring(offset), position(change));
+      if (target == null && (strict || !operation.equals("delete"))) {
+        throw EditException.notFound("path '" + path + "' not found" + MISMATCH);
+      }
+      if (target == root && (operation.equals("move") || operation.equals("delete"))) {
+        throw new EditException(
+            "invalid patch: cannot " + operation + " the " + root.name() + " itself");
+      }
+      switch (operation) {
+        case "delete" -> Optional.ofNullable(target).ifPresent(Element::detach);
+        case "create" -> {
+          Element created = created(change, target, strict);
+          placements.add(new Placement(target, created, position(change)));
+        }
+        case "move" -> placements.add(new Placement(target.parent(), target, position(change)));
+        case "modify" -> modify(target, change);
+        default ->
+            throw new EditException(
+                "invalid patch: unknown operation '" + operation + "' at '" + path + "'");
       }
     }
+    place(placements);
   }
 
-  private static void apply(Element change, String path, Element target) throws EditException {
-    String operation = change.get("operation", "");
-    if (path.equals(CONFIGURATION) && (operation.equals("move") || operation.equals("delete"))) {
-      throw new EditException("invalid patch: cannot " + operation + " the configuration itself");
-    }
-    switch (operation) {
-      case "create" -> create(change, path, target);
-      case "delete" -> target.detach();
-      case "move" -> {
-        Element parent = target.parent();
-        target.detach();
-        parent.insert(position(change, parent), target);
-      }
-      case "modify" -> modify(change, target);
-      default ->
-          throw new EditException(
-              "invalid patch: unknown operation '" + operation + "' at '" + path + "'");
-    }
-  }
-
-  private static void create(Element change, String path, Element parent) throws EditException {
+  private static Element created(Element change, Element parent, boolean strict)
+      throws EditException {
+    String path = change.get("path");
     if (change.children().size() != 1) {
       throw new EditException(
           "invalid patch: the create operation at '" + path + "' must contain one element");
     }
     Element created = change.children().get(0).copy();
-    if (parent.child(created.name(), "id", created.id()) != null) {
-      throw EditException.exists(
-          "%s already exists at '%s'; the patch was created from a different configuration"
-              .formatted(created, path));
+    if (strict && parent.child(created.name(), "id", created.id()) != null) {
+      throw EditException.exists(created + " already exists at '" + path + "'" + MISMATCH);
     }
-    parent.insert(position(change, parent), created);
+    return created;
   }
 
-  private static int position(Element change, Element parent) {
+  private static void place(List<Placement> placements) {
+    placements.forEach(placement -> placement.child().detach());
+    placements.sort(Comparator.comparingInt(Placement::position));
+    for (Placement placement : placements) {
+      Element parent = placement.parent();
+      placement.child().detach();
+      parent.insert(Math.min(placement.position(), parent.children().size()), placement.child());
+    }
+  }
+
+  private static int position(Element change) {
     String text = change.get("position", "");
-    int last = parent.children().size();
-    return text.matches("\\d{1,8}") ? Math.min(Integer.parseInt(text), last) : last;
+    return text.matches("\\d{1,8}") ? Integer.parseInt(text) : Integer.MAX_VALUE;
   }
 
-  private static void modify(Element change, Element target) throws EditException {
-    for (Element attribute : change.childrenOf("change-list", "change-attr")) {
-      if (!attribute.get("name", "").matches("[A-Za-z_][\\w.:-]*")) {
-        throw new EditException("invalid patch: each change-attr requires a valid attribute name");
+  /** Prefers the recorded result, which also determines the order of the attributes. */
+  private static void modify(Element target, Element change) throws EditException {
+    List<Element> results = change.childrenOf("change-result");
+    if (results.isEmpty()) {
+      for (Element attribute : change.childrenOf("change-list", "change-attr")) {
+        if (!attribute.get("name", "").matches("[A-Za-z_][\\w.:-]*")) {
+          throw new EditException(
+              "invalid patch: each change-attr requires a valid attribute name");
+        }
+        boolean unset = "unset".equals(attribute.get("operation"));
+        target.set(attribute.get("name"), unset ? null : attribute.get("value"));
       }
-      boolean unset = "unset".equals(attribute.get("operation"));
-      target.set(attribute.get("name"), unset ? null : attribute.get("value"));
+    } else {
+      target.copyWithoutChildren().forEachAttribute((name, value) -> target.set(name, null));
+      results.get(0).forEachAttribute(target::set);
     }
   }
 
-  private static Element find(Element configuration, String path) throws EditException {
-    Element current = configuration;
-    String rest = path.substring(CONFIGURATION.length());
-    while (!rest.isEmpty()) {
-      Matcher step = STEP.matcher(rest).region(1, rest.length());
-      Element next = step.lookingAt() ? child(current, step) : null;
-      if (next == null) {
-        throw EditException.notFound(
-            "path '" + path + "' not found; the patch was created from a different configuration");
+  /** Returns the element at a path, or null. The position distinguishes comments. */
+  private static Element find(Element root, String path, int position) {
+    Matcher step = STEP.matcher(path);
+    Element found = null;
+    for (int start = 0; start < path.length(); start = step.end()) {
+      if (!step.region(start, path.length()).lookingAt()) {
+        return null;
       }
-      current = next;
-      rest = rest.substring(step.end());
+      found = select(found == null ? List.of(root) : found.children(), step, position);
+      if (found == null) {
+        return null;
+      }
     }
-    return current;
+    return found;
   }
 
-  private static Element child(Element parent, Matcher step) {
-    if (step.group(2) != null) {
-      return parent.child(step.group(1), "id", step.group(2));
+  private static Element select(List<Element> candidates, Matcher step, int position) {
+    if (step.group(1).equals("comment")) {
+      boolean atPosition = position < candidates.size() && candidates.get(position).isComment();
+      return atPosition
+          ? candidates.get(position)
+          : candidates.stream().filter(Element::isComment).findFirst().orElse(null);
     }
-    List<Element> candidates = parent.children(step.group(1));
-    int number = step.group(3) == null ? 1 : Integer.parseInt(step.group(3));
-    return number >= 1 && number <= candidates.size() ? candidates.get(number - 1) : null;
+    return candidates.stream()
+        .filter(
+            each ->
+                each.is(step.group(1))
+                    && (step.group(2) == null || step.group(2).equals(each.id())))
+        .skip(step.group(3) == null ? 0 : Integer.parseInt(step.group(3)) - 1)
+        .findFirst()
+        .orElse(null);
   }
 }

@@ -2,24 +2,17 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.XmlPatch;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A patch in the format of {@code crm_diff}. */
+/** An {@link XmlPatch} with the version checks, digest and description of the tools. */
 final class Patch {
-  private static final Pattern STEP = Pattern.compile("/([^/\\[]+)(?:\\[@id='([^']*)'\\])?");
 
   private final Element diff;
-
-  /** An element that is inserted after all deletions, when its position is meaningful. */
-  private record Placement(Element parent, Element child, int position) {}
 
   Patch(Element diff) {
     if (!diff.is("diff") || !"2".equals(diff.get("format"))) {
@@ -48,26 +41,11 @@ final class Patch {
 
   /** Changes a document in place. */
   void applyTo(Element document) {
-    List<Placement> placements = new ArrayList<>();
-    for (Element change : diff.children("change")) {
-      String operation = change.get("operation", "");
-      Element target = find(document, change);
-      if (target == null && !operation.equals("delete")) {
-        throw Failure.PATCH_MISMATCH.exception();
-      }
-      switch (operation) {
-        case "delete" -> Optional.ofNullable(target).ifPresent(Element::detach);
-        case "create" ->
-            change
-                .children()
-                .forEach(
-                    child -> placements.add(new Placement(target, child.copy(), position(change))));
-        case "move" -> placements.add(new Placement(target.parent(), target, position(change)));
-        case "modify" -> modify(target, change);
-        default -> throw Failure.PATCH_MISMATCH.exception();
-      }
+    try {
+      new XmlPatch(diff).applyToDocument(document);
+    } catch (EditException e) {
+      throw Failure.PATCH_MISMATCH.exception();
     }
-    place(placements);
   }
 
   /** Fails if the patch has a digest that differs from that of the patched document. */
@@ -75,65 +53,6 @@ final class Patch {
     if (diff.has("digest") && !diff.get("digest").equals(Digests.versioned(document))) {
       throw Failure.PATCH_MISMATCH.exception();
     }
-  }
-
-  private static void place(List<Placement> placements) {
-    if (placements.stream().anyMatch(placement -> placement.parent() == null)) {
-      throw Failure.PATCH_MISMATCH.exception();
-    }
-    placements.forEach(placement -> placement.child().detach());
-    placements.sort(Comparator.comparingInt(Placement::position));
-    for (Placement placement : placements) {
-      Element parent = placement.parent();
-      placement.child().detach();
-      parent.insert(Math.min(placement.position(), parent.children().size()), placement.child());
-    }
-  }
-
-  private static void modify(Element target, Element change) {
-    List<Element> results = change.childrenOf("change-result");
-    if (results.isEmpty()) {
-      throw Failure.PATCH_MISMATCH.exception();
-    }
-    target.copyWithoutChildren().forEachAttribute((name, value) -> target.set(name, null));
-    results.get(0).forEachAttribute(target::set);
-  }
-
-  private static int position(Element change) {
-    String text = change.get("position", "");
-    return text.matches("\\d{1,8}") ? Integer.parseInt(text) : Integer.MAX_VALUE;
-  }
-
-  /** Returns the element that a change addresses, or null. */
-  private static Element find(Element document, Element change) {
-    String path = change.get("path", "");
-    Matcher step = STEP.matcher(path);
-    Element found = null;
-    List<Element> candidates = List.of(document);
-    for (int start = 0; start < path.length(); start = step.end()) {
-      if (!step.region(start, path.length()).lookingAt()) {
-        return null;
-      }
-      found = select(candidates, step.group(1), step.group(2), position(change));
-      if (found == null) {
-        return null;
-      }
-      candidates = found.children();
-    }
-    return found;
-  }
-
-  private static Element select(List<Element> candidates, String tag, String id, int position) {
-    if (tag.equals("comment")) {
-      boolean atPosition = position < candidates.size() && candidates.get(position).isComment();
-      return atPosition
-          ? candidates.get(position)
-          : candidates.stream().filter(Element::isComment).findFirst().orElse(null);
-    }
-    return candidates.stream()
-        .filter(element -> element.is(tag) && (id == null || id.equals(element.id())))
-        .findFirst()
-        .orElse(null);
   }
 
   /** Returns the changes in the form that {@code crm_shadow --diff} prints. */
@@ -150,12 +69,15 @@ final class Patch {
       text.append(
           switch (change.get("operation")) {
             case "create" -> describeCreation(path, change.children().get(0));
-            case "move" -> "+~ %s moved to offset %s\n".formatted(path, position(change));
+            case "move" -> "+~ %s moved to offset %s\n".formatted(path, change.get("position"));
             case "modify" ->
                 describeAttributes("+  " + path, change, "set")
                     + describeAttributes("-- " + path, change, "unset");
             default ->
-                "-- " + path + (change.has("position") ? " (" + position(change) + ")" : "") + "\n";
+                "-- "
+                    + path
+                    + (change.has("position") ? " (" + change.get("position") + ")" : "")
+                    + "\n";
           });
     }
     return text.toString();
