@@ -186,7 +186,7 @@ record ConstraintCheck(Cluster cluster, ResourceNames names) {
 
   private static boolean promotable(Resource resource) {
     if (resource instanceof Bundle bundle) {
-      return bundle.settings().promotedMax() > 0;
+      return bundle.inner() != null && bundle.inner().config.promotable();
     }
     return resource.config.promotable();
   }
