@@ -68,6 +68,7 @@ public record Injections(
    *
    * @param cib the CIB, which is modified in place
    * @param cluster the cluster as observed from that CIB
+   * @param failCounts counts the injected failures
    * @param clockSeconds the wall clock time in epoch seconds
    * @param items receives a line for each change
    * @param errors receives a line for each change that cannot be applied; the others are still
@@ -76,6 +77,7 @@ public record Injections(
   public void apply(
       Element cib,
       Cluster cluster,
+      FailCountWriter failCounts,
       long clockSeconds,
       Consumer<String> items,
       Consumer<String> errors) {
@@ -118,7 +120,7 @@ public record Injections(
     }
     for (String operation : operations) {
       items.accept("Injecting " + operation + " into the configuration");
-      inject(operation, document, cluster, clockSeconds, items, errors);
+      inject(operation, document, cluster, failCounts, clockSeconds, errors);
     }
   }
 
@@ -148,8 +150,8 @@ public record Injections(
       String text,
       StatusDocument document,
       Cluster cluster,
+      FailCountWriter failCounts,
       long clockSeconds,
-      Consumer<String> items,
       Consumer<String> errors) {
     FailedOperationSpec spec;
     try {
@@ -166,8 +168,7 @@ public record Injections(
       return;
     }
     Element state = document.resolveNodeState(spec.node());
-    new FailCountWriter(cluster.options().startFailureIsFatal, items)
-        .count(state, name, spec.task(), spec.intervalMs(), spec.exitCode(), clockSeconds);
+    failCounts.count(state, name, spec.task(), spec.intervalMs(), spec.exitCode(), clockSeconds);
     OperationRecord operation = record(spec, resource.config.agent(), clockSeconds);
     if (!new HistoryWriter(document).record(state, name, operation)) {
       errors.accept("Invalid resource name: " + name);

@@ -32,6 +32,7 @@ public final class Simulation {
   private final List<SimulationListener> listeners;
   private final long clockSeconds;
   private Element cib;
+  private boolean incrementsFailCounts;
 
   /**
    * Creates a simulation.
@@ -60,6 +61,12 @@ public final class Simulation {
     this.request = request;
     this.listeners = listeners;
     this.clockSeconds = clockSeconds;
+  }
+
+  /** Selects {@link FailCountWriter#incrementing} for injected failures, and returns this. */
+  public Simulation incrementingFailCounts() {
+    incrementsFailCounts = true;
+    return this;
   }
 
   /**
@@ -142,7 +149,9 @@ public final class Simulation {
   private Cluster modify(Cluster cluster) {
     listeners.forEach(SimulationListener::modifying);
     SimulatedEvents.of(cib, cluster).ifPresent(events -> events.inject(request.injections()));
-    request.injections().apply(cib, cluster, clockSeconds, this::modified, this::error);
+    request
+        .injections()
+        .apply(cib, cluster, failCounts(cluster), clockSeconds, this::modified, this::error);
     EffectiveTime time = effectiveTime();
     Cluster modified = observe(time);
     listeners.forEach(listener -> listener.modificationsDone(modified, time));
@@ -220,7 +229,7 @@ public final class Simulation {
   private boolean fail(GraphAction action, int exitCode, Cluster cluster, HistoryEffects effects) {
     String note = "Pretending action " + action.id() + " failed with rc=" + exitCode;
     listeners.forEach(listener -> listener.executionNote(note));
-    new FailCountWriter(cluster.options().startFailureIsFatal, this::modified)
+    failCounts(cluster)
         .count(
             effects.nodeState(action),
             action.primitive().id(),
@@ -230,6 +239,12 @@ public final class Simulation {
             clockSeconds);
     effects.apply(action, exitCode, "User-injected result", clockSeconds);
     return false;
+  }
+
+  private FailCountWriter failCounts(Cluster cluster) {
+    return incrementsFailCounts
+        ? FailCountWriter.incrementing(this::modified)
+        : new FailCountWriter(cluster.options().startFailureIsFatal, this::modified);
   }
 
   private void modified(String line) {

@@ -10,12 +10,24 @@ import java.util.function.Consumer;
 public final class FailCountWriter {
 
   private final boolean startFailureIsFatal;
+  private final boolean alwaysIncrements;
   private final Consumer<String> log;
 
   /** Creates a writer; {@code log} receives a line for each attribute that is written. */
   public FailCountWriter(boolean startFailureIsFatal, Consumer<String> log) {
+    this(startFailureIsFatal, false, log);
+  }
+
+  private FailCountWriter(
+      boolean startFailureIsFatal, boolean alwaysIncrements, Consumer<String> log) {
     this.startFailureIsFatal = startFailureIsFatal;
+    this.alwaysIncrements = alwaysIncrements;
     this.log = log;
+  }
+
+  /** Creates a writer that counts a fatal failure like any other, as crm_simulate 2.1 does. */
+  public static FailCountWriter incrementing(Consumer<String> log) {
+    return new FailCountWriter(false, true, log);
   }
 
   /** Updates the fail count and last-failure time if the exit code indicates a failure. */
@@ -34,11 +46,12 @@ public final class FailCountWriter {
     boolean fatal =
         Task.of(task) == Task.STOP || (Task.of(task) == Task.START && startFailureIsFatal);
     String count =
-        fatal
+        fatal && !alwaysIncrements
             ? Score.text(Score.INFINITY)
             : incrementCount(StatusDocument.transientAttribute(nodeState, name));
-    set(nodeState, name, count);
-    set(nodeState, "last-failure-" + suffix, Long.toString(atSeconds));
+    String time = Long.toString(atSeconds);
+    set(nodeState, name, count, alwaysIncrements ? "value++" : count);
+    set(nodeState, "last-failure-" + suffix, time, time);
   }
 
   /** Returns the fail count incremented by one. Null means no previous failures. */
@@ -56,9 +69,9 @@ public final class FailCountWriter {
     }
   }
 
-  private void set(Element nodeState, String name, String value) {
+  private void set(Element nodeState, String name, String value, String shown) {
     log.accept(
-        "Injecting attribute " + name + "=" + value + " into /node_state '" + nodeState.id() + "'");
+        "Injecting attribute " + name + "=" + shown + " into /node_state '" + nodeState.id() + "'");
     StatusDocument.setTransientAttribute(nodeState, name, value);
   }
 }

@@ -18,9 +18,6 @@ import picocli.CommandLine.Option;
 public final class AttrdUpdater extends Tool {
   @Mixin private final OutputOptions format = new OutputOptions();
 
-  @Option(names = "--text-fancy", description = "Has no effect, because the output has no lists.")
-  boolean fancy;
-
   @Option(
       names = {"-n", "--name"},
       paramLabel = "NAME",

@@ -2,6 +2,7 @@ package io.rulemaker.tools.attribute;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.cib.Element;
+import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.KnownNode;
@@ -52,7 +53,9 @@ final class AttributeCommand {
   }
 
   private static ToolException failed(ToolException cause) {
-    return cause.status().exception("Error performing operation: " + cause.getMessage());
+    // Pacemaker has no text for its code of a schema violation here.
+    String text = cause.getMessage().replace(CibSchema.VIOLATION, "Unknown error 1016");
+    return cause.status().exception("Error performing operation: " + text);
   }
 
   /** Returns one command for each existing attribute whose name satisfies a condition. */
@@ -106,7 +109,14 @@ final class AttributeCommand {
 
   private void store(String value) {
     try {
-      edit("Set ", document -> selector.set(document, value));
+      edit(
+          "Set ",
+          document -> {
+            Element pair = selector.set(document, value);
+            if (!call.isOnFile() && selector.find(cib).isEmpty()) {
+              PairSelector.requireValidIds(document, pair); // A file is checked against its schema.
+            }
+          });
     } catch (ToolException e) {
       String set = selector.find(cib).isEmpty() ? selector.newSetId() : selector.setId();
       output.error(
@@ -125,7 +135,11 @@ final class AttributeCommand {
     if (isLiveStatus()) {
       send(null);
     } else if (!selector.find(cib).isEmpty() && !isAmbiguous()) {
-      edit("Deleted ", document -> selector.find(document).forEach(Element::detach));
+      try {
+        edit("Deleted ", document -> selector.find(document).forEach(Element::detach));
+      } catch (ToolException e) {
+        throw failed(e);
+      }
       inform(
           "Deleted %s %s: id=%s%s name=%s"
               .formatted(

@@ -19,9 +19,6 @@ import picocli.CommandLine.Option;
 public final class CrmAttribute extends AttributeTool {
   @Mixin private final OutputOptions format = new OutputOptions();
 
-  @Option(names = "--text-fancy", description = "Has no effect, because the output has no lists.")
-  boolean fancy;
-
   @Option(
       names = {"-P", "--pattern"},
       paramLabel = "REGEX",

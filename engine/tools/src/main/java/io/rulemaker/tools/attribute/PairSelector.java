@@ -31,10 +31,10 @@ record PairSelector(
         .toList();
   }
 
-  /** Sets the value of the first matching pair, or adds a pair. */
-  void set(Element cib, String value) {
+  /** Sets the value of the first matching pair, or adds a pair. Returns the pair. */
+  Element set(Element cib, String value) {
     Element pair = find(cib).stream().findFirst().orElseGet(() -> create(cib));
-    pair.set("name", name).set("value", Increment.apply(pair.get("value"), value));
+    return pair.set("name", name).set("value", Increment.apply(pair.get("value"), value));
   }
 
   /** Returns the ID of the set to which a new pair is added. */
@@ -49,23 +49,22 @@ record PairSelector(
             .owner(cib, node)
             .orElseThrow(() -> ExitStatus.NOSUCH.exception(AttributeCommand.NO_SUCH_OBJECT));
     String pairId = id != null ? id : (set + "-" + name).replaceAll("[:#]", ".");
-    return child(cib, child(cib, owner, setTag(), set), "nvpair", pairId);
+    return child(child(owner, setTag(), set), "nvpair", pairId);
   }
 
-  private Element child(Element cib, Element parent, String tag, String childId) {
+  private static Element child(Element parent, String tag, String childId) {
     Element child = parent.child(tag, "id", childId);
-    if (child != null) {
-      return child;
-    }
-    if (section.isConfiguration() && !isAvailable(cib.child("configuration"), childId)) {
-      throw ExitStatus.CONFIG.exception("'%s' is not a valid and unused XML ID", childId);
-    }
-    return parent.add(tag, childId);
+    return child == null ? parent.add(tag, childId) : child;
   }
 
-  private static boolean isAvailable(Element configuration, String id) {
-    return XML_ID.matcher(id).matches()
-        && configuration.findAll(each -> id.equals(each.id()) && !each.is("node")).isEmpty();
+  /** Fails unless a pair and its set have valid and unique IDs. */
+  static void requireValidIds(Element cib, Element pair) {
+    for (String id : List.of(pair.parent().id(), pair.id())) {
+      if (!XML_ID.matcher(id).matches()
+          || cib.findAll(each -> id.equals(each.id()) && !each.is("node")).size() > 1) {
+        throw ExitStatus.CONFIG.exception("'%s' is not a valid and unused XML ID", id);
+      }
+    }
   }
 
   private String setTag() {

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
 /** {@code cibadmin}: queries and changes the CIB as XML. */
@@ -25,6 +26,11 @@ public final class Cibadmin extends Tool {
   @Mixin private final CibadminOptions options = new CibadminOptions();
 
   private Element input;
+
+  @Override
+  protected CommandLine parser() {
+    return super.parser().setAbbreviatedOptionsAllowed(true);
+  }
 
   @Override
   protected String errorText(ToolException failure) {
@@ -199,6 +205,9 @@ public final class Cibadmin extends Tool {
           for (Element object : XmlEdits.objects(input(), options.scope)) {
             if (section == null) {
               throw creationFailure(object, Failure.INVALID);
+            }
+            if (store instanceof FileStore local && local.file().hasUnknownUser()) {
+              throw creationFailure(object, Failure.DENIED);
             }
             if (XmlEdits.existing(section, object) == null) {
               XmlEdits.add(section, object);

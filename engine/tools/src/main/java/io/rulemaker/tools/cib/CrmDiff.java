@@ -55,7 +55,7 @@ public final class CrmDiff extends Tool {
 
   @Option(
       names = {"-s", "--stdin"},
-      hidden = true)
+      description = "Read a document that is not given as text from standard input.")
   private boolean standardInput;
 
   @Option(
@@ -70,10 +70,9 @@ public final class CrmDiff extends Tool {
 
   @Override
   protected ExitStatus run() {
-    if (standardInput) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("--stdin is not supported");
-    }
-    if (Stream.of(originalFile, newFile, patchFile).anyMatch(CibXml::isCompressed)) {
+
+    if (standardInput
+        || Stream.of(originalFile, newFile, patchFile).anyMatch(CibXml::isCompressed)) {
       call.process().requireOwnProcess(); // This is impossible after reading the first file.
     }
     if (patchFile != null && unversioned) {
@@ -87,9 +86,13 @@ public final class CrmDiff extends Tool {
   }
 
   private Element read(String text, String file, String ordinal) {
+    if (standardInput && text == null) {
+      call.process().printError("Input %s XML fragment:".formatted(ordinal));
+    }
     return (text != null
             ? CibXml.parse(text)
-            : Optional.ofNullable(file).flatMap(path -> CibXml.read(path, call.process())))
+            : Optional.ofNullable(standardInput ? "-" : file)
+                .flatMap(path -> CibXml.read(path, call.process())))
         .orElseThrow(
             () -> ExitStatus.DATAERR.exception("Could not parse the %s XML fragment", ordinal));
   }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** {@code crm_shadow}: manages copies of the CIB in which changes can be prepared. */
@@ -151,6 +152,11 @@ public final class CrmShadow extends Tool {
   private void select(Operation selected, String shadow) {
     operation = selected;
     name = shadow;
+  }
+
+  @Override
+  protected CommandLine parser() {
+    return super.parser().setAbbreviatedOptionsAllowed(true);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.rulemaker.tools.cib;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibSchema;
@@ -19,6 +20,15 @@ import picocli.CommandLine.Option;
 
 /** {@code crm_verify}: checks a CIB against its schema and for configuration errors. */
 public final class CrmVerify extends Tool {
+  private static final String INVALID = "Errors found during check: config not valid";
+
+  /** The error of every new cluster, in the words that operators and scripts search for. */
+  private static final String NO_FENCE_DEVICE =
+      """
+      (unpack_resources) \terror: Resource start-up disabled since no STONITH resources have been defined
+      (unpack_resources) \terror: Either configure some or disable STONITH with the stonith-enabled option
+      (unpack_resources) \terror: NOTE: Clusters with shared data need STONITH to ensure data integrity""";
+
   @Mixin private final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
@@ -51,7 +61,7 @@ public final class CrmVerify extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Print each error; specify three times to also print warnings.")
+      description = "Print each error; twice: also warnings; three times: also advice.")
   private boolean[] verbose = {};
 
   @Override
@@ -83,26 +93,48 @@ public final class CrmVerify extends Tool {
     Optional<String> violation = CibSchema.violation(cib);
     if (violation.isPresent()) {
       call.process().printError("Relax-NG validity error : " + violation.get() + "\n");
-      throw invalid();
+      throw failure(INVALID);
     }
-    List<Problem> problems =
-        ConfigurationVerifier.verify(Cibs.upgraded(CibXml.withoutComments(cib)));
-    if (verbose.length > 0) {
-      // crmsh passes -VV and displays every line as an error.
-      problems.stream()
-          .filter(problem -> verbose.length > 2 || problem.severity() == Problem.Severity.ERROR)
-          .forEach(problem -> call.process().printError(problem + "\n"));
+    if (!CibSchema.isEnabled(cib)) {
+      call.process().printError(CibSchema.DISABLED + "\n");
     }
-    if (problems.stream().anyMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
-      throw invalid();
+    return check(CibXml.withoutComments(cib));
+  }
+
+  private ExitStatus check(Element cib) {
+    List<Problem> problems = ConfigurationVerifier.verify(Cibs.upgraded(cib));
+    List<ConfigurationWarning> warnings = ConfigurationWarning.find(cib, Cibs.observe(cib));
+    // crmsh passes -VV and displays every line as an error, so advice needs -VVV.
+    problems.forEach(problem -> print(isError(problem) ? 1 : 3, describe(problem)));
+    warnings.forEach(warning -> print(2, warning.toString()));
+    if (problems.stream().anyMatch(CrmVerify::isError)) {
+      throw failure(INVALID);
+    }
+    if (!warnings.isEmpty()) {
+      throw failure("Warnings found during check: config may not be valid");
     }
     return ExitStatus.OK;
   }
 
-  private ToolException invalid() {
+  private static boolean isError(Problem problem) {
+    return problem.severity() == Problem.Severity.ERROR;
+  }
+
+  private static String describe(Problem problem) {
+    return FenceDeviceCoverage.NO_DEVICE_REMEDY.equals(problem.remedy())
+        ? NO_FENCE_DEVICE
+        : problem.toString();
+  }
+
+  private void print(int verbosity, String text) {
+    if (verbose.length >= verbosity) {
+      call.process().printError(text + "\n");
+    }
+  }
+
+  private ToolException failure(String verdict) {
     return ExitStatus.CONFIG.exception(
-        "Errors found during check: config not valid"
-            + (verbose.length == 0 ? "\n-V may provide more details" : ""));
+        verdict + (verbose.length == 0 ? "\n-V may provide more details" : ""));
   }
 
   private Element read() {

@@ -9,7 +9,7 @@ enum Failure {
   EXISTS(ExitStatus.EXISTS, "File exists"),
   INVALID(ExitStatus.SOFTWARE, "Invalid argument"),
   OUTDATED(ExitStatus.OLD, "Update was older than existing configuration"),
-  NEWER_FEATURE_SET(ExitStatus.PROTOCOL, "Protocol not supported"),
+  DENIED(ExitStatus.INSUFFICIENT_PRIV, "Permission denied"),
   PATCH_MISMATCH(ExitStatus.ERROR, "Application of update diff failed"),
   PATCH_TOO_NEW(ExitStatus.ERROR, "Application of update diff failed, requesting full refresh");
 

@@ -7,9 +7,7 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.regex.Pattern;
 
 /** Applies the operations of {@code cibadmin} to a CIB file. */
 record FileStore(CibFile file) implements CibStore {
@@ -37,24 +35,12 @@ record FileStore(CibFile file) implements CibStore {
 
   private Element checked(Edit edit) {
     Element changed = edit.apply(file.document());
-    if (Arrays.compare(numbers(changed.get("crm_feature_set", "")), numbers(CibSchema.FEATURE_SET))
-            > 0
-        && !changed.get("crm_feature_set").equals(file.document().get("crm_feature_set"))) {
-      throw Failure.NEWER_FEATURE_SET.exception();
-    }
+
     if (LiveStore.BY_CONFIGURATION.compare(CibVersion.of(changed), CibVersion.of(file.document()))
         < 0) {
       throw Failure.OUTDATED.exception();
     }
     return changed;
-  }
-
-  private static int[] numbers(String version) {
-    return Pattern.compile("\\d{1,9}")
-        .matcher(version)
-        .results()
-        .mapToInt(part -> Integer.parseInt(part.group()))
-        .toArray();
   }
 
   @Override
@@ -96,8 +82,8 @@ record FileStore(CibFile file) implements CibStore {
   public void upgrade() {
     update(
         cib -> {
-          int[] schema = numbers(cib.get("validate-with", ""));
-          if (schema.length == 0 || Arrays.compare(schema, numbers(CibSchema.LATEST)) >= 0) {
+          String schema = cib.get("validate-with", "");
+          if (!schema.matches(".*\\d") || CibSchema.compare(schema, CibSchema.LATEST) >= 0) {
             return cib;
           }
           try {

@@ -3,6 +3,7 @@ package io.rulemaker.tools.cib;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.value.Dates;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.IsoDuration;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.time.Instant;

@@ -38,7 +38,7 @@ final class PatchBuilder {
     Element to = version.add(new Element("target"));
     for (String field : VERSION) {
       from.set(field, source.get(field, "1"));
-      to.set(field, target.get(field, "1"));
+      to.set(field, target.get(field, from.get(field)));
     }
     source
         .findAll(builder.deletions::containsKey)

@@ -83,6 +83,11 @@ public final class CibFile extends CibBackedCluster {
     replace(edited, true);
   }
 
+  /** Returns whether ACLs apply to the user, but do not mention the user. */
+  public boolean hasUnknownUser() {
+    return view.isUnknown(document);
+  }
+
   /** Returns a copy of the whole file, to be changed and passed to {@link #replace}. */
   public Element document() {
     return document.copy();
@@ -116,6 +121,9 @@ public final class CibFile extends CibBackedCluster {
   }
 
   private void validateAndStore(Element changed) {
+    if (CibSchema.hasNewerFeatures(changed)) {
+      throw ExitStatus.PROTOCOL.exception("Protocol not supported");
+    }
     changed.getOrCreateChild("status");
     if (CibSchema.violation(changed).isPresent()) {
       printNumbered(changed);

@@ -12,12 +12,14 @@ import io.rulemaker.cib.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.xml.sax.ContentHandler;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.AttributesImpl;
@@ -35,6 +37,10 @@ public final class CibSchema {
 
   /** The error message for a CIB that is not valid. */
   public static final String VIOLATION = "Update does not conform to the configured schema";
+
+  /** The warning for a CIB that names no schema. */
+  public static final String DISABLED =
+      "Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)";
 
   /** The sections of a configuration in Pacemaker's schema. */
   public static final Set<String> SECTIONS =
@@ -95,6 +101,32 @@ public final class CibSchema {
     copy.getOrCreateChild("configuration")
         .removeChildren(section -> EXTENSIONS.contains(section.name()));
     return copy;
+  }
+
+  /** Returns whether a CIB names a schema. */
+  public static boolean isEnabled(Element cib) {
+    return !cib.get("validate-with", "none").equals("none");
+  }
+
+  /**
+   * Returns whether a CIB is from a newer release, although its schema is one of the reproduced.
+   */
+  static boolean hasNewerFeatures(Element cib) {
+    return compare(cib.get("crm_feature_set", ""), FEATURE_SET) > 0
+        && compare(cib.get("validate-with", ""), LATEST) <= 0;
+  }
+
+  /** Compares the numbers in two feature sets or schema names. */
+  public static int compare(String one, String other) {
+    return Arrays.compare(numbers(one), numbers(other));
+  }
+
+  private static int[] numbers(String version) {
+    return Pattern.compile("\\d{1,9}")
+        .matcher(version)
+        .results()
+        .mapToInt(part -> Integer.parseInt(part.group()))
+        .toArray();
   }
 
   /** Returns the first reason why a CIB is not valid, or empty if it is valid. */

@@ -16,6 +16,9 @@ public final class OutputOptions {
       description = "Write the result to this file instead of standard output.")
   private String file = "-";
 
+  @Option(names = "--text-fancy", description = "Print lists with titles and bullets.")
+  private boolean fancy;
+
   /** Returns the value of {@code --output-as}. */
   public String format() {
     return format;
@@ -41,6 +44,6 @@ public final class OutputOptions {
 
   /** Opens the requested destination in a format that the tool has selected. */
   public ToolOutput open(Invocation call, ToolOutput.Format selected) {
-    return new ToolOutput(call, selected, file.equals("-") ? null : file);
+    return new ToolOutput(call, selected, file.equals("-") ? null : file, fancy);
   }
 }

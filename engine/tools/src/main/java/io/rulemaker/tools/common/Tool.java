@@ -1,6 +1,7 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.common.AdminException;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Option;
@@ -76,12 +77,21 @@ public abstract class Tool {
 
   private ExitStatus parseAndRun() {
     CommandLine parser = parser();
-    if (parser.getCommandSpec().findOption('h') == null) {
-      parser
-          .getCommandSpec()
-          .addOption(
-              CommandLine.Model.OptionSpec.builder("-h").usageHelp(true).hidden(true).build());
-    }
+    // The original tools have an option for each part of their help, such as --help-output.
+    Stream.concat(
+            Stream.of("-h"),
+            call.arguments().stream().filter(word -> word.matches("--help-[a-z]+")))
+        .distinct()
+        .filter(name -> parser.getCommandSpec().findOption(name) == null)
+        .forEach(
+            name ->
+                parser
+                    .getCommandSpec()
+                    .addOption(
+                        CommandLine.Model.OptionSpec.builder(name)
+                            .usageHelp(true)
+                            .hidden(true)
+                            .build()));
     try {
       parser.parseArgs(call.arguments().toArray(new String[0]));
     } catch (ParameterException e) {

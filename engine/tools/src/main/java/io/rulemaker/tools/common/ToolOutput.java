@@ -25,26 +25,33 @@ public final class ToolOutput {
   private final Invocation call;
   private final Format format;
   private final String file;
+  private final boolean fancy;
   private final StringBuilder fileContent = new StringBuilder();
   private final XmlNode result = new XmlNode("pacemaker-result");
   private final List<String> errors = new ArrayList<>();
 
   /** Creates an output that writes to a file, or to standard output if the file is null. */
-  ToolOutput(Invocation call, Format format, String file) {
+  ToolOutput(Invocation call, Format format, String file, boolean fancy) {
     this.call = call;
     this.format = format;
     this.file = file;
+    this.fancy = fancy;
     result.set("api-version", API_VERSION).set("request", request(call));
   }
 
   /** Creates an output that writes text to standard output. */
   public static ToolOutput text(Invocation call) {
-    return new ToolOutput(call, Format.TEXT, null);
+    return new ToolOutput(call, Format.TEXT, null, false);
   }
 
   /** Returns the format for times in the caller's time zone. */
   public Times times() {
     return Times.of(call.process());
+  }
+
+  /** Returns whether {@code --text-fancy} asks for the titles and bullets of lists. */
+  public boolean isFancy() {
+    return fancy;
   }
 
   public boolean isXml() {

@@ -45,6 +45,15 @@ record UserView(String user) {
         && Booleans.parse(Cibs.properties(cib.copy()).get("enable-acl")).orElse(false);
   }
 
+  boolean isUnknown(Element cib) {
+    return isRestricted(cib)
+        && cib.findAll(
+                each ->
+                    (each.is("acl_target") || each.is("acl_user"))
+                        && user.equals(each.get("name", each.id())))
+            .isEmpty();
+  }
+
   private Optional<AccessControl> access(Element cib) {
     if (!isRestricted(cib)) {
       return Optional.empty();

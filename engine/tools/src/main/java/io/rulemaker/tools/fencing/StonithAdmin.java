@@ -232,6 +232,9 @@ public final class StonithAdmin extends Tool {
 
   @Override
   protected ExitStatus run() {
+    if (output.isFancy()) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("--text-fancy is not supported");
+    }
     if (registration != null) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
           "--register and --deregister are not supported; configure the device as a resource");

@@ -168,6 +168,9 @@ public final class Crmadmin extends Tool {
             .filter(node -> types.isEmpty() || types.contains("all") || types.contains(node.type()))
             .toList();
     XmlNode list = output.xml().add("nodes");
+    if (output.isFancy() && !nodes.isEmpty()) {
+      output.line("nodes:");
+    }
     for (KnownNode node : nodes) {
       output.line(line(node));
       list.add("node").set("type", node.type()).set("name", node.name()).set("id", node.id());

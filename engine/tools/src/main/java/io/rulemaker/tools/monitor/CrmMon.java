@@ -8,6 +8,7 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.tools.common.CibFile;
+import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Times;
@@ -67,9 +68,6 @@ public final class CrmMon extends Tool {
       names = {"-N", "--disable-ncurses"},
       description = "Same as --output-as=text.")
   private boolean plainText;
-
-  @Option(names = "--text-fancy", description = "Print titles and bullets, which is the default.")
-  private boolean fancy;
 
   @Option(
       names = {"-Q", "--quiet"},
@@ -194,6 +192,9 @@ public final class CrmMon extends Tool {
 
   private void write(StatusView status, Set<Section> sections, Page page) {
     Cluster cluster = status.cluster();
+    if (isOnFile() && !CibSchema.isEnabled(status.state().cib())) {
+      call.process().printError(CibSchema.DISABLED + "\n");
+    }
     if (sections.contains(Section.BANS) || sections.contains(Section.TICKETS)) {
       Constraints.read(cluster);
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Increment;
 import io.rulemaker.scheduler.config.NvSets;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.config.RuleInput;
@@ -66,7 +67,11 @@ final class Attributes {
     }
     Element definition = resource.config.definition();
     if (options.setTag.equals(META)) {
-      return definition.get(name, resource.config.meta(name));
+      // An instance also has the defaults of these limits, which are not configured values.
+      boolean isLimit =
+          resource.enclosingClone() != null && name.matches("(clone|promoted|master)-(node-)?max");
+      return definition.get(
+          name, (isLimit ? resource.enclosingClone() : resource).config.meta(name));
     }
     Map<String, String> values = new HashMap<>();
     NvSets.merge(request.cluster(), definition, options.setTag, RuleInput.none(), values, null);
@@ -92,11 +97,12 @@ final class Attributes {
     if (options.setTag.equals(PARAMETERS) && !options.force) {
       refuseIfMetaAttribute(resource.top());
     }
-    for (String owner : owners(resource, "update")) {
-      write(owner, value);
-    }
+    List<String> owners = owners(resource, "update");
+    owners.forEach(owner -> write(owner, value));
+    Resource primary = owners.contains(resource.top().id) ? resource.top() : resource;
+    updated.add(primary);
     if (options.recursive && options.setTag.equals(META)) {
-      for (Colocation colocation : ConstraintTree.colocations(request.cluster(), resource, true)) {
+      for (Colocation colocation : ConstraintTree.colocations(request.cluster(), primary, true)) {
         if (colocation.score() > 0 && !updated.contains(colocation.dependent())) {
           set(colocation.dependent(), value);
         }
@@ -120,7 +126,8 @@ final class Attributes {
               Request.definition(configuration, owner)
                   .orElseThrow(() -> Request.failure(ExitStatus.NOSUCH));
           Element set = Request.childWithId(definition, options.setTag, setId);
-          Request.childWithId(set, "nvpair", pairId).set("name", name).set("value", value);
+          Element pair = Request.childWithId(set, "nvpair", pairId);
+          pair.set("name", name).set("value", Increment.apply(pair.get("value"), value));
         });
     request.inform(
         "Set '%s' option: id=%s%s name=%s value=%s",

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -122,6 +123,26 @@ final class ConstraintTree {
         .orElse(location.id());
   }
 
+  /** Returns the ID of the set that contains both resources, or else that of the constraint. */
+  private String displayId(Colocation colocation) {
+    return request
+        .cluster()
+        .cib
+        .child("configuration")
+        .childrenOf("constraints", "rsc_colocation")
+        .stream()
+        .filter(constraint -> colocation.id().equals(constraint.id()))
+        .flatMap(constraint -> constraint.children("resource_set").stream())
+        .filter(set -> contains(set, colocation.dependent()) && contains(set, colocation.primary()))
+        .map(Element::id)
+        .findFirst()
+        .orElse(colocation.id());
+  }
+
+  private static boolean contains(Element set, Resource resource) {
+    return set.child("resource_ref", "id", resource.id) != null;
+  }
+
   private void printColocations(Resource resource, boolean asPrimary, int depth) {
     visited.add(resource);
     List<Colocation> colocations = colocations(request.cluster(), resource, asPrimary);
@@ -136,7 +157,7 @@ final class ConstraintTree {
       Resource other = other(colocation, asPrimary);
       addXml(colocation);
       if (visited.contains(other)) {
-        line(depth + 1, "%s (id=%s - loop)".formatted(other.id, colocation.id()));
+        line(depth + 1, "%s (id=%s - loop)".formatted(other.id, displayId(colocation)));
         continue;
       }
       String role = roleText(colocation.primaryRole());
@@ -147,7 +168,7 @@ final class ConstraintTree {
                   other.id,
                   Score.text(colocation.score()),
                   role == null ? "" : (asPrimary ? "needs" : "with") + " role=" + role + ", ",
-                  colocation.id()));
+                  displayId(colocation)));
       printLocations(other, depth + 2);
       if (recursive) {
         printColocations(other, asPrimary, depth + 2);
@@ -157,7 +178,7 @@ final class ConstraintTree {
 
   private void addXml(Colocation colocation) {
     xml.add("rsc_colocation")
-        .set("id", colocation.id())
+        .set("id", displayId(colocation))
         .set("rsc", colocation.dependent().id)
         .set("with-rsc", colocation.primary().id)
         .set("score", Score.text(colocation.score()))

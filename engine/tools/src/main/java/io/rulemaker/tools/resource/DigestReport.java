@@ -50,7 +50,7 @@ record DigestReport(Request request) {
             .set("node", node.name)
             .set("task", task)
             .set("interval", interval + "ms");
-    if (request.options.fancy) {
+    if (request.output.isFancy()) {
       request.output.line("Digests for %s %s action on %s:", resource.id, task, node.name);
     }
     print(xml, "all", "all", all, name -> true);
@@ -95,7 +95,16 @@ record DigestReport(Request request) {
       Primitive resource, Node node, String task, long interval) {
     Cluster cluster = request.cluster();
     Map<String, String> overrides = request.options.overrides();
-    Map<String, String> configured = DigestedParameters.of(cluster, resource, node);
+    // The order in which the names enter the hash table resolves their collisions.
+    Map<String, String> configured = new LinkedHashMap<>();
+    resource
+        .config
+        .definition()
+        .childrenOf("instance_attributes", "nvpair")
+        .forEach(pair -> configured.put(pair.get("name"), null));
+    Map<String, String> digested = DigestedParameters.of(cluster, resource, node);
+    configured.keySet().retainAll(digested.keySet());
+    configured.putAll(digested);
     OperationDefinition definition = OperationSettings.find(resource, task, interval, false);
     Map<String, String> all = new LinkedHashMap<>();
     for (Map<String, String> source :
@@ -103,7 +112,7 @@ record DigestReport(Request request) {
             overrides,
             configured,
             OperationSettings.parameters(cluster, resource, definition, node))) {
-      HashOrder.of(source.keySet()).forEach(name -> all.putIfAbsent(name, source.get(name)));
+      HashOrder.ofTickets(source.keySet()).forEach(name -> all.putIfAbsent(name, source.get(name)));
     }
     all.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
     if (interval > 0) {
@@ -122,7 +131,8 @@ record DigestReport(Request request) {
     Map<String, String> content = new LinkedHashMap<>(all);
     content.keySet().removeIf(included.negate());
     String hash = DigestText.digest(new TreeMap<>(content));
-    request.output.line("%s%s (%s parameters)", request.options.fancy ? "  * " : "", hash, label);
+    request.output.line(
+        "%s%s (%s parameters)", request.output.isFancy() ? "  * " : "", hash, label);
     content.forEach(xml.add("digest").set("type", type).set("hash", hash).add("parameters")::set);
   }
 }

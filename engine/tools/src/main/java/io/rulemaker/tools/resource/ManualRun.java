@@ -114,7 +114,7 @@ final class ManualRun {
             .set("rsc", instance)
             .set("provider", agent.provider());
     XmlNode list = xml.add("overrides");
-    for (String name : HashOrder.of(overrides.keySet())) {
+    for (String name : HashOrder.ofTickets(overrides.keySet())) {
       list.add("override").set("name", name).set("value", overrides.get(name)).set("rsc", instance);
       request.output.line(
           "Overriding the cluster configuration%s with '%s' = '%s'",

@@ -1,7 +1,5 @@
 package io.rulemaker.tools.resource;
 
-import io.rulemaker.admin.ResourceChanges;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.MoveTarget;
@@ -13,9 +11,13 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.IsoDuration;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -143,16 +145,17 @@ final class Moves {
     if (options.lifetime == null) {
       return null;
     }
-    try {
-      String end = ResourceChanges.expiry(options.lifetime);
-      request.inform("Migration will take effect until: %s", end);
-      return end;
-    } catch (AdminException e) {
+    Optional<IsoDuration> lifetime = IsoDuration.parse(options.lifetime);
+    if (lifetime.isEmpty()) {
       request.output.error(
           "Invalid duration specified: %s\nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations"
               .formatted(options.lifetime));
       throw new Request.AlreadyReported();
     }
+    String end =
+        Dates.formatUtc(lifetime.get().after(ZonedDateTime.now(ZoneOffset.UTC)).toInstant());
+    request.inform("Migration will take effect until: %s", end);
+    return end;
   }
 
   void clear() {

@@ -18,7 +18,7 @@ record Reasons(Request request) {
     Node node = request.node().orElse(null);
     XmlNode xml = request.output.xml().add("reason");
     if (resource != null) {
-      boolean running = describe(resource, node, new OutlineWriter(request.output::line, true));
+      boolean running = describe(resource, node, request.list("Resource Reasons"));
       xml.set("running", node == null ? running : null)
           .set("running_on", node != null && running ? node.name : null);
       check(resource, node, xml);

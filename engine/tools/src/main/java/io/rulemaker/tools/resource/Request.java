@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
@@ -61,7 +62,12 @@ final class Request {
 
   /** Returns the current CIB. */
   Element cib() {
-    return call.admin().state().cib();
+    Admin admin = call.admin();
+    try {
+      return admin.state().cib();
+    } catch (ToolException e) {
+      throw failure(e.status());
+    }
   }
 
   /** Returns the current location constraints. */
@@ -72,8 +78,14 @@ final class Request {
   /** Returns the cluster as it was at the first call of this method. */
   Cluster cluster() {
     if (cluster == null) {
-      cluster = Cibs.observe(cib());
-      node(); // Every command rejects an unknown node.
+      Element cib = cib();
+      if (!CibSchema.isEnabled(cib)) {
+        call.process().printError(CibSchema.DISABLED + "\n");
+      }
+      cluster = Cibs.observe(cib);
+      if (options.resource == null || find(cluster, options.resource).isPresent()) {
+        node(); // Every command rejects an unknown node, but reports an unknown resource first.
+      }
     }
     return cluster;
   }
@@ -135,7 +147,7 @@ final class Request {
 
   /** Begins a list, which has its title and bullets only with {@code --text-fancy}. */
   OutlineWriter list(String title) {
-    OutlineWriter out = new OutlineWriter(output::line, !options.fancy);
+    OutlineWriter out = new OutlineWriter(output::line, !output.isFancy());
     out.begin(title);
     return out;
   }

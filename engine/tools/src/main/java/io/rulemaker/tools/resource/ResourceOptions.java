@@ -34,9 +34,6 @@ final class ResourceOptions {
       description = "Ask an agent for debug output; twice: for a trace.")
   boolean[] verbose = {};
 
-  @Option(names = "--text-fancy", description = "Print lists with headings and bullets.")
-  boolean fancy;
-
   @Option(
       names = {"-f", "--force"},
       description = "Act on the named resource itself, and skip safety checks.")

@@ -40,9 +40,6 @@ public final class CrmSimulate extends Tool {
   @Mixin private SimulateOptions.Changes changes = new SimulateOptions.Changes();
   @Mixin private SimulateOptions.Files files = new SimulateOptions.Files();
 
-  @Option(names = "--text-fancy", description = "Print titles and bullets even with scores.")
-  private boolean fancy;
-
   @Option(
       names = {"-t", "--set-datetime"},
       paramLabel = "DATETIME",
@@ -91,11 +88,11 @@ public final class CrmSimulate extends Tool {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
           "--profile and --repeat are not supported; use 'rulemaker simulate --profile'");
     }
-    if (live) {
-      file = CibFile.selectedBy(call.process()).orElse(null);
+    if (live && call.process().variable("CIB_shadow").isPresent()) {
+      file = CibFile.selectedBy(call.process()).orElseThrow();
     }
     if (stages.inPlace && file == null) {
-      throw ExitStatus.USAGE.exception("--in-place requires a CIB file");
+      throw ExitStatus.USAGE.exception("--in-place requires --xml-file or a shadow CIB");
     }
     if (live && !call.isOnFile()) {
       Reply.State state = call.admin().state();
@@ -119,6 +116,9 @@ public final class CrmSimulate extends Tool {
   }
 
   private ExitStatus simulate(Element cib, List<PolicySource> policies) {
+    if (!CibSchema.isEnabled(cib)) {
+      call.process().printError(CibSchema.DISABLED + "\n");
+    }
     Scheduler scheduler = new Scheduler(EffectivePolicies.of(policies)).forSanitizedInput();
     SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, time);
     OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, this::write);
@@ -127,7 +127,7 @@ public final class CrmSimulate extends Tool {
     SimulationListener report =
         output.isXml()
             ? new SimulationXml(output, shown, request.injections(), times)
-            : new SimulationText(output, shown, fancy, times);
+            : new SimulationText(output, shown, times);
     try {
       Simulation.Result result =
           new Simulation(
@@ -135,9 +135,11 @@ public final class CrmSimulate extends Tool {
                   request,
                   List.of(new SavedCib(cib, now), outputs, report),
                   now)
+              .incrementingFailCounts()
               .run(cib);
-      boolean changesShadow = live && call.process().variable("CIB_shadow").isPresent();
-      outputs.finished(result.cib(), stages.inPlace || changesShadow ? Path.of(file) : null);
+
+      outputs.finished(
+          result.cib(), stages.inPlace || (live && file != null) ? Path.of(file) : null);
       return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;
     } catch (CibException e) {
       throw ExitStatus.CONFIG.exception(e.getMessage());

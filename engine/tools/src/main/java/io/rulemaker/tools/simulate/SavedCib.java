@@ -4,11 +4,15 @@ import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.tools.common.CibSchema;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Gives the simulated CIB the form in which Pacemaker 2.1 saves it: a schema that its tools know,
@@ -22,6 +26,12 @@ final class SavedCib implements SimulationListener {
   private final String schema;
   private final String now;
 
+  /** The elements of the original status. */
+  private final Set<Element> original = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** The operations that name their node only while the simulation reads them. */
+  private final List<Element> located = new ArrayList<>();
+
   /** The CIB before the requested change that is being applied; null if there is none. */
   private Element before;
 
@@ -31,6 +41,12 @@ final class SavedCib implements SimulationListener {
     boolean old = cib.get("validate-with", "").matches("pacemaker-[012]\\..*");
     schema = old ? CibSchema.LATEST : cib.get("validate-with");
     now = Long.toString(clockSeconds);
+    cib.getOrCreateChild("status").walk(original::add);
+    locateOperations();
+    if (!CibSchema.isEnabled(cib)) {
+      cib.set(
+          "validate-with", SchemaUpgrade.LATEST_SCHEMA); // until input(), to avoid a second warning
+    }
   }
 
   @Override
@@ -39,13 +55,38 @@ final class SavedCib implements SimulationListener {
       countRequestedChange();
       before = cib.copy();
     }
+    if (line.startsWith("Bringing node ")) { // which is recorded even if the node is online
+      cib.child("status").children("node_state").stream()
+          .filter(state -> line.contains(" node " + state.get("uname") + " "))
+          .forEach(state -> state.set(ORIGIN, TOOL));
+    }
   }
 
   @Override
   public void input(Element input) {
     countRequestedChange();
     cib.set("validate-with", schema);
-    convertOperations();
+    convertStatus();
+  }
+
+  @Override
+  public void executing() {
+    locateOperations();
+  }
+
+  /** Lets call IDs order the operations of one second, which requires that each names its node. */
+  private void locateOperations() {
+    for (Element state : cib.childrenOf("status", "node_state")) {
+      for (Element entry : state.descendants("lrm_rsc_op")) {
+        if (!entry.has("on_node") && isSimulated(entry)) {
+          located.add(entry.set("on_node", state.get("uname")));
+        }
+      }
+    }
+  }
+
+  private static boolean isSimulated(Element entry) {
+    return entry.get("transition-key", "").contains(":xxxxxxxx-");
   }
 
   @Override
@@ -55,12 +96,15 @@ final class SavedCib implements SimulationListener {
     } else if (action.isFencing() && !"on".equals(action.meta().get("stonith_action"))) {
       Element state = cib.child("status").child("node_state", "uname", action.node());
       count(1 + (state == null ? 0 : state.children().size()));
+      if (state != null) {
+        state.set(ORIGIN, "simulate_fencing_action");
+      }
     }
   }
 
   @Override
   public void revised(Cluster cluster, EffectiveTime time) {
-    convertOperations();
+    convertStatus();
   }
 
   private void countRequestedChange() {
@@ -96,10 +140,23 @@ final class SavedCib implements SimulationListener {
     cib.set("num_updates", Long.toString(CibVersion.of(cib).numUpdates() + updates));
   }
 
+  private void convertStatus() {
+    convertOperations();
+    for (Element set : cib.child("status").descendants("instance_attributes")) {
+      if (!original.contains(set)) {
+        set.set("id", set.parent().id());
+      }
+      set.children().stream()
+          .filter(pair -> !original.contains(pair))
+          .forEach(
+              pair -> pair.set("id", (set.id() + "-" + pair.get("name")).replaceAll("[:#]", ".")));
+    }
+  }
+
   private void convertOperations() {
+    located.forEach(entry -> entry.set("on_node", null));
     for (Element entry : cib.child("status").descendants("lrm_rsc_op")) {
-      if (now.equals(entry.get("last-rc-change"))
-          && entry.get("transition-key", "").contains(":xxxxxxxx-")) {
+      if (now.equals(entry.get("last-rc-change")) && isSimulated(entry)) {
         List<String> names = new ArrayList<>();
         entry.set("on_node", null).forEachAttribute((name, value) -> names.add(name));
         names.removeAll(List.of("id", "operation_key", "operation", ORIGIN, "crm_feature_set"));

@@ -29,20 +29,15 @@ final class SimulationText extends SimulationPrinter {
   /** Whether a section precedes, after which even quiet output has an empty line. */
   private boolean separates;
 
-  SimulationText(
-      ToolOutput output, SimulateOptions.DisplayOptions shown, boolean fancy, Times times) {
+  SimulationText(ToolOutput output, SimulateOptions.DisplayOptions shown, Times times) {
     super(
         output::line,
         output::error,
         new Options(shown.quiet, shown.scores, shown.utilization, Set.of()),
-        isPlain(shown, fancy));
+        !output.isFancy() && (shown.scores || shown.utilization));
     this.shown = shown;
     this.times = times;
     this.output = output;
-  }
-
-  private static boolean isPlain(SimulateOptions.DisplayOptions shown, boolean fancy) {
-    return !fancy && (shown.scores || shown.utilization);
   }
 
   @Override
@@ -119,16 +114,6 @@ final class SimulationText extends SimulationPrinter {
     if (shown.quiet && separates) {
       output.line("");
     }
-  }
-
-  @Override
-  public void modified(String line) {
-    super.modified(withIncrement(line));
-  }
-
-  /** Describes an injected fail count as an increment, rather than by its new value. */
-  static String withIncrement(String line) {
-    return line.replaceFirst("^(Injecting attribute fail-count-[^=]*)=\\d+ ", "$1=value++ ");
   }
 
   /** Replaces the names of assignment phases by those of Pacemaker 2.1. */

@@ -74,7 +74,7 @@ final class SimulationXml implements SimulationListener {
 
   @Override
   public void modified(String line) {
-    Matcher attribute = ATTRIBUTE.matcher(SimulationText.withIncrement(line));
+    Matcher attribute = ATTRIBUTE.matcher(line);
     Matcher operation = OPERATION.matcher(line);
     if (attribute.matches()) {
       section

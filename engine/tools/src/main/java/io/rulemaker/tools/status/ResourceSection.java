@@ -23,7 +23,7 @@ public record ResourceSection(View view, Page page) {
     if (byNode && !inactive) {
       return;
     }
-    if (!view.cluster().resources.isEmpty()) {
+    if (view.cluster().resources.stream().anyMatch(view::isInListedState)) {
       new ResourceXml(view).addAll(page.xml.add("resources"));
     }
     boolean wasWritten = page.isWritten();
@@ -44,7 +44,7 @@ public record ResourceSection(View view, Page page) {
     }
     page.begin("Tickets");
     XmlNode list = page.xml.add("tickets");
-    for (String id : HashOrder.of(cluster.tickets.keySet())) {
+    for (String id : HashOrder.ofTickets(cluster.tickets.keySet())) {
       Ticket ticket = cluster.tickets.get(id);
       String status = ticket.granted() ? "granted" : "revoked";
       String granted = lastGranted(id);
@@ -76,6 +76,7 @@ public record ResourceSection(View view, Page page) {
     Map<String, String> ids = banIds();
     List<String> lines = new ArrayList<>();
     XmlNode list = new XmlNode("bans");
+    List<Node> nodes = view.cluster().nodes;
     List<LocationPreference> locations = view.cluster().locations;
     for (int i = locations.size() - 1; i >= 0; i--) {
       LocationPreference ban = locations.get(i);
@@ -83,9 +84,11 @@ public record ResourceSection(View view, Page page) {
           && ids.get(ban.id()).startsWith(prefix)
           && (view.selection().names(ban.resource())
               || view.selection().names(ban.resource().top()))) {
-        view.cluster().nodes.hashed().stream()
-            .filter(node -> ban.scores().getOrDefault(node, 0) < 0)
-            .forEach(node -> lines.add(ban(ids.get(ban.id()), ban, node, list)));
+        for (int n = nodes.size() - 1; n >= 0; n--) {
+          if (ban.scores().getOrDefault(nodes.get(n), 0) < 0) {
+            lines.add(ban(ids.get(ban.id()), ban, nodes.get(n), list));
+          }
+        }
       }
     }
     if (!lines.isEmpty()) {

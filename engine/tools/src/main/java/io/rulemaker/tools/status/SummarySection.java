@@ -23,10 +23,17 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
   private static final Set<Section> PARTS = EnumSet.range(Section.STACK, Section.OPTIONS);
 
   public void write() {
-    if (PARTS.stream().anyMatch(sections::contains)) {
+    // A missing DC is always reported.
+    List<Section> parts =
+        PARTS.stream()
+            .filter(
+                part ->
+                    sections.contains(part) || (part == Section.DC && view.cluster().dc() == null))
+            .toList();
+    if (!parts.isEmpty()) {
       page.begin("Cluster Summary");
       XmlNode xml = page.xml.add("summary");
-      PARTS.stream().filter(sections::contains).forEach(part -> write(part, xml));
+      parts.forEach(part -> write(part, xml));
       page.text.end();
     }
     if (sections.contains(Section.MAINT_MODE) && writeBanner(view.cluster(), page.text)) {

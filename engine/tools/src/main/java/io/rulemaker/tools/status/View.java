@@ -47,10 +47,15 @@ public record View(Cluster cluster, Selection selection, Set<Show> options) {
     return cluster.resources.stream().filter(this::isListed).toList();
   }
 
-  private boolean isListed(Resource resource) {
+  /** Returns whether the resource list has a resource that is this active, if it is selected. */
+  boolean isInListedState(Resource resource) {
     return !Activity.isGone(resource)
         && (shows(Show.INACTIVE) || Activity.isActive(resource))
-        && !(shows(Show.BY_NODE) && Activity.isFullyActive(resource))
+        && !(shows(Show.BY_NODE) && Activity.isFullyActive(resource));
+  }
+
+  private boolean isListed(Resource resource) {
+    return isInListedState(resource)
         && (shows(Show.BY_NODE) || selection.hasNodeOf(resource))
         && selection.namesPartOf(resource);
   }

@@ -1,4 +1,4 @@
-package io.rulemaker.tools.cib;
+package io.rulemaker.tools.common;
 
 import java.time.ZonedDateTime;
 import java.util.Optional;
@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** An ISO 8601 duration, such as {@code P1Y2M} or {@code PT-90S}. Weeks count as seven days. */
-record IsoDuration(long years, long months, long days, long seconds) {
+public record IsoDuration(long years, long months, long days, long seconds) {
   private static final Pattern SYNTAX =
       Pattern.compile(
           "P(?=.*\\d)(?:#Y)?(?:#M)?(?:#W)?(?:#D)?T?(?:#H)?(?:#M)?(?:#S)?"
               .replace("#", "(-?\\d{1,8})"));
 
-  static Optional<IsoDuration> parse(String text) {
+  public static Optional<IsoDuration> parse(String text) {
     Matcher parts = SYNTAX.matcher(text);
     if (!parts.matches()) {
       return Optional.empty();
@@ -26,19 +26,19 @@ record IsoDuration(long years, long months, long days, long seconds) {
         new IsoDuration(n[0], n[1], 7 * n[2] + n[3], 3600 * n[4] + 60 * n[5] + n[6]));
   }
 
-  ZonedDateTime after(ZonedDateTime start) {
+  public ZonedDateTime after(ZonedDateTime start) {
     // Like Pacemaker, keep the day of the year when adding years.
     ZonedDateTime inYear =
         start.withDayOfYear(1).plusYears(years).plusDays(start.getDayOfYear() - 1L);
     return inYear.plusMonths(months).plusDays(days).plusSeconds(seconds);
   }
 
-  ZonedDateTime before(ZonedDateTime end) {
+  public ZonedDateTime before(ZonedDateTime end) {
     return new IsoDuration(-years, -months, -days, -seconds).after(end);
   }
 
   /** Returns the duration in words, with the spacing of Pacemaker's {@code iso8601}. */
-  String describe() {
+  public String describe() {
     String text =
         part("%4d", years, "year") + part("%2d", months, "month") + part("%2d", days, "day");
     if (seconds == 0) {
