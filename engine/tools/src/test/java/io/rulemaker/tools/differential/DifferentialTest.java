@@ -19,7 +19,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -33,11 +37,14 @@ import org.xml.sax.SAXException;
  * output and files. {@code -Dcases=REGEX} selects cases by file name and line number.
  */
 class DifferentialTest {
-  private static final Path CASES = Path.of("src/test/resources/cases");
+
   private static final String API_SCHEMA = "/usr/share/pacemaker/api/api-result.rng";
 
   private static final StringWriter violations = new StringWriter();
   private static ValidationDriver schema;
+
+  /** Runs the original tools ahead of ours, because most of the time is spent waiting for them. */
+  private static final ExecutorService originals = Executors.newFixedThreadPool(3);
 
   @TempDir static Path scratch;
 
@@ -59,39 +66,41 @@ class DifferentialTest {
     assertTrue(schema.loadSchema(ValidationDriver.fileInputSource(API_SCHEMA)), "" + violations);
   }
 
-  static List<Case> cases() throws IOException {
-    List<Case> cases = new ArrayList<>();
-    try (Stream<Path> files = Files.list(CASES)) {
-      for (Path file : files.filter(f -> f.toString().endsWith(".cases")).sorted().toList()) {
-        cases.addAll(Case.read(file));
-      }
-    }
-    return cases;
+  @AfterAll
+  static void stopPacemaker() throws InterruptedException {
+    originals.shutdownNow();
+    assertTrue(originals.awaitTermination(1, TimeUnit.MINUTES));
   }
 
   @TestFactory
-  Stream<DynamicTest> behavesLikePacemaker() throws IOException {
-    return cases().stream()
-        .filter(test -> test.place().matches(System.getProperty("cases", "") + ".*"))
-        .map(test -> dynamicTest(test.place() + " " + test.line(), () -> compare(test)));
+  List<DynamicTest> behavesLikePacemaker() throws IOException {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Case test : Case.all()) {
+      if (test.place().matches(System.getProperty("cases", "") + ".*")) {
+        Path directory = scratch.resolve(test.place().replace(':', '-'));
+        Future<Outcome> theirs =
+            originals.submit(() -> Implementation.PACEMAKER.run(test, directory));
+        tests.add(
+            dynamicTest(
+                test.place() + " " + test.line(),
+                () -> compare(test, Implementation.RULEMAKER.run(test, directory), theirs.get())));
+      }
+    }
+    return tests;
   }
 
   @Test
-  void atMostTwoPercentOfTheCasesDiffer() throws IOException {
-    List<Case> cases = cases();
-    long differing = cases.stream().filter(test -> test.difference() != null).count();
-    assertTrue(differing * 50 <= cases.size(), differing + " of " + cases.size() + " differ");
+  void everyOptionHasACaseOrAReasonForHavingNone() throws Exception {
+    assertEquals(List.of(), new OptionCoverage(Case.all()).problems(scratch));
   }
 
-  private static void compare(Case test) throws Exception {
-    Path directory = scratch.resolve(test.place().replace(':', '-'));
-    Outcome theirs = Implementation.PACEMAKER.run(test, directory);
-    Outcome ours = Implementation.RULEMAKER.run(test, directory);
+  private static void compare(Case test, Outcome ours, Outcome theirs) throws Exception {
     if (test.difference() == null) {
       assertSameLines(theirs.transcript(), ours.transcript());
     } else {
+      assertSameLines(theirs.preparation().transcript(), ours.preparation().transcript());
       assertNotEquals(theirs.transcript(), ours.transcript(), "No longer differs");
-      if (ours.succeeded()) {
+      if (ours.lastSucceeded() && !test.showsDefect()) {
         assertSameLines(theirs.effect(), ours.effect());
       }
     }

@@ -14,8 +14,13 @@ record Outcome(List<Result> results, Map<String, String> files) {
   /** The result of one command. */
   record Result(int exitCode, String out, String err) {}
 
-  boolean succeeded() {
-    return results.stream().allMatch(result -> result.exitCode() == 0);
+  boolean lastSucceeded() {
+    return results.get(results.size() - 1).exitCode() == 0;
+  }
+
+  /** Returns the results of the commands before the last. */
+  Outcome preparation() {
+    return new Outcome(results.subList(0, results.size() - 1), Map.of());
   }
 
   /** Returns the content of the files, without what depends on the time of the run. */
@@ -38,6 +43,7 @@ record Outcome(List<Result> results, Map<String, String> files) {
   private static String withoutTimes(String text) {
     return text.replaceAll("(Last updated: |<last_update time=\")[^\"\n]*", "$1TIME")
         .replaceAll("(last-rc-change=\"|last-failure-[^=\n]*=)\\d{10}", "$1TIME")
+        .replaceAll("(name=\"last-failure-[^\"]*\" value=\")\\d{10}", "$1TIME")
         .replaceAll("cib-last-written=\"[^\"]*\"", "cib-last-written=\"TIME\"");
   }
 }
