@@ -189,7 +189,7 @@ public final class DeviceFencer {
     if (!next.devices().isEmpty()) {
       return sequence
           .fence(next.devices(), request, onTarget)
-          .thenApply(result -> carryOverRemaining(before, result));
+          .thenApply(result -> carryOverRemaining(before, result.after(before)));
     }
     // Keep an earlier agent's error: it is more useful than the reason for skipping this attempt.
     boolean keep = next.problem().isEmpty() || before.device() != null;
@@ -227,7 +227,9 @@ public final class DeviceFencer {
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
     timers.after(
         request.watchdogMs(),
-        () -> answer.complete(new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG)));
+        () ->
+            answer.complete(
+                new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG).after(result)));
     String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
     rejoined.thenRun(
         () -> answer.complete(new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG)));

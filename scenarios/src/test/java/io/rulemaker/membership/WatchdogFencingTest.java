@@ -88,4 +88,25 @@ class WatchdogFencingTest {
     assertFalse(c.isOn());
     assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
   }
+
+  @Test
+  void recordsFailedDeviceWhenWatchdogTakesOver() {
+    String cib =
+        ScriptedCluster.cib(true, "c")
+            .replaceFirst(
+                "<nvpair id=\"o1\"",
+                "<nvpair id='w' name='stonith-watchdog-timeout' value='10s'/>$0");
+    ScriptedCluster withDevice = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    withDevice.startAll();
+    withDevice.settle();
+    withDevice.run(2_000);
+    withDevice.fencingWorks(false);
+
+    withDevice.machine("c").pause(true);
+    withDevice.run(90_000);
+
+    Reply.Fencing fencing = withDevice.machine("a").state().fencings().get(0);
+    assertEquals("done", fencing.outcome());
+    assertTrue(fencing.detail().contains("failure of device 'power'"), fencing.detail());
+  }
 }

@@ -16,6 +16,9 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   /** The name of the pseudo-device for the target's own watchdog (L-32). */
   public static final String WATCHDOG = "watchdog";
 
+  /** The beginning of the reason of a fencing that succeeded although a device failed. */
+  public static final String DEVICE_FAILED = "fell back after the failure of device ";
+
   public FencingResult {
     Require.present(outcome, "outcome");
     reason = reason == null ? "" : reason;
@@ -40,6 +43,15 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
      * an operator must intervene.
      */
     HELD
+  }
+
+  /** Returns this result. If it is a success, its reason names a device that failed before. */
+  public FencingResult after(FencingResult earlier) {
+    if (!succeeded() || earlier == null || earlier.device == null || earlier.byWatchdog()) {
+      return this;
+    }
+    String failure = DEVICE_FAILED + "'" + earlier.device + "': " + earlier.reason;
+    return earlier.outcome == Outcome.FAILED ? new FencingResult(outcome, failure, device) : this;
   }
 
   /** Returns whether this result assumes that the target was reset by its own watchdog. */

@@ -272,7 +272,7 @@ public final class FencingCoordinator {
 
   /** Returns the overall result of a fencing that several nodes may have attempted. */
   public static FencingResult resultOf(PendingFencing fencing, FencingFinished event) {
-    return event.result().succeeded() ? event.result() : fencing.worst;
+    return event.result().succeeded() ? event.result().after(fencing.worst) : fencing.worst;
   }
 
   private PendingFencing find(String fencer, FencingFinished event) {

@@ -62,7 +62,9 @@ public final class EventLogger {
     } else if (event instanceof Event.FencingFinished finished) {
       FencingResult result = finished.result();
       String fencing = describe(finished.request());
-      if (result.succeeded()) {
+      if (result.succeeded() && result.reason().startsWith(FencingResult.DEVICE_FAILED)) {
+        LOG.error("Fenced {} with device {}, but {}", fencing, result.device(), result.reason());
+      } else if (result.succeeded()) {
         LOG.warn("Fenced {} with device {}", fencing, result.device());
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
           && !result.remaining().isEmpty()) {
