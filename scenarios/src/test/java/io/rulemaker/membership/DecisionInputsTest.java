@@ -103,4 +103,26 @@ class DecisionInputsTest {
         cluster.savedInputs.stream().map(SaveInput::decision).distinct().count(),
         cluster.savedInputs.size());
   }
+
+  @Test
+  void datesConfigurationProblemAndClearsItOnceFixed() {
+    ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
+    cluster.machine("a").kill();
+    cluster.settle();
+    ScriptedCluster.Machine b = cluster.machine("b");
+    List<String> notes = b.state().notes().stream().filter(n -> n.contains("'perhaps'")).toList();
+    assertEquals(1, notes.size(), "a new leader does not repeat the note: " + notes);
+    assertTrue(notes.get(0).matches(".* \\(since [-0-9T:]+Z\\)"), notes.get(0));
+
+    Element configuration = b.state().cib().child("configuration").copy();
+    configuration.descendants("nvpair").stream()
+        .filter(pair -> pair.id().equals("o9"))
+        .forEach(pair -> pair.set("value", "stop"));
+    b.answer(new Command.ChangeConfiguration(null, configuration, "a fix", "the test"));
+    cluster.settle();
+
+    for (String node : List.of("b", "c")) {
+      assertEquals(List.of(), cluster.machine(node).state().notes());
+    }
+  }
 }

@@ -281,7 +281,7 @@ public sealed interface MemberMessage extends Message {
       // Older leaders do not send this field.
       removedNodes = Require.copyOrEmpty(removedNodes, "removedNodes");
       acknowledgements = Require.all(acknowledgements, "acknowledgements");
-      notes = Require.all(notes, "notes");
+      notes = notes == null ? null : Require.all(notes, "notes");
       fencings = fencings == null ? null : Require.all(fencings, "fencings");
     }
   }

@@ -68,7 +68,7 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
 
   @Option(
       names = "--notes",
-      description = "Also show recent notices, such as configuration problems.")
+      description = "Also show current notices, such as configuration problems.")
   private boolean notes;
 
   @Override

@@ -168,6 +168,7 @@ public final class ControlLoop {
   }
 
   void executeEffect(Effect effect) {
+    control.observe(effect);
     if (effect instanceof PerformOperation action) {
       dispatcher.submit(action);
     } else if (effect instanceof FenceNode action) {

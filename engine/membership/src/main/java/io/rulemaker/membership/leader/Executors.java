@@ -227,7 +227,8 @@ public final class Executors {
             "Starts are blocked until the resources are known on executor '"
                 + node
                 + "', which is connected but does not respond. Check whether its disk is full, or"
-                + " power it off");
+                + " power it off",
+            () -> unprobed.isProbeAwaited(node));
       }
     }
     if (!losses.isEmpty()) {

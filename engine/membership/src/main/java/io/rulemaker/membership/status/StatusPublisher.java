@@ -30,7 +30,7 @@ public final class StatusPublisher {
   private final StatusReplica replica;
   private final long term;
   private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
-  private final List<String> notes = new ArrayList<>();
+  private final Notes notes = new Notes();
   private Element root = new Element("root");
   private boolean processedReportsChanged;
   private List<Reply.Fencing> fencings;
@@ -61,8 +61,8 @@ public final class StatusPublisher {
     return last != null && last.instance().equals(instance) ? last.number() : 0;
   }
 
-  public void note(String text) {
-    notes.add(text);
+  public Notes notes() {
+    return notes;
   }
 
   public void fencings(List<Reply.Fencing> newest) {
@@ -101,7 +101,7 @@ public final class StatusPublisher {
 
   private void recordPublished(StatusUpdate update) {
     root = update.root();
-    notes.clear();
+
     fencings = null;
     findings = null;
     processedReportsChanged = false;
@@ -121,7 +121,7 @@ public final class StatusPublisher {
         update.nodes().isEmpty()
             && update.removedNodes().isEmpty()
             && update.tickets() == null
-            && update.notes().isEmpty()
+            && update.notes() == null
             && update.fencings() == null
             && update.findings() == null
             && update.events() == null
@@ -141,6 +141,7 @@ public final class StatusPublisher {
     ROOT.forEach(name -> rootNow.set(name, cib.get(name)));
     List<NodeChange> nodes = modified.stream().map(this::compare).filter(Objects::nonNull).toList();
     Element tickets = cib.child("status").child("tickets");
+    List<String> notesNow = notes.current();
     boolean sameTickets = tickets == null || same(replica.tickets(), tickets);
     return new StatusUpdate(
         term,
@@ -150,7 +151,7 @@ public final class StatusPublisher {
         removed.stream().filter(name -> replica.node(name) != null).toList(),
         sameTickets ? null : tickets.copy(),
         List.copyOf(acknowledgements.values()),
-        List.copyOf(notes),
+        notesNow.equals(replica.notes()) ? null : notesNow,
         fencings,
         settled,
         findings,

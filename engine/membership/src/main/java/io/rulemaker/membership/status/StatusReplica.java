@@ -8,9 +8,7 @@ import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.Reply;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +18,9 @@ import java.util.Map;
  * Its elements are shared with messages, so they are replaced rather than modified.
  */
 public final class StatusReplica {
-  private static final int MAX_NOTES = 50;
 
   private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();
-  private final Deque<String> notes = new ArrayDeque<>();
+
   private final EventReplica events = new EventReplica();
   private long term;
   private long number;
@@ -31,6 +28,7 @@ public final class StatusReplica {
   private Element tickets;
   private List<ReportAck> acknowledgements = List.of();
   private List<Reply.Fencing> fencings = List.of();
+  private List<String> notes = List.of();
   private boolean settled;
   private Reply.Findings findings = Reply.Findings.NONE;
 
@@ -61,7 +59,7 @@ public final class StatusReplica {
   }
 
   public List<String> notes() {
-    return List.copyOf(notes);
+    return notes;
   }
 
   public List<Reply.Fencing> fencings() {
@@ -95,7 +93,7 @@ public final class StatusReplica {
 
   public void replace(StatusSnapshot copy) {
     nodes.clear();
-    notes.clear();
+
     term = copy.term();
     number = copy.number();
     root = copy.root();
@@ -105,7 +103,7 @@ public final class StatusReplica {
     settled = copy.settled();
     findings = copy.findings();
     events.replace(copy.events());
-    notes.addAll(copy.notes());
+    notes = copy.notes();
     for (NodeSnapshot node : copy.nodes()) {
       Map<String, Element> histories = new LinkedHashMap<>();
       node.histories().forEach(history -> histories.put(history.id(), history));
@@ -120,7 +118,7 @@ public final class StatusReplica {
     }
   }
 
-  /** Restarts the update sequence in a new term, keeping the known nodes, notes and fencings. */
+  /** Restarts the update sequence in a new term, keeping the known nodes and fencings. */
   void beginTerm(long newTerm, StatusSnapshot before) {
     replace(before);
     term = newTerm;
@@ -153,11 +151,8 @@ public final class StatusReplica {
     if (update.events() != null) {
       events.apply(update.events());
     }
-    for (String note : update.notes()) {
-      notes.add(note);
-      if (notes.size() > MAX_NOTES) {
-        notes.remove();
-      }
+    if (update.notes() != null) {
+      notes = update.notes();
     }
     update.removedNodes().forEach(nodes::remove);
     update.nodes().forEach(this::apply);
@@ -187,7 +182,7 @@ public final class StatusReplica {
         nodes.values().stream().map(NodeEntry::copy).toList(),
         tickets,
         acknowledgements,
-        List.copyOf(notes),
+        notes,
         fencings,
         settled,
         findings,

@@ -15,7 +15,8 @@ import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * The components that a leader's classes share: the term, the controller and the node state. Like
@@ -48,9 +49,12 @@ public record LeaderContext(
     Term term = new Term(member, won.term(), followers, committed, fencings);
 
     StatusPublisher publisher = new StatusPublisher(member.replica(), won.term());
-    Consumer<String> notes = publisher::note;
-    PolicySelector policies =
-        new PolicySelector(member, committed.cib(), notes.andThen(member.out()::note));
+    BiConsumer<String, BooleanSupplier> notes =
+        (text, lasts) -> {
+          publisher.notes().add(text, self.wallMs(), lasts);
+          member.out().note(text);
+        };
+    PolicySelector policies = new PolicySelector(member, committed.cib(), notes);
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
     UnprobedExecutors unprobed = new UnprobedExecutors(self, control);

@@ -10,10 +10,11 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Saves the input of each decision for operators, in the pe-input, pe-warn or pe-error series,
@@ -30,8 +31,7 @@ public final class DecisionInputs {
 
   private final Outbox out;
   private final Deque<MemberOutput.SaveInput> queued = new ArrayDeque<>();
-  private List<Problem> reportedProblems = List.of();
-  private List<String> hints = List.of();
+  private Set<String> notes = Set.of();
   private Element input;
 
   DecisionInputs(Outbox out) {
@@ -55,15 +55,15 @@ public final class DecisionInputs {
     String limit = decision.properties().get(series + "-series-max");
     queued.add(
         new MemberOutput.SaveInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
-    List<String> notes = new ArrayList<>();
-    problems.stream()
-        .filter(problem -> !reportedProblems.contains(problem))
-        .forEach(problem -> notes.add(problem.toString()));
-    reportedProblems = problems;
-    List<String> current = decision.hints();
-    current.stream().filter(hint -> !hints.contains(hint)).forEach(notes::add);
-    hints = current;
-    return notes;
+    Set<String> before = notes;
+    notes = new LinkedHashSet<>(problems.stream().map(Problem::toString).toList());
+    notes.addAll(decision.hints());
+    return notes.stream().filter(note -> !before.contains(note)).toList();
+  }
+
+  /** Returns whether the last decision reported a configuration problem or hint. */
+  boolean reports(String note) {
+    return notes.contains(note);
   }
 
   /** Stores the oldest queued input under the number now assigned to its decision. */

@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader.control;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan;
@@ -22,6 +23,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.transition.TransitionRun;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /**
  * A leader's {@link Controller}, with its decisions, its timers and the publication of its status.
@@ -53,6 +56,8 @@ public final class LeaderController {
   private final DecisionInputs inputs;
   private final Map<String, ControllerTimer> timers = new LinkedHashMap<>();
   private boolean started;
+  private long lastDecided;
+  private long lastCompleted;
 
   /** The most recent decision request, whether or not it has been answered. */
   private MemberOutput.Decide request;
@@ -202,7 +207,7 @@ public final class LeaderController {
   }
 
   public Effects resumeWith(TransitionPlan decision) {
-    inputs.decided(decision).forEach(this::note);
+    inputs.decided(decision).forEach(text -> note(text, () -> inputs.reports(text)));
     Effects effects = controller.decided(decision);
     recorder.decided(decision, effects);
     return effects;
@@ -230,10 +235,26 @@ public final class LeaderController {
     timers.clear();
   }
 
-  /** Shows a message to the operator, in the status and in the log. */
-  public void note(String text) {
-    publisher.note(text);
+  /** Logs a condition, and shows it in the status for as long as it lasts. */
+  public void note(String text, BooleanSupplier lasts) {
+    publisher.notes().add(text, self.wallMs(), lasts);
     out.note(text);
+  }
+
+  /** Reports a problem of the current transition, which lasts until a later one is complete. */
+  public void note(String text) {
+    long transition = lastDecided;
+    note(text, () -> lastCompleted <= transition);
+  }
+
+  /** Records the progress of transitions, which ends the problems of earlier ones. */
+  public void observe(Effect effect) {
+    if (effect instanceof Effect.Decided decided) {
+      lastDecided = decided.transition();
+    } else if (effect instanceof Effect.TransitionEnded ended
+        && ended.outcome() == TransitionRun.Outcome.COMPLETE) {
+      lastCompleted = ended.transition();
+    }
   }
 
   /** Returns whether the controller has no pending actions, decisions or deferred work. */

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Selects the policy files for a leader's decisions, and disables each file that fails until an
@@ -33,7 +34,7 @@ import java.util.function.Consumer;
 public final class PolicySelector {
   private final String self;
   private final LocalPolicies localPolicies;
-  private final Consumer<String> notes;
+  private final BiConsumer<String, BooleanSupplier> notes;
   private PolicyRecord known;
 
   /** The files that the current decision must use. */
@@ -60,7 +61,8 @@ public final class PolicySelector {
    *
    * @param notes receives messages for the operator
    */
-  public PolicySelector(MemberContext member, Element cib, Consumer<String> notes) {
+  public PolicySelector(
+      MemberContext member, Element cib, BiConsumer<String, BooleanSupplier> notes) {
     this.self = member.self().name();
     this.localPolicies = member.localPolicies();
     this.notes = notes;
@@ -146,7 +148,9 @@ public final class PolicySelector {
       PolicyRecord before = known;
       known = known.undecided(reason);
       if (!known.equals(before)) {
-        notes.accept("Cannot compute a decision; no actions run until one succeeds: " + reason);
+        notes.accept(
+            "Cannot compute a decision; no actions run until one succeeds: " + reason,
+            () -> reason.equals(known.undecided()));
       }
       return false;
     }
@@ -171,7 +175,7 @@ public final class PolicySelector {
   private void disable(DisabledPolicy policy) {
     if (!known.disabled().contains(policy)) {
       known = known.with(policy);
-      notes.accept(policy.summary());
+      notes.accept(policy.summary(), () -> known.disabled().contains(policy));
     }
   }
 

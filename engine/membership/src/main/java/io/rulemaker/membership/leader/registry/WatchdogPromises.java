@@ -140,9 +140,9 @@ public final class WatchdogPromises {
     if (!term.followers().isIntroduced(node) || term.guard().isLeaseInDoubt()) {
       return Optional.empty();
     }
-    if (deviceMs > 0) {
+    if (deviceMs > 0 || !watchdog.isReliedUpon()) {
       reportedMissing.remove(node);
-    } else if (watchdog.isReliedUpon() && reportedMissing.add(node)) {
+    } else if (reportedMissing.add(node)) {
       control.note(
           watchdog.canBothBeQuorate()
               ? "stonith-watchdog-timeout has no effect with two_node, because both nodes would"
@@ -150,7 +150,8 @@ public final class WatchdogPromises {
               : "'"
                   + node
                   + "' has no armed watchdog, so stonith-watchdog-timeout cannot fence it:"
-                  + " set 'watchdog' in its node.yaml, or configure a fence device");
+                  + " set 'watchdog' in its node.yaml, or configure a fence device",
+          () -> watchdog.isReliedUpon() && reportedMissing.contains(node));
     }
     WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, self.leaseMs()) : null;
     latest.compute(node, (name, previous) -> promise);

@@ -99,7 +99,8 @@ public final class ReplicationProgress {
   public boolean recordWrite(String node, long number, String problem) {
     if (problem != null) {
       if (failing.add(node)) {
-        control.note(node + " could not store the configuration: " + problem);
+        control.note(
+            node + " could not store the configuration: " + problem, () -> failing.contains(node));
       }
       return false;
     }
