@@ -204,4 +204,36 @@ class StatusHintsTest extends LiveConnectionTest {
     assertTrue(
         first.startsWith("web is stopped because the partition has no quorum: n1 and n2"), first);
   }
+
+  @Test
+  void reportsDeviceThatFailedBeforeFallbackSucceeded() {
+    lostWithDeviceFor("n1 n2 n3");
+    String detail = "fell back after the failure of device 'power': timed out";
+    String digest = FencingDigest.of(cluster.cib);
+    long now = System.currentTimeMillis();
+    cluster.fencings.add(
+        new Reply.Fencing("n1", "off", "n2", now, "done", detail, 0, digest, null));
+
+    assertTrue(ok("status").contains("Fencing of n1 " + detail + ". Repair the device"), output);
+    assertTrue(output.contains("n1 never"), output);
+  }
+
+  @Test
+  void showsResourcesOfUnfencedNodeAsUnknown() {
+    lostWithDeviceFor("n1 n2 n3");
+
+    assertTrue(ok("status").contains("UNKNOWN, last Started n1"), output);
+    assertFalse(output.contains("\t Started n1") || output.contains("STALE"), output);
+    assertTrue(ok("status", "--output-as=json").contains("\"Unknown\""), output);
+  }
+
+  @Test
+  void marksWholeStatusAsStaleWithoutLeader() {
+    cluster.leader = null;
+
+    assertTrue(ok("status").startsWith("STALE: "), output);
+    assertTrue(output.contains("Node n1: UNKNOWN"), output);
+    assertFalse(output.contains("\t Started") || output.contains("Online: "), output);
+    assertFalse(ok("status", "--output-as=json").contains("\"Started\""), output);
+  }
 }

@@ -196,6 +196,19 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
+  void healthAndMetricsShowUnreachableNodeAsUnknown() throws Exception {
+    cluster.members = List.of("n2");
+
+    assertEquals("degraded: fencing-disabled node-unknown\n", send(request("/health")).body());
+    String metrics = get("/metrics").body();
+    assertTrue(
+        metrics.contains("rulemaker_node_unknown{kind=\"member\",node=\"n1\"} 1.0"), metrics);
+    assertTrue(metrics.contains("rulemaker_resource_unknown{resource=\"apache\"} 1.0"), metrics);
+    assertTrue(
+        metrics.contains("rulemaker_resource_instances_active{resource=\"apache\"} 0.0"), metrics);
+  }
+
+  @Test
   void healthAndMetricsShowDisabledPolicies() throws Exception {
     PolicyRecord.NONE
         .with(new DisabledPolicy("a.drl", "1", false, "it failed"))

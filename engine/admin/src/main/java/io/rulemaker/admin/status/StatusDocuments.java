@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
@@ -21,7 +22,7 @@ import java.util.Locale;
 public final class StatusDocuments {
   private StatusDocuments() {}
 
-  static ObjectNode json(Reply.State state, Cluster cluster) {
+  static ObjectNode json(Reply.State state, Cluster cluster, Uncertainty unknown) {
     ObjectMapper mapper = new ObjectMapper();
     ObjectNode json = mapper.createObjectNode();
     json.put("cluster", cluster.options().clusterName)
@@ -30,6 +31,7 @@ public final class StatusDocuments {
         .put("term", state.term())
         .put("quorate", state.quorate())
         .put("settled", state.settled())
+        .put("stale", unknown.stale())
         .put("version", CibVersion.of(state.cib()).toString())
         .put("lastChange", state.cib().get("cib-last-written"))
         .put("lastChangeBy", state.cib().get("update-client"));
@@ -44,7 +46,7 @@ public final class StatusDocuments {
           .put("node", warning.node())
           .put("message", warning.message());
     }
-    ObjectNode status = StatusJson.of(cluster);
+    ObjectNode status = StatusJson.of(cluster, unknown);
     json.set("instances", status.get("instances"));
     json.set("nodes", status.get("nodes"));
     json.set("resources", status.get("resources"));

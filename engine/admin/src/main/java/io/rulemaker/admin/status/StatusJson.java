@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.report.HealthStatus;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.NodeListFormatter;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -23,6 +24,11 @@ public final class StatusJson {
 
   /** Returns the status of an observed cluster. */
   public static ObjectNode of(Cluster cluster) {
+    return of(cluster, Uncertainty.NONE);
+  }
+
+  /** Returns the status of a running cluster, in which some states may be unknown. */
+  static ObjectNode of(Cluster cluster, Uncertainty unknown) {
     ObjectNode status = JsonNodeFactory.instance.objectNode();
     status.put("quorate", cluster.quorate);
     status.put("maintenanceMode", cluster.options().maintenanceMode);
@@ -33,19 +39,20 @@ public final class StatusJson {
         .put("disabled", counts.disabled())
         .put("blocked", counts.blocked());
     ArrayNode nodes = status.putArray("nodes");
-    cluster.nodes.forEach(node -> nodes.add(node(cluster, node)));
+    cluster.nodes.forEach(node -> nodes.add(node(cluster, node, unknown)));
     ArrayNode resources = status.putArray("resources");
-    cluster.resources.forEach(resource -> resources.add(resource(resource)));
+    cluster.resources.forEach(resource -> resources.add(resource(resource, unknown)));
     return status;
   }
 
-  private static ObjectNode node(Cluster cluster, Node node) {
+  private static ObjectNode node(Cluster cluster, Node node, Uncertainty unknown) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("name", node.name)
         .put("id", node.id)
         .put("kind", NodeListFormatter.kind(node))
-        .put("state", NodeListFormatter.state(node))
-        .put("online", node.online())
+        .put("state", unknown.contradicts(node) ? "UNKNOWN" : NodeListFormatter.state(node))
+        .put("online", node.online() && !unknown.covers(node))
+        .put("unknown", unknown.covers(node))
         .put("unclean", node.unclean())
         .put("standby", node.standby())
         .put("maintenance", node.maintenance())
@@ -59,14 +66,18 @@ public final class StatusJson {
 
   /** Returns the status of a resource and its children. */
   public static ObjectNode resource(Resource resource) {
+    return resource(resource, Uncertainty.NONE);
+  }
+
+  private static ObjectNode resource(Resource resource, Uncertainty unknown) {
     Observation seen = resource.seen;
     ObjectNode json =
         JsonNodeFactory.instance.objectNode().put("id", resource.id).put("kind", kind(resource));
-    if (resource instanceof Primitive) {
+    if (resource instanceof Primitive primitive) {
       json.put("class", resource.config.agent().agentClass())
           .put("provider", resource.config.agent().provider())
           .put("type", resource.config.agent().type())
-          .put("role", resource.role().text())
+          .put("role", unknown.covers(primitive) ? "Unknown" : resource.role().text())
           .put("failed", resource.hasFailed())
           .put("failureIgnored", seen.failureIgnored())
           .put("removed", seen.removed())
@@ -80,7 +91,7 @@ public final class StatusJson {
         .put("disabled", resource.config.disabled());
     if (!(resource instanceof Primitive)) {
       ArrayNode children = json.putArray("children");
-      resource.children().forEach(child -> children.add(resource(child)));
+      resource.children().forEach(child -> children.add(resource(child, unknown)));
     }
     return json;
   }

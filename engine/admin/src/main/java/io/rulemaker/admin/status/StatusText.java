@@ -5,6 +5,7 @@ import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.StatusReport;
 import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Dates;
@@ -25,13 +26,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
  * Renders the status of the running cluster as text, in the layout of {@code crm_mon -1}.
  *
- * @param notes whether to show the leader's most recent notes
+ * @param notes whether to show the conditions that the leader reports
  * @param byNode whether to group resources by node
  */
 public record StatusText(
@@ -41,6 +43,11 @@ public record StatusText(
 
   public void write(Consumer<String> lines) {
     OutlineWriter out = new OutlineWriter(lines);
+    Uncertainty unknown = new StatusView(state, cluster).uncertainty();
+    if (unknown.stale()) {
+      lines.accept("STALE: " + state.node() + " has no leader, so this status may be out of date.");
+      lines.accept("");
+    }
     List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
     if (!warnings.isEmpty()) {
       warnings.forEach(warning -> lines.accept(warning.line()));
@@ -51,7 +58,7 @@ public record StatusText(
     summary(out, hints.isEmpty() && warnings.isEmpty());
     out.end();
     out.spacer();
-    StatusReport report = new StatusReport(cluster, true, sections);
+    StatusReport report = new StatusReport(cluster, true, sections, unknown);
     report.writeHeader(out);
     if (byNode) {
       report.writeByNode(out);
@@ -79,6 +86,7 @@ public record StatusText(
     quorumHint().ifPresent(hints::add);
     hints.addAll(new VotingText(state).problems());
     hints.addAll(failedFencingHints());
+    hints.addAll(failedDeviceHints());
     IntegrationStates.problems(state.cib())
         .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
     UnconfirmedChange.of(state.cib()).map(StatusText::revertHint).ifPresent(hints::add);
@@ -152,6 +160,24 @@ public record StatusText(
       }
     }
     return hints;
+  }
+
+  /** Returns a hint for each node whose fence device failed and has not been verified since. */
+  private List<String> failedDeviceHints() {
+    Map<String, Reply.Fencing> last = new TreeMap<>();
+    state.fencings().stream()
+        .filter(FenceVerificationHistory::fellBack)
+        .forEach(fencing -> last.put(fencing.target(), fencing));
+    if (!last.isEmpty()) {
+      Map<String, Long> verifiedAt = FenceVerificationHistory.of(state, cluster);
+      last.keySet().removeIf(node -> verifiedAt.getOrDefault(node, 1L) > 0);
+    }
+    return last.values().stream()
+        .map(
+            fencing ->
+                "Fencing of %s %s. Repair the device and run 'rulemaker fence check'."
+                    .formatted(fencing.target(), fencing.detail()))
+        .toList();
   }
 
   private void summary(OutlineWriter out, boolean noProblems) {
@@ -235,9 +261,12 @@ public record StatusText(
     if (!state.quorate()) {
       problems.add("no quorum");
     }
+    Set<String> unknown = StatusView.uncertainty(state).nodes();
     for (Node node : cluster.nodes) {
       if (!node.online()) {
         problems.add("offline node: " + node.name);
+      } else if (unknown.contains(node.name)) {
+        problems.add("unreachable node: " + node.name);
       }
     }
     for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {

@@ -6,12 +6,17 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The cluster status: the state that a member reports, and the cluster model built from it. No
@@ -47,6 +52,33 @@ public record StatusView(Reply.State state, Cluster cluster) {
     }
   }
 
+  /** Returns the parts of the status that may no longer be true. */
+  public Uncertainty uncertainty() {
+    Uncertainty recorded = uncertainty(state);
+    Set<String> nodes = new TreeSet<>(recorded.nodes());
+    cluster.nodes.stream()
+        .filter(node -> node.unclean() && !node.online())
+        .forEach(node -> nodes.add(node.name));
+    return new Uncertainty(recorded.stale(), nodes);
+  }
+
+  /** Like {@link #uncertainty()}, but cheap, because it considers only members. */
+  public static Uncertainty uncertainty(Reply.State state) {
+    if (state.members().isEmpty() || state.cib() == null) {
+      return Uncertainty.NONE; // The status comes from a file.
+    }
+    Set<String> nodes = new TreeSet<>();
+    for (Element node : StatusDocument.statesOf(state.cib())) {
+      String name = node.get("uname", "");
+      boolean connected = "member".equals(node.get("join")) && state.members().contains(name);
+      boolean member = !Booleans.isTrue(node.get("remote_node"));
+      if (member && !connected && "member".equals(node.get("expected"))) {
+        nodes.add(name);
+      }
+    }
+    return new Uncertainty(state.leader() == null, nodes);
+  }
+
   /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */
   public String text() {
     StringBuilder text = new StringBuilder();
@@ -59,7 +91,7 @@ public record StatusView(Reply.State state, Cluster cluster) {
   /** Returns the status as a JSON tree that callers may extend. */
   @JsonValue
   public ObjectNode document() {
-    return StatusDocuments.json(state, cluster);
+    return StatusDocuments.json(state, cluster, uncertainty());
   }
 
   /** The one-line status that monitoring systems expect from {@code crm_mon --simple-status}. */

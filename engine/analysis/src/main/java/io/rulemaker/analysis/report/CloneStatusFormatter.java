@@ -20,7 +20,10 @@ import java.util.function.BiConsumer;
  * are summarized as node lists (SO-17 to SO-19).
  */
 public record CloneStatusFormatter(
-    MaskedProbes maskedProbes, boolean showPending, BiConsumer<Resource, OutlineWriter> writer) {
+    MaskedProbes maskedProbes,
+    boolean showPending,
+    Uncertainty unknown,
+    BiConsumer<Resource, OutlineWriter> writer) {
 
   /** How an instance is shown. */
   private enum Display {
@@ -107,7 +110,7 @@ public record CloneStatusFormatter(
       return Display.OWN_LINE;
     }
     Node node = nodes.iterator().next();
-    if (!node.online() && node.unclean()) {
+    if (unknown.covers(node) || (!node.online() && node.unclean())) {
       return Display.OWN_LINE;
     }
     return parts.stream().anyMatch(part -> part.role().above(Role.UNPROMOTED))
@@ -132,7 +135,9 @@ public record CloneStatusFormatter(
       if (!occupied.contains(node)) {
         String masked = maskedText(maskedProbes, clone, node);
         String status = masked == null ? plain : "Stopped (" + masked + ")";
-        lists.computeIfAbsent(status, s -> new ArrayList<>()).add(node.name);
+        lists
+            .computeIfAbsent(unknown.stale() ? "UNKNOWN" : status, s -> new ArrayList<>())
+            .add(node.name);
       }
     }
     return lists;

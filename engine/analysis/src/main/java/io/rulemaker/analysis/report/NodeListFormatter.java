@@ -33,12 +33,14 @@ public final class NodeListFormatter {
     }
   }
 
-  public static List<String> of(Cluster cluster) {
+  public static List<String> of(Cluster cluster, Uncertainty unknown) {
     List<String> lines = new ArrayList<>();
     Map<Label, List<String>> lists = new EnumMap<>(Label.class);
     for (Node node : cluster.nodes) {
-      if (hasOwnLine(node) || HealthStatus.of(cluster, node) != HealthStatus.GREEN) {
-        lines.add(line(cluster, node));
+      if (hasOwnLine(node)
+          || unknown.contradicts(node)
+          || HealthStatus.of(cluster, node) != HealthStatus.GREEN) {
+        lines.add(line(cluster, node, unknown));
       } else if (label(node) != null) {
         lists.computeIfAbsent(label(node), label -> new ArrayList<>()).add(node.name);
       }
@@ -48,12 +50,12 @@ public final class NodeListFormatter {
   }
 
   /** Returns the line of a single node: its kind, name, state and health. */
-  static String line(Cluster cluster, Node node) {
+  static String line(Cluster cluster, Node node, Uncertainty unknown) {
     return kind(node)
         + " "
         + node.name
         + ": "
-        + state(node)
+        + (unknown.contradicts(node) ? "UNKNOWN" : state(node))
         + HealthStatus.of(cluster, node).suffix();
   }
 

@@ -11,7 +11,7 @@ record NodeResourceFormatter(Cluster cluster, PrimitiveStatusFormatter line) {
     List<Primitive> primitives = cluster.primitives();
     out.begin("Node List");
     for (Node node : cluster.nodes) {
-      out.begin(NodeListFormatter.line(cluster, node));
+      out.begin(NodeListFormatter.line(cluster, node, line.unknown()));
       List<Primitive> here =
           primitives.stream().filter(each -> each.seen.activeOn.contains(node)).toList();
       if (!here.isEmpty()) {

@@ -11,7 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
-public record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
+public record PrimitiveStatusFormatter(
+    MaskedProbes maskedProbes, boolean showPending, Uncertainty unknown) {
+  /** Creates a formatter that shows the status as recorded. */
+  public PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
+    this(maskedProbes, showPending, Uncertainty.NONE);
+  }
 
   /** Returns the status line of a resource using its display name and current node. */
   String of(Primitive resource) {
@@ -41,7 +46,9 @@ public record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPe
     if (seen.removed()) {
       line.append(" ORPHANED");
     }
-    if (resource.hasFailed()) {
+    if (unknown.covers(resource)) {
+      line.append(role == Role.STOPPED ? " UNKNOWN" : " UNKNOWN, last " + role.text());
+    } else if (resource.hasFailed()) {
       line.append(role.above(Role.UNPROMOTED) ? " FAILED Promoted" : " FAILED");
     } else {
       line.append(' ').append(stateLabel(resource));

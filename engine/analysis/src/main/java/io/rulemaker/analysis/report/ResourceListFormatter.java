@@ -21,11 +21,11 @@ public final class ResourceListFormatter {
    * Creates a formatter. If {@code showPending} is set, pending operations are shown instead of
    * roles.
    */
-  ResourceListFormatter(Cluster cluster, boolean showPending) {
+  ResourceListFormatter(Cluster cluster, boolean showPending, Uncertainty unknown) {
     this.cluster = cluster;
     MaskedProbes maskedProbes = new MaskedProbes(cluster);
-    this.primitiveFormatter = new PrimitiveStatusFormatter(maskedProbes, showPending);
-    this.cloneFormatter = new CloneStatusFormatter(maskedProbes, showPending, this::write);
+    this.primitiveFormatter = new PrimitiveStatusFormatter(maskedProbes, showPending, unknown);
+    this.cloneFormatter = new CloneStatusFormatter(maskedProbes, showPending, unknown, this::write);
   }
 
   /** Writes the top-level resources that match the filter as items of the current list. */

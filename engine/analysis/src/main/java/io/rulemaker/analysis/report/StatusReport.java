@@ -17,6 +17,7 @@ public final class StatusReport {
 
   private final Cluster cluster;
   private final boolean showPending;
+  private final Uncertainty unknown;
   private final Set<Section> sections = EnumSet.noneOf(Section.class);
 
   /**
@@ -27,6 +28,13 @@ public final class StatusReport {
    *     predicted status
    */
   public StatusReport(Cluster cluster, boolean showPending, Set<Section> sections) {
+    this(cluster, showPending, sections, Uncertainty.NONE);
+  }
+
+  /** Creates a report of a running cluster, in which some states may be unknown. */
+  public StatusReport(
+      Cluster cluster, boolean showPending, Set<Section> sections, Uncertainty unknown) {
+    this.unknown = unknown;
     this.cluster = cluster;
     this.showPending = showPending;
     this.sections.addAll(sections);
@@ -53,21 +61,21 @@ public final class StatusReport {
   /** Writes only the resource list, nested in the current list. */
   public void writeResources(OutlineWriter out) {
     out.begin("Full List of Resources");
-    new ResourceListFormatter(cluster, showPending).write(out, resource -> true);
+    new ResourceListFormatter(cluster, showPending, unknown).write(out, resource -> true);
     out.end();
   }
 
   /** Writes the resources that match the filter as a list without a title. */
   public void writeResources(OutlineWriter out, Predicate<Resource> wanted) {
     out.begin();
-    new ResourceListFormatter(cluster, showPending).write(out, wanted);
+    new ResourceListFormatter(cluster, showPending, unknown).write(out, wanted);
     out.end();
   }
 
   /** Writes the same sections as {@link #write}, but groups the resources by node. */
   public void writeByNode(OutlineWriter out) {
     PrimitiveStatusFormatter line =
-        new PrimitiveStatusFormatter(new MaskedProbes(cluster), showPending);
+        new PrimitiveStatusFormatter(new MaskedProbes(cluster), showPending, unknown);
     new NodeResourceFormatter(cluster, line).write(out);
     writeOptionalSections(out);
   }
@@ -76,7 +84,7 @@ public final class StatusReport {
   public void write(OutlineWriter out) {
     if (cluster.nodes.size() > 0) {
       out.begin("Node List");
-      NodeListFormatter.of(cluster).forEach(out::item);
+      NodeListFormatter.of(cluster, unknown).forEach(out::item);
       out.end();
       out.spacer();
     }

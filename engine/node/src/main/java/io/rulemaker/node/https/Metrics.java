@@ -12,6 +12,7 @@ import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.NodeListFormatter;
 import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
@@ -36,12 +37,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Renders this node's view of the cluster state as Prometheus metrics. */
-final class Metrics {
+public final class Metrics {
   static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
   private static final Pattern FAIL_COUNT = Pattern.compile("fail-count-(.+)#.*");
 
   private final Reply.State state;
   private final Cluster cluster;
+  private final Uncertainty unknown;
   private final List<Gauge> gauges = new ArrayList<>();
 
   /** The samples of a gauge, keyed by their labels so that no series is reported twice. */
@@ -67,9 +69,10 @@ final class Metrics {
     }
   }
 
-  Metrics(StatusView view, long certificateExpiresAtMs) {
+  public Metrics(StatusView view, long certificateExpiresAtMs) {
     this.state = view.state();
     this.cluster = view.cluster();
+    this.unknown = view.uncertainty();
     cluster();
     policies();
     configuration();
@@ -87,7 +90,8 @@ final class Metrics {
     return MetricSnapshots.of(gauges.stream().map(Gauge::snapshot).toArray(GaugeSnapshot[]::new));
   }
 
-  byte[] text() throws IOException {
+  /** Returns the metrics in the Prometheus text format. */
+  public byte[] text() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrometheusTextFormatWriter.create().write(out, snapshots());
     return out.toByteArray();
@@ -160,13 +164,19 @@ final class Metrics {
   }
 
   private void nodes() {
-    node("node_online", "Whether a node is online.", node -> node.online());
+    node(
+        "node_online",
+        "Whether a node is known to be online.",
+        n -> n.online() && !unknown.covers(n));
+    node("node_unknown", "Whether the state of a node is unknown.", unknown::covers);
     node("node_standby", "Whether a node is in standby.", n -> n.standby() || n.standbyOnFail());
     node("node_maintenance", "Whether a node is in maintenance.", node -> node.maintenance());
     node("node_unclean", "Whether a node requires fencing.", node -> node.unclean());
     node("node_pending", "Whether a node is joining the cluster.", node -> node.pending());
     Gauge active = gauge("node_resources_active", "Number of active resource instances on a node.");
-    cluster.nodes.forEach(node -> active.value(node.active.size(), "node", node.name));
+    cluster.nodes.stream()
+        .filter(node -> !unknown.covers(node))
+        .forEach(node -> active.value(node.active.size(), "node", node.name));
   }
 
   private void node(String name, String help, Predicate<Node> condition) {
@@ -187,10 +197,16 @@ final class Metrics {
     Gauge active = gauge("resource_active", "Active instances of a resource by node and role.");
     Map<String, Gauge> byFlag =
         Map.of(
-            "active", gauge("resource_instances_active", "Active instances of a resource."),
-            "failed", gauge("resource_failed", "Failed instances of a resource."),
-            "blocked", gauge("resource_blocked", "Blocked instances of a resource."),
-            "managed", gauge("resource_managed", "Managed instances of a resource."));
+            "active",
+            gauge("resource_instances_active", "Active instances of a resource."),
+            "unknown",
+            gauge("resource_unknown", "Instances of a resource whose state is unknown."),
+            "failed",
+            gauge("resource_failed", "Failed instances of a resource."),
+            "blocked",
+            gauge("resource_blocked", "Blocked instances of a resource."),
+            "managed",
+            gauge("resource_managed", "Managed instances of a resource."));
     StatusXml.resources(cluster)
         .walk(
             element -> {
@@ -204,13 +220,22 @@ final class Metrics {
    * Counts a resource instance. All instances of a clone share one ID, and therefore one time
    * series.
    */
-  private static void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
+  private void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
     String id = instance.get("id");
+    List<Element> nodes = new ArrayList<>(instance.children());
+    if (nodes.removeIf(node -> unknown.nodes().contains(node.get("name")))) {
+      instance.set("unknown", "true").set("active", Boolean.toString(!nodes.isEmpty()));
+    }
+    if (unknown.stale()) {
+      // Omit the other series, so that this node does not contradict those that have a leader.
+      byFlag.get("unknown").add(1, "resource", id);
+      return;
+    }
     byFlag.forEach(
         (flag, gauge) -> gauge.add("true".equals(instance.get(flag)) ? 1 : 0, "resource", id));
     String role = instance.get("role").toLowerCase(Locale.ROOT);
     String agent = instance.get("resource_agent", "");
-    for (Element node : instance.children()) {
+    for (Element node : nodes) {
       active.add(1, "resource", id, "node", node.get("name"), "role", role, "agent", agent);
     }
   }

@@ -9,6 +9,7 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 final class ProblemList {
   private final Reply.State state;
   private final Cluster cluster;
+  private final Uncertainty unknown;
   private final List<Problem> problems = new ArrayList<>();
 
   /** The severity of a problem, from most to least severe. */
@@ -57,6 +59,7 @@ final class ProblemList {
   private ProblemList(StatusView view) {
     this.state = view.state();
     this.cluster = view.cluster();
+    this.unknown = view.uncertainty();
   }
 
   /** Returns all problems, or a single {@code OK} entry if there are none. */
@@ -121,6 +124,7 @@ final class ProblemList {
     }
     addFor(nodes(node -> node.unclean()), ERROR, "unclean", "Fencing required");
     List<String> offline = nodes(node -> !node.unclean() && !node.online() && !node.pending());
+    addFor(nodes(unknown::contradicts), ERROR, "unknown", "State unknown");
     addFor(offline, ERROR, "offline", "Offline");
     addFor(nodes(node -> !node.online() && node.pending()), INFO, "joining", "Joining");
     List<String> standby = nodes(node -> node.online() && (node.standby() || node.standbyOnFail()));
@@ -167,7 +171,7 @@ final class ProblemList {
       failures.add(reason.isEmpty() ? action : action + " (" + reason + ")");
     }
     addFor(failures, ERROR, "failed", "Failed actions", "resource", "cleanup");
-    addFor(stopped, WARNING, "stopped", "Stopped unexpectedly");
+    addFor(unknown.stale() ? List.of() : stopped, WARNING, "stopped", "Stopped unexpectedly");
   }
 
   private void addFor(

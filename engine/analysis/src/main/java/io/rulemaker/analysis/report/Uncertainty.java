@@ -1,0 +1,29 @@
+package io.rulemaker.analysis.report;
+
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.Set;
+
+/**
+ * The parts of a recorded status that may no longer be true.
+ *
+ * @param stale whether the whole status is out of date, because no leader maintains it
+ * @param nodes the nodes that are unreachable and not known to be down
+ */
+public record Uncertainty(boolean stale, Set<String> nodes) {
+  /** No uncertainty, as for a status that is read from a file. */
+  public static final Uncertainty NONE = new Uncertainty(false, Set.of());
+
+  public boolean covers(Node node) {
+    return stale || nodes.contains(node.name);
+  }
+
+  public boolean covers(Primitive resource) {
+    return stale || resource.seen.activeOn.stream().anyMatch(this::covers);
+  }
+
+  /** Returns whether a node is recorded as online although that is not known. */
+  public boolean contradicts(Node node) {
+    return node.online() && covers(node);
+  }
+}
