@@ -79,7 +79,8 @@ public final class AgentExecutor implements Executor {
         redactor.withoutKnownValues(result.exitReason()),
         redactor.withoutKnownValues(result.output()),
         result.execTimeMs(),
-        traits);
+        traits,
+        0);
   }
 
   private Executor executorFor(AgentId agent) {

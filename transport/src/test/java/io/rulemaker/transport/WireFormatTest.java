@@ -189,7 +189,8 @@ class WireFormatTest {
               9,
               List.of(new TimelineEvent(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
               List.of(new ExecutedAction(6, 9, "web1", "", "fence", "")),
-              List.of(new RunPeriod("web", "web2", 9, Timeline.ONGOING, Timeline.ONGOING))),
+              List.of(new RunPeriod("web", "web2", 9, Timeline.ONGOING, Timeline.ONGOING)),
+              List.of(new Timeline.UnknownPeriod("web", "web2", 7, 9))),
           List.of());
 
   private static final Reply.Findings FINDINGS =
@@ -256,7 +257,7 @@ class WireFormatTest {
             12,
             List.of(new Event.ShutdownRequested("web1")),
             List.of(new Recording.Decided(3, List.of("why"), List.of("Stop web"), configuration))),
-        new Reply.Recorded("web1", 129, 7, List.of(SEGMENT_OF.apply(cib)), true),
+        new Reply.Recorded("web1", 129, 7, List.of(SEGMENT_OF.apply(cib)), true, 9),
         new MemberMessage.FullStatus(status(cib)),
         new MemberMessage.StatusUpdate(
             129,

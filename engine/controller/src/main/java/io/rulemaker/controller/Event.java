@@ -52,7 +52,7 @@ public sealed interface Event extends Message {
     }
 
     /** Returns the {@code node_state} that a joined node retained, or null if it retained none. */
-    Element historyOf(String node) {
+    public Element historyOf(String node) {
       return histories.stream()
           .filter(state -> node.equals(state.get("uname")))
           .findFirst()

@@ -97,7 +97,15 @@ public sealed interface MemberInput {
   record SurvivalFound(AnalysisResult survival) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
-  record LocalEvent(Event event) implements MemberInput {}
+  record LocalEvent(Event event) implements MemberInput {
+    /** Returns the event. An operation result is dated, because it may reach a leader late. */
+    public Event dated(long wallMs) {
+      return event instanceof Event.OperationFinished end
+          ? new Event.OperationFinished(
+              end.key(), end.node(), end.request(), end.result().endedAt(wallMs))
+          : event;
+    }
+  }
 
   /** A client command, answered by a {@link MemberOutput.ClientResponse} with the same number. */
   record ClientRequest(long request, Command command) implements MemberInput {}

@@ -62,7 +62,7 @@ public sealed interface Reply extends Message {
    * @param members the connected members, longest connected first
    * @param settled whether the leader has no pending actions or decisions
    * @param cib the whole CIB, including status
-   * @param notes the leader's most recent notes, oldest first
+   * @param notes the conditions that the leader currently reports, oldest first
    * @param fencings the most recent fencings, oldest first
    * @param links the links from this member to the others, if members have several addresses each
    * @param policies the custom policies that are active on this member
@@ -178,8 +178,11 @@ public sealed interface Reply extends Message {
    * @param last the number of the last line
    * @param lines the lines in order; the first line of each term is {@code SegmentBegun}
    * @param settled whether these are the newest lines and the leader has no actions in progress
+   * @param completeMs the leader's time if these are the newest lines, in ms since the Unix epoch;
+   *     otherwise 0
    */
-  record Recorded(String leader, long term, long last, List<Recording> lines, boolean settled)
+  record Recorded(
+      String leader, long term, long last, List<Recording> lines, boolean settled, long completeMs)
       implements Reply {
     public Recorded {
       lines = Require.all(lines, "lines");

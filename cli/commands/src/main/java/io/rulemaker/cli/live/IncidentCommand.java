@@ -56,16 +56,17 @@ public final class IncidentCommand extends ClusterQueryCommand {
           String id) {
     Incidents reply = session.admin().history().incidents(id);
     List<Incident> incidents = reply.incidents();
+    warnIfIncomplete(session, reply);
     if (incidents.isEmpty()) {
       throw NOT_FOUND.exception(noIncidents(reply));
     }
     Incident incident = incidents.get(0);
-    warnIfIncomplete(session, reply);
     session.output.show(incident, () -> print(session, incident), () -> xml(incident));
   }
 
-  /** Warns if this member was down recently and may therefore have missed the latest incident. */
+  /** Warns about unreadable reports, and if this member may have missed the latest incident. */
   private static void warnIfIncomplete(LiveSession session, Incidents reply) {
+    reply.warnings().forEach(session.output.console::warn);
     boolean upToDate = reply.incidents().stream().anyMatch(each -> each.toMs() >= reply.sinceMs());
     if (!upToDate && !reply.incidents().isEmpty()) {
       session.output.console.error(
@@ -95,8 +96,8 @@ public final class IncidentCommand extends ClusterQueryCommand {
     for (Incident.Outage outage : incident.outages()) {
       String route =
           outage.from() + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to());
-      String duration = seconds(outage.durationMs());
-      session.line("  downtime: " + outage.service() + " for " + duration + ", " + route);
+
+      session.line("  downtime: " + outage.service() + " for " + outage.downtime() + ", " + route);
     }
     for (var decision : incident.decisions()) {
       String delay = seconds(decision.atMs() - incident.fromMs());
@@ -124,7 +125,8 @@ public final class IncidentCommand extends ClusterQueryCommand {
           .set("service", outage.service())
           .set("from", outage.from())
           .set("to", outage.to())
-          .set("duration-ms", Long.toString(outage.durationMs()));
+          .set("duration-ms", Long.toString(outage.durationMs()))
+          .set("min-duration-ms", Long.toString(outage.minDurationMs()));
     }
     return xml;
   }

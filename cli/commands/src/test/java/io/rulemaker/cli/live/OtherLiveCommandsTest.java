@@ -300,16 +300,17 @@ Fencing History:
         atMs + 5_000,
         new Event.MembershipChanged("n1", List.of(), List.of("n3"), List.of(), false));
     Timeline timeline = builder.build().until(atMs + 9_000);
-    cluster.account = new Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000);
+    cluster.account =
+        new Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000, List.of());
     assertEquals(
         """
-        2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip down since 11:06:44Z (no quorum)
-          downtime: vip for 5.0 s, n3, still down
+        2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip possibly down since 11:06:44Z (no quorum)
+          downtime: vip for an unknown time of at most 5.0 s, n3, still down
         """,
         ok("incident", "show"));
     assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
     ok("incident", "list", "--json");
     assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
-    assertTrue(ok("incident", "list").contains("n3 was lost: ONGOING: vip down since "));
+    assertTrue(ok("incident", "list").contains("n3 was lost: ONGOING: vip possibly down since "));
   }
 }

@@ -10,11 +10,11 @@ import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -68,7 +68,8 @@ public record StatusView(Reply.State state, Cluster cluster) {
       return Uncertainty.NONE; // The status comes from a file.
     }
     Set<String> nodes = new TreeSet<>();
-    for (Element node : StatusDocument.statesOf(state.cib())) {
+    Element status = state.cib().child("status");
+    for (Element node : status == null ? List.<Element>of() : status.children("node_state")) {
       String name = node.get("uname", "");
       boolean connected = "member".equals(node.get("join")) && state.members().contains(name);
       boolean member = !Booleans.isTrue(node.get("remote_node"));

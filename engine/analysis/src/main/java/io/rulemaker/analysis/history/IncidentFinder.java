@@ -9,11 +9,13 @@ import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.controller.report.Timeline.UnknownPeriod;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,8 +28,14 @@ import java.util.stream.Stream;
  * time belong to the same incident, unless they cause a new outage.
  */
 public final class IncidentFinder {
+  private static final String UNOBSERVED = "this member was down or had no leader";
+
   private final Timeline timeline;
-  private final List<OutagePeriod> outages;
+  private final Map<String, List<UnknownPeriod>> unknown;
+
+  /** The outages that belong to no incident yet. */
+  private final List<Outage> outages;
+
   private final List<Draft> drafts = new ArrayList<>();
 
   /**
@@ -40,14 +48,9 @@ public final class IncidentFinder {
 
   private IncidentFinder(Timeline timeline) {
     this.timeline = timeline;
-    this.outages = findOutages(timeline);
-  }
-
-  /** A period during which a service should have been running but was not. */
-  private record OutagePeriod(RunPeriod last, String to, long endMs) {
-    Outage outage() {
-      return new Outage(last.service(), last.node(), to, endMs - last.toMs());
-    }
+    this.unknown =
+        timeline.unknownPeriods().stream().collect(Collectors.groupingBy(UnknownPeriod::service));
+    this.outages = findOutages();
   }
 
   /** A period of continuous cluster activity. */
@@ -56,14 +59,15 @@ public final class IncidentFinder {
   /** An incident under construction, which later busy periods may extend. */
   private final class Draft {
     final TimelineEvent cause;
-    final List<OutagePeriod> outages;
+    final List<Outage> outages;
     final List<TimelineEvent> events = new ArrayList<>();
     long toMs;
 
-    Draft(TimelineEvent cause, List<OutagePeriod> outages, BusyPeriod busy) {
+    Draft(TimelineEvent cause, List<Outage> outages, BusyPeriod busy) {
       this.cause = cause;
       this.outages = outages;
-      this.toMs = outages.stream().mapToLong(OutagePeriod::endMs).max().orElse(0);
+      this.toMs = outages.stream().mapToLong(IncidentFinder::endMs).max().orElse(0);
+      IncidentFinder.this.outages.removeAll(new HashSet<>(outages));
       add(busy);
     }
 
@@ -87,6 +91,8 @@ public final class IncidentFinder {
         before.add(busy);
       }
     }
+    addUnexplainedOutages();
+    drafts.sort(Comparator.comparingLong(draft -> draft.cause.atMs()));
     return drafts.stream().map(this::incident).toList();
   }
 
@@ -96,6 +102,7 @@ public final class IncidentFinder {
     timeline.events().stream()
         .filter(each -> each.kind() != Kind.NEWS)
         .forEach(each -> all.add(new BusyPeriod(each.atMs(), each.atMs())));
+
     timeline.actions().forEach(each -> all.add(new BusyPeriod(each.fromMs(), each.toMs())));
     all.sort(Comparator.comparingLong(BusyPeriod::fromMs));
     Deque<BusyPeriod> merged = new ArrayDeque<>();
@@ -118,42 +125,60 @@ public final class IncidentFinder {
 
   /** Returns the incident that begins in a busy period; null if none does. */
   private Draft draft(BusyPeriod busy) {
-    List<TimelineEvent> failures =
-        eventsIn(busy).filter(each -> each.kind() == Kind.FAILURE).toList();
-    if (!failures.isEmpty()) {
-      return new Draft(failures.get(0), outagesSince(failures.get(0).atMs(), busy.toMs()), busy);
+    TimelineEvent failure =
+        eventsIn(busy).filter(each -> each.kind() == Kind.FAILURE).findFirst().orElse(null);
+    if (failure != null) {
+      return new Draft(
+          failure, outages.stream().filter(each -> explains(failure, busy, each)).toList(), busy);
     }
-    // Nothing failed, so a brief outage is just a move. Keep only long outages that continue after
-    // the busy period.
-    List<OutagePeriod> lost =
-        outagesSince(busy.fromMs(), busy.toMs()).stream()
-            .filter(
-                period -> period.endMs() > busy.toMs() && period.outage().durationMs() > QUIET_MS)
-            .toList();
-    long beganMs = lost.stream().mapToLong(period -> period.last().toMs()).min().orElse(0);
+    // Nothing failed, so a brief outage is just a move.
+    List<Outage> found = longOutages(busy.fromMs(), busy.toMs());
+    long beganMs = found.stream().mapToLong(Outage::fromMs).min().orElse(-1);
     return eventsIn(busy)
         .filter(each -> each.kind() == Kind.DECISION && each.atMs() <= beganMs)
         .reduce((first, second) -> second)
-        .map(decision -> new Draft(decision, lost, busy))
+        .map(decision -> new Draft(decision, found, busy))
         .orElse(null);
   }
 
-  /**
-   * Returns the outages that began in the given interval or shortly before it, because an outage
-   * can begin before the failure is detected.
-   */
-  private List<OutagePeriod> outagesSince(long fromMs, long toMs) {
+  /** Returns whether an outage belongs to a failure. It may have begun long before detection. */
+  private boolean explains(TimelineEvent failure, BusyPeriod busy, Outage outage) {
+    long earlierMs = busy.fromMs() - outage.fromMs();
+    return outage.fromMs() <= busy.toMs()
+        && endMs(outage) >= (outage.durationMs() > QUIET_MS ? busy.fromMs() : failure.atMs())
+        && earlierMs - unknownMs(outage.service(), outage.fromMs(), busy.fromMs()) <= QUIET_MS;
+  }
+
+  private List<Outage> longOutages(long fromMs, long toMs) {
     return outages.stream()
-        .filter(period -> period.last().toMs() >= fromMs - QUIET_MS && period.last().toMs() <= toMs)
-        .filter(period -> period.endMs() >= fromMs)
+        .filter(each -> each.durationMs() > QUIET_MS)
+        .filter(each -> each.fromMs() >= fromMs && each.fromMs() <= toMs)
         .toList();
   }
 
-  private static List<OutagePeriod> findOutages(Timeline timeline) {
+  /** Adds incidents for the long outages whose cause was not recorded. */
+  private void addUnexplainedOutages() {
+    List<Outage> remaining = longOutages(Long.MIN_VALUE, Long.MAX_VALUE);
+    for (long fromMs : remaining.stream().map(Outage::fromMs).sorted().toList()) {
+      List<Outage> found = longOutages(fromMs, fromMs + QUIET_MS);
+      if (!found.isEmpty()) {
+        long toMs = found.stream().mapToLong(IncidentFinder::endMs).max().orElseThrow();
+        long beganMs = found.stream().mapToLong(Outage::fromMs).min().orElseThrow();
+        TimelineEvent cause = new TimelineEvent(beganMs, Kind.NEWS, "", UNOBSERVED, List.of());
+        drafts.add(new Draft(cause, found, new BusyPeriod(beganMs, toMs)));
+      }
+    }
+  }
+
+  private static long endMs(Outage outage) {
+    return outage.fromMs() + outage.durationMs();
+  }
+
+  private List<Outage> findOutages() {
     Map<String, List<RunPeriod>> services =
         timeline.runPeriods().stream()
             .collect(Collectors.groupingBy(RunPeriod::service, TreeMap::new, Collectors.toList()));
-    List<OutagePeriod> outages = new ArrayList<>();
+    List<Outage> outages = new ArrayList<>();
     for (List<RunPeriod> periods : services.values()) {
       periods.sort(Comparator.comparingLong(RunPeriod::fromMs));
       RunPeriod last = periods.get(0);
@@ -165,26 +190,42 @@ public final class IncidentFinder {
         addOutage(outages, last, "", timeline.toMs());
       }
     }
-    outages.sort(
-        Comparator.comparingLong((OutagePeriod period) -> period.outage().durationMs()).reversed());
+    outages.sort(Comparator.comparingLong(Outage::durationMs).reversed());
     return outages;
   }
 
-  private static void addOutage(
-      List<OutagePeriod> outages, RunPeriod last, String to, long restoredMs) {
+  private void addOutage(List<Outage> outages, RunPeriod last, String to, long restoredMs) {
     boolean needed = last.neededMs() >= restoredMs;
     long endMs = needed ? restoredMs : last.neededMs();
     if (endMs > last.toMs()) {
-      outages.add(new OutagePeriod(last, needed ? to : Incident.ON_REQUEST, endMs));
+      long maxMs = endMs - last.toMs();
+      long minMs = maxMs - unknownMs(last.service(), last.toMs(), endMs);
+      String target = needed ? to : Incident.ON_REQUEST;
+      outages.add(new Outage(last.service(), last.node(), target, last.toMs(), maxMs, minMs));
     }
   }
 
+  /** Returns for how long, within a period, it is unknown whether a service ran, in ms. */
+  private long unknownMs(String service, long fromMs, long toMs) {
+    List<UnknownPeriod> periods = new ArrayList<>(unknown.getOrDefault("", List.of()));
+    periods.addAll(unknown.getOrDefault(service, List.of()));
+    periods.sort(Comparator.comparingLong(UnknownPeriod::fromMs));
+    long totalMs = 0;
+    long countedMs = fromMs;
+    for (UnknownPeriod period : periods) {
+      long untilMs = Math.min(period.toMs(), toMs);
+      totalMs += Math.max(0, untilMs - Math.max(period.fromMs(), countedMs));
+      countedMs = Math.max(countedMs, untilMs);
+    }
+    return totalMs;
+  }
+
   private Incident incident(Draft draft) {
-    long fromMs = draft.cause.atMs();
-    List<Outage> summaries = draft.outages.stream().map(OutagePeriod::outage).toList();
-    boolean ongoing = summaries.stream().anyMatch(outage -> outage.to().isEmpty());
+    long causeMs = draft.cause.atMs();
+    long fromMs = draft.outages.stream().mapToLong(Outage::fromMs).reduce(causeMs, Math::min);
+    boolean ongoing = draft.outages.stream().anyMatch(outage -> outage.to().isEmpty());
     return new Incident(
-        Instant.ofEpochSecond(Math.floorDiv(fromMs, 1000L)).toString(),
+        Instant.ofEpochSecond(Math.floorDiv(causeMs, 1000L)).toString(),
         fromMs,
         draft.toMs,
         draft.cause.subject(),
@@ -194,7 +235,7 @@ public final class IncidentFinder {
             .map(TimelineEvent::text)
             .distinct()
             .toList(),
-        summaries,
+        draft.outages,
         draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
         ongoing && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",

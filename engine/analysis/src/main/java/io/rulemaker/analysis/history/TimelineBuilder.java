@@ -1,10 +1,11 @@
 package io.rulemaker.analysis.history;
 
+import io.rulemaker.analysis.history.ServiceStates.Instance;
+import io.rulemaker.analysis.history.ServiceStates.State;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
@@ -17,8 +18,8 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
-import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -30,10 +31,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Builds a timeline from controller messages. Not thread-safe. */
+/**
+ * Builds a timeline from controller messages. The messages may have gaps, for example between two
+ * leaders; the state of services during a gap is recorded as unknown. Not thread-safe.
+ */
 public final class TimelineBuilder {
   /** The text that follows the node name in the event that announces a new leader. */
   public static final String BECAME_LEADER = " became the leader";
+
+  /** How often a live recording should be polled and confirmed, in ms. */
+  public static final long POLL_INTERVAL_MS = 1_000;
 
   static final String NO_QUORUM = "no quorum";
   private static final String QUORUM_REGAINED = "quorum regained";
@@ -41,38 +48,52 @@ public final class TimelineBuilder {
   private volatile long detectionMs;
   private final List<TimelineEvent> events = new ArrayList<>();
   private final List<ExecutedAction> actions = new ArrayList<>();
-  private final List<RunPeriod> finishedPeriods = new ArrayList<>();
-  private final Map<String, RunPeriod> running = new LinkedHashMap<>();
+  private final ServiceStates states = new ServiceStates();
+  private final ServiceTracker services = new ServiceTracker(states);
   private final Map<String, Long> fencingStartsMs = new LinkedHashMap<>();
   private long fromMs = -1;
   private long toMs;
+  private long term = -1;
   private boolean quorate = true;
 
-  /**
-   * The services that should be running. Null until a configuration is known; until then, every
-   * stop counts as an outage.
-   */
-  private Set<String> wanted;
+  /** The last time until which no message was missed; -1 if the recording is not live. */
+  private long confirmedMs = -1;
+
+  /** When the gap before the current segment began; -1 after the first step of the segment. */
+  private long gapMs = -1;
 
   /** Creates an empty timeline. {@code detectionMs} is the time needed to detect a node failure. */
   public TimelineBuilder(long detectionMs) {
     this.detectionMs = detectionMs;
   }
 
-  /** Resumes from a saved timeline, such as that of an ongoing incident. */
+  /** Resumes from a saved timeline, which must be complete until its end. */
   public void resume(Timeline saved) {
     extendTo(saved.fromMs());
     extendTo(saved.toMs());
+    confirmedMs = saved.toMs();
     events.addAll(saved.events());
     quorate = hasQuorum(events);
     actions.addAll(saved.actions());
-    for (RunPeriod period : saved.runPeriods()) {
-      if (period.toMs() == Timeline.ONGOING) {
-        running.put(key(period.service(), period.node()), period);
-      } else {
-        finishedPeriods.add(period);
-      }
+    states.restore(saved);
+  }
+
+  /**
+   * Records that the leader has taken no further step until the given time.
+   *
+   * @param idle whether it also has no actions in progress
+   */
+  public void confirm(long atMs, boolean idle) {
+    confirmedMs = atMs;
+    gapMs = -1;
+    if (idle) {
+      services.idle(atMs);
     }
+  }
+
+  /** Returns the last time until which the timeline is known to be complete. */
+  public long completeMs() {
+    return confirmedMs < 0 ? toMs : confirmedMs;
   }
 
   /** Adds the next line of a recording and returns the resulting timeline events. */
@@ -88,6 +109,7 @@ public final class TimelineBuilder {
             .filter(action -> action.is(Task.STONITH))
             .forEach(action -> fencingStartsMs.putIfAbsent(action.node(), step.atMs()));
       }
+      gapMs = -1;
     }
     return List.copyOf(events.subList(before, events.size()));
   }
@@ -105,15 +127,45 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Starts a recording segment, initializing the running services from the new leader's CIB. */
+  /** Starts a recording segment, and fills the gap before it from the operation histories. */
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
+    long missedMs = earliestFailureMs(completeMs() + detectionMs);
+    gapMs = fromMs < 0 ? atMs : Math.min(atMs, missedMs);
     extendTo(atMs);
-    addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
-    quorum(atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
+    if (term != beginning.controller().term()) {
+      term = beginning.controller().term();
+      addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
+    }
+    services.unobserved(gapMs, atMs);
+    quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     configured(atMs, beginning.cib().child("configuration"));
-    ClusterSnapshot snapshot = new ClusterSnapshot(beginning.cib().copy(), atMs / 1000);
-    runs(atMs, ServiceLocations.of(new Scheduler(PolicySet.builtIn()).observe(snapshot)));
+    for (Element state : StatusDocument.statesOf(beginning.cib())) {
+      String node = state.get("uname", "");
+      // A new leader's CIB has only absent members; the others join in its first step.
+      boolean member = "member".equals(state.get("join")) && beginning.transitions() > 0;
+      boolean executor = !state.has("join") || Booleans.isTrue(state.get("remote_node"));
+      if ("down".equals(state.get("expected"))) {
+        services.down(node, gapMs, atMs);
+      } else if (member || executor) {
+        services.restore(node, state, gapMs, atMs);
+      } else {
+        services.lost(node, gapMs);
+      }
+    }
+    if (beginning.transitions() > 0) {
+      gapMs = -1; // The leader has not changed, so its CIB shows every loss during the gap.
+    }
+  }
+
+  /**
+   * Returns the earliest time at which a node may have failed if the leader reports it now. The
+   * report is late if the leader itself was lost, paused or busy since the last confirmation.
+   */
+  private long earliestFailureMs(long atMs) {
+    long lateMs =
+        confirmedMs < 0 ? atMs : confirmedMs - Math.max(0, detectionMs - POLL_INTERVAL_MS);
+    return gapMs >= 0 ? gapMs : Math.min(atMs - detectionMs, lateMs);
   }
 
   /** Records which services should run from now on, so that a requested stop is not an outage. */
@@ -122,9 +174,8 @@ public final class TimelineBuilder {
     cib.add(configuration.copy());
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
-    wanted = ServiceLocations.wanted(new Scheduler(PolicySet.builtIn()).observe(snapshot));
-    finishedPeriods.replaceAll(
-        period -> wanted.contains(period.service()) ? period : period.neededUntil(atMs));
+    states.require(
+        atMs, ServiceLocations.wanted(new Scheduler(PolicySet.builtIn()).observe(snapshot)));
   }
 
   /** Returns whether the cluster has quorum after the given events. */
@@ -137,7 +188,8 @@ public final class TimelineBuilder {
         .equals(QUORUM_REGAINED);
   }
 
-  private void quorum(long atMs, boolean now) {
+  private void quorum(long sinceMs, long atMs, boolean now) {
+    services.quorum(now ? atMs : sinceMs, now);
     if (now != quorate) {
       quorate = now;
       addClusterEvent(atMs, now ? QUORUM_REGAINED : NO_QUORUM);
@@ -149,114 +201,97 @@ public final class TimelineBuilder {
    * service to its nodes.
    */
   public void runs(long atMs, Map<String, Set<String>> places) {
-    Map<String, RunPeriod> before = new LinkedHashMap<>(running);
-    for (String service : places.keySet()) {
-      for (String node : places.get(service)) {
-        before.remove(key(service, node));
-        runs(atMs, service, node);
-      }
-    }
-    before.values().forEach(period -> closePeriod(atMs, period.service(), period.node()));
+    extendTo(atMs);
+    states.activeOn(null).forEach(instance -> states.set(instance, atMs, State.STOPPED));
+    places.forEach(
+        (service, nodes) ->
+            nodes.forEach(
+                node -> states.set(new Instance(service, service, node), atMs, State.RUNNING)));
   }
 
   private void take(long atMs, Event event) {
     extendTo(atMs);
     if (event instanceof Event.MembershipChanged change) {
-      for (String node : change.lost()) {
-        addEvent(atMs, Kind.FAILURE, node, node + " was lost");
-        closeAllPeriods(atMs - detectionMs, node);
-      }
-      change.joined().forEach(node -> addEvent(atMs, Kind.NEWS, node, node + " joined"));
-      change.left().forEach(node -> addEvent(atMs, Kind.NEWS, node, node + " left"));
-      quorum(atMs, change.quorate());
+      membershipChanged(atMs, change);
     } else if (event instanceof Event.ConfigurationChanged change) {
       configured(atMs, change.configuration());
     } else if (event instanceof Event.RemoteLost lost) {
-      addEvent(atMs, Kind.FAILURE, lost.node(), lost.node() + " was lost");
-      closeAllPeriods(atMs, lost.node());
+      lost(atMs, lost.node());
     } else if (event instanceof Event.RemoteJoined joined) {
-      addEvent(atMs, Kind.NEWS, joined.node(), joined.node() + " joined");
+      joined(atMs, joined.node(), null);
     } else if (event instanceof Event.OperationFinished end) {
-      operation(atMs, end);
+      operation(atMs, end.request(), end.result());
     } else if (event instanceof Event.FencingFinished end) {
       fencingFinished(atMs, end);
     }
   }
 
+  private void membershipChanged(long atMs, Event.MembershipChanged change) {
+    change.lost().forEach(node -> lost(atMs, node));
+    change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
+    for (String node : change.left()) {
+      addEvent(atMs, Kind.NEWS, node, node + " left");
+      services.down(node, earliestFailureMs(atMs), atMs);
+    }
+    quorum(earliestFailureMs(atMs), atMs, change.quorate());
+  }
+
+  private void lost(long atMs, String node) {
+    addEvent(atMs, Kind.FAILURE, node, node + " was lost");
+    services.lost(node, earliestFailureMs(atMs));
+  }
+
+  private void joined(long atMs, String node, Element history) {
+    addEvent(atMs, Kind.NEWS, node, node + " joined");
+    if (history == null) {
+      services.joined(node, earliestFailureMs(atMs));
+    } else {
+      services.restore(node, history, earliestFailureMs(atMs), atMs);
+    }
+  }
+
   private void fencingFinished(long atMs, Event.FencingFinished end) {
     String node = end.request().target();
+    String reason = end.result().reason();
     boolean unfences = end.request().unfences();
     long beganMs = Objects.requireNonNullElse(fencingStartsMs.remove(node), atMs);
-    String failure = end.result().succeeded() ? "" : "failed: " + end.result().reason();
+    String failure = end.result().succeeded() ? "" : "failed: " + reason;
     actions.add(
         new ExecutedAction(beganMs, atMs, node, "", unfences ? "unfence" : "fence", failure));
     if (!unfences) {
-      String outcome = failure.isEmpty() ? "succeeded" : failure;
+      String success = "succeeded" + (reason.isEmpty() ? "" : " (" + reason + ")");
+      String outcome = failure.isEmpty() ? success : failure;
       addEvent(atMs, Kind.FAILURE, node, "fencing of " + node + " " + outcome);
     }
     if (end.confirmsTargetDown()) {
-      closeAllPeriods(atMs, node);
+      services.down(node, earliestFailureMs(atMs), atMs);
     }
   }
 
-  private void operation(long atMs, Event.OperationFinished end) {
-    OperationRequest request = end.request();
-    OperationResult result = end.result();
+  private void operation(long atMs, OperationRequest request, OperationResult result) {
     if (result.status() == ExecutionStatus.CANCELLED || result.wasUndelivered()) {
       return;
     }
-    String service = InstanceIds.stripInstanceNumber(request.resource());
-    String node = request.node();
-    long beganMs = atMs - result.execTimeMs();
+    // A result is delayed if there is no leader or if the leader is computing a decision.
+    long endedMs = result.endedMs() == 0 ? atMs : Math.min(atMs, result.endedMs());
+    long beganMs = endedMs - result.execTimeMs();
+    Observation seen = Observation.of(request.type(), result.status(), result.exitCode());
+    String failure = failure(request, result);
+    boolean failed;
     if (request.is(Task.MONITOR)) {
-      monitored(atMs, end, service);
+      failed = services.isRunning(request) && seen.service() != State.RUNNING;
+    } else if (seen.service() != null || request.is(Task.MIGRATE_TO)) {
+      failed = !failure.isEmpty();
+      actions.add(
+          new ExecutedAction(
+              beganMs, endedMs, request.node(), request.resource(), request.task(), failure));
+    } else {
       return;
     }
-    String failure = failure(request, result);
-    switch (request.type()) {
-      case START, MIGRATE_FROM -> {
-        if (failure.isEmpty()) {
-          recordRunningUnlessFenceDevice(atMs, request, service);
-        }
-      }
-      case PROMOTE -> {
-        if (failure.isEmpty()) {
-          recordRunningUnlessFenceDevice(atMs, request, ServiceLocations.promoted(service));
-        }
-      }
-      case DEMOTE -> closePeriod(beganMs, ServiceLocations.promoted(service), node);
-      case STOP -> {
-        closePeriod(beganMs, service, node);
-        closePeriod(beganMs, ServiceLocations.promoted(service), node);
-      }
-      case MIGRATE_TO -> {} // The service keeps running until the target node takes over.
-      default -> {
-        return; // Other operations do not start or stop services.
-      }
-    }
-    actions.add(
-        new ExecutedAction(beganMs, atMs, node, request.resource(), request.task(), failure));
-    if (!failure.isEmpty()) {
+    services.operation(request, seen, beganMs, endedMs);
+    if (failed) {
+      String service = InstanceIds.stripInstanceNumber(request.resource());
       addEvent(atMs, Kind.FAILURE, service, describeFailure(request, failure));
-    }
-  }
-
-  /** Handles a probe or monitor result, which starts or ends the service's run period. */
-  private void monitored(long atMs, Event.OperationFinished end, String service) {
-    OperationRequest request = end.request();
-    int exitCode = end.result().exitCode();
-    boolean promoted = exitCode == ExitCode.PROMOTED || exitCode == ExitCode.DEGRADED_PROMOTED;
-    boolean active = promoted || exitCode == ExitCode.OK || exitCode == ExitCode.DEGRADED;
-    if (active && end.result().status() == ExecutionStatus.DONE) {
-      recordRunningUnlessFenceDevice(atMs, request, service);
-      if (promoted) {
-        recordRunningUnlessFenceDevice(atMs, request, ServiceLocations.promoted(service));
-      }
-    } else if (running.containsKey(key(service, request.node()))) {
-      addEvent(
-          atMs, Kind.FAILURE, service, describeFailure(request, failure(request, end.result())));
-      closePeriod(atMs, service, request.node());
-      closePeriod(atMs, ServiceLocations.promoted(service), request.node());
     }
   }
 
@@ -294,36 +329,6 @@ public final class TimelineBuilder {
     events.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
   }
 
-  private void recordRunningUnlessFenceDevice(long atMs, OperationRequest request, String service) {
-    if (!"stonith".equals(request.agent().standard())) {
-      runs(atMs, service, request.node());
-    }
-  }
-
-  private void runs(long atMs, String service, String node) {
-    extendTo(atMs);
-    running.putIfAbsent(
-        key(service, node), new RunPeriod(service, node, atMs, Timeline.ONGOING, Timeline.ONGOING));
-  }
-
-  private void closePeriod(long atMs, String service, String node) {
-    RunPeriod period = running.remove(key(service, node));
-    if (period != null) {
-      boolean needed = wanted == null || wanted.contains(service);
-      finishedPeriods.add(needed ? period.until(atMs) : period.until(atMs).neededUntil(atMs));
-    }
-  }
-
-  private void closeAllPeriods(long atMs, String node) {
-    List.copyOf(running.values()).stream()
-        .filter(period -> period.node().equals(node))
-        .forEach(period -> closePeriod(atMs, period.service(), node));
-  }
-
-  private static String key(String service, String node) {
-    return service + "@" + node;
-  }
-
   private void extendTo(long atMs) {
     fromMs = fromMs < 0 ? atMs : Math.min(fromMs, atMs);
     toMs = Math.max(toMs, atMs);
@@ -335,14 +340,14 @@ public final class TimelineBuilder {
       fromMs = beforeMs;
       events.removeIf(each -> each.atMs() < beforeMs);
       actions.removeIf(each -> each.toMs() < beforeMs);
-      finishedPeriods.removeIf(each -> each.toMs() < beforeMs);
+      states.forget(beforeMs);
     }
   }
 
   public Timeline build() {
-    List<RunPeriod> periods = new ArrayList<>(finishedPeriods);
-    periods.addAll(running.values());
-    return new Timeline(fromMs, toMs, events, actions, periods);
+
+    return new Timeline(
+        fromMs, toMs, events, actions, states.runPeriods(), states.unknownPeriods());
   }
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */

@@ -11,8 +11,10 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
@@ -43,7 +45,7 @@ class IncidentTest {
             new OperationRequest(
                 resource,
                 new AgentId("ocf", "heartbeat", "Dummy"),
-                task,
+                task.replace("probe", "monitor"),
                 intervalMs,
                 node,
                 Map.of(),
@@ -83,7 +85,8 @@ class IncidentTest {
     assertEquals(1, incidents().size());
     assertEquals("s1 was lost", incident.summary());
     assertEquals("s1", incident.subject());
-    assertEquals(List.of(new Outage("web", "s1", "s2", 7_000)), incident.outages());
+    assertEquals(
+        List.of(new Outage("web", "s1", "s2", BEGIN_MS + 59_000, 7_000, 90)), incident.outages());
     assertEquals("fence on s1 took 4.0 s", incident.longestStep());
     assertEquals("s1 was lost", incident.decisions().get(0).text());
     assertEquals(List.of("* Move web ( s1 )"), incident.decisions().get(0).details());
@@ -98,7 +101,9 @@ class IncidentTest {
     operation(43_000, "start", "web", "s1", 0, 1_000);
     Incident incident = incidents().get(0);
     assertEquals("web: monitor on s1 returned 'Not running' (disk full)", incident.summary());
-    assertEquals(List.of(new Outage("web", "s1", "s1", 3_000)), incident.outages());
+    assertEquals(
+        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 29_995, 13_005, 2_000)),
+        incident.outages());
   }
 
   @Test
@@ -106,7 +111,8 @@ class IncidentTest {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     decision(62_000, "fencing of s1 failed");
-    assertEquals("s1 was lost: ONGOING: web down since 11:07:39Z", incidents().get(0).account());
+    assertEquals(
+        "s1 was lost: ONGOING: web possibly down since 11:07:39Z", incidents().get(0).account());
   }
 
   /** A requested move is not an incident, and losing one of several instances is not an outage. */
@@ -142,7 +148,7 @@ class IncidentTest {
     operation(61_000, "stop", "web", "s3", 0, 1_000);
     Timeline later = builder.build().until(BEGIN_MS + 90_000);
     assertEquals(
-        "s1 was lost: ONGOING: web down since 11:07:40Z (no quorum)",
+        "s1 was lost: ONGOING: web possibly down since 11:07:40Z (no quorum)",
         IncidentFinder.in(later).get(0).account());
 
     // s1 returns and becomes leader; s2 is fenced.
@@ -153,7 +159,9 @@ class IncidentTest {
     builder.runs(BEGIN_MS + 95_200, Map.of());
     operation(99_000, "start", "web", "s1", 0, 1_000);
     assertEquals(1, incidents().size(), incidents().toString());
-    assertEquals("s1 was lost: 1 service was down for up to 39.0 s", incidents().get(0).account());
+    assertEquals(
+        "s1 was lost: 1 service was down for an unknown time of at most 39.0 s",
+        incidents().get(0).account());
     assertEquals(39_000, incidents().get(0).toMs() - incidents().get(0).fromMs());
   }
 
@@ -169,7 +177,7 @@ class IncidentTest {
     restarted.runs(BEGIN_MS + 80_000, Map.of());
     restarted.runs(BEGIN_MS + 90_000, Map.of("web", Set.of("s2")));
     assertEquals(
-        List.of(new Outage("web", "s1", "s2", 31_000)),
+        List.of(new Outage("web", "s1", "s2", BEGIN_MS + 59_000, 31_000, 0)),
         IncidentFinder.in(restarted.build()).get(0).outages());
   }
 
@@ -200,7 +208,7 @@ class IncidentTest {
     configured(70_000, STOPPED);
     builder.addClusterEvent(BEGIN_MS + 90_000, "later");
     assertEquals(
-        List.of(new Outage("web", "s1", Incident.ON_REQUEST, 59_900)),
+        List.of(new Outage("web", "s1", Incident.ON_REQUEST, BEGIN_MS + 10_100, 59_900, 59_000)),
         incidents().get(0).outages());
   }
 
@@ -212,5 +220,80 @@ class IncidentTest {
     operation(11_000, "stop", "web", "s1", 0, 900);
     builder.addClusterEvent(BEGIN_MS + 60_000, "later");
     assertEquals(List.of(), incidents());
+  }
+
+  /** Begins a recording segment of a new leader, whose CIB has no status of connected nodes. */
+  private void newLeader(TimelineBuilder timeline, long atMs) throws CibException {
+    Element cib =
+        CibReader.parse(
+            """
+            <cib have-quorum="1"><configuration><crm_config/><nodes/><resources>
+              <primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>
+            </resources><constraints/></configuration><status/></cib>
+            """,
+            "test",
+            "cib");
+    Controller.Identity leader = new Controller.Identity("id", "s2", 2);
+    timeline.take(
+        new Recording.SegmentBegun(BEGIN_MS + atMs, leader, cib, 0, 0, Map.of(), List.of(), 0));
+  }
+
+  /** Reports that s2 has joined, and that it started web at the given time. */
+  private void joinWithHistory(TimelineBuilder timeline, long atMs, long startedMs, String... lost)
+      throws CibException {
+    Element history =
+        CibReader.parse(
+            """
+            <node_state uname="s2"><lrm><lrm_resources><lrm_resource id="web" class="ocf">
+              <lrm_rsc_op id="web_last_0" operation="start" call-id="2" rc-code="0" op-status="0"
+                  interval="0" last-rc-change="%d"/>
+            </lrm_resource></lrm_resources></lrm></node_state>
+            """
+                .formatted((BEGIN_MS + startedMs) / 1000),
+            "test",
+            "node_state");
+    timeline.take(
+        BEGIN_MS + atMs,
+        new Event.MembershipChanged(
+            "s2", List.of("s2"), List.of(lost), List.of(), true, List.of(history)));
+  }
+
+  @Test
+  void reportsNoDowntimeForServiceOnFollowerWhenLeaderIsLost() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s2")));
+    builder.confirm(BEGIN_MS + 59_000, true);
+    newLeader(builder, 62_000);
+    joinWithHistory(builder, 62_000, -5_000, "s1");
+    builder.addClusterEvent(BEGIN_MS + 98_000, "later");
+
+    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void reportsBoundsForTotalOutage() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    TimelineBuilder restarted = new TimelineBuilder(1_000);
+    restarted.resume(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(restarted, 300_000);
+    joinWithHistory(restarted, 300_000, 299_000);
+
+    Incident incident = IncidentFinder.in(restarted.build()).get(0);
+    assertEquals(
+        "this member was down or had no leader: 1 service was down for an unknown time of at most"
+            + " 239.9 s",
+        incident.account());
+    assertEquals(239_999, incident.toMs() - incident.fromMs());
+  }
+
+  @Test
+  void reportsNoDowntimeIfProbeFindsServiceOnLostNodeStillRunning() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(60_000, "s1");
+    builder.take(
+        BEGIN_MS + 65_000,
+        new Event.MembershipChanged("s2", List.of("s1"), List.of(), List.of(), true));
+    operation(66_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
   }
 }

@@ -11,6 +11,8 @@ import io.rulemaker.cib.value.Require;
  * @param exitReason the agent's own one-line explanation; empty if there is none
  * @param output the agent's output, limited in size; used for display and for {@code meta-data}
  * @param traits the parameter properties from the agent's metadata; null if unknown
+ * @param endedMs when the operation ended by its node's clock, in ms since the Unix epoch; 0 if
+ *     unknown
  */
 public record OperationResult(
     int exitCode,
@@ -18,7 +20,8 @@ public record OperationResult(
     String exitReason,
     String output,
     long execTimeMs,
-    AgentParameterTraits traits) {
+    AgentParameterTraits traits,
+    long endedMs) {
   public OperationResult {
     Require.present(status, "status");
     exitReason = exitReason == null ? "" : exitReason;
@@ -28,7 +31,7 @@ public record OperationResult(
   /** Creates a result without the agent's metadata. */
   public OperationResult(
       int exitCode, ExecutionStatus status, String exitReason, String output, long execTimeMs) {
-    this(exitCode, status, exitReason, output, execTimeMs, null);
+    this(exitCode, status, exitReason, output, execTimeMs, null, 0);
   }
 
   /** Creates the result of an agent that ran to completion. */
@@ -53,10 +56,15 @@ public record OperationResult(
 
   /** Returns a copy with the given execution time, in ms. */
   public OperationResult after(long ms) {
-    return new OperationResult(exitCode, status, exitReason, output, ms, traits);
+    return new OperationResult(exitCode, status, exitReason, output, ms, traits, endedMs);
+  }
+
+  /** Returns a copy with the given end time, in ms since the Unix epoch. */
+  public OperationResult endedAt(long ms) {
+    return new OperationResult(exitCode, status, exitReason, output, execTimeMs, traits, ms);
   }
 
   public OperationResult withTraits(AgentParameterTraits known) {
-    return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known);
+    return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known, endedMs);
   }
 }

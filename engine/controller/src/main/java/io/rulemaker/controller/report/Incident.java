@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * A failure and its consequences, or an operator change that unintentionally took services down. An
  * incident lasts until the affected services run again.
  *
- * @param id its start time, such as {@code 2026-12-24T02:15:07Z}
+ * @param id the time of its cause, such as {@code 2026-12-24T02:15:07Z}
  * @param toMs its end time; the current time if a service is still down
  * @param subject the node or resource that failed first; empty if nothing failed
  * @param summary a one-line description of the first failure or of the change
@@ -50,13 +50,27 @@ public record Incident(
   }
 
   /**
-   * A period during which a service was not running on any node.
+   * A period during which a service was not known to be running on any node. The real downtime is
+   * between {@code minDurationMs} and {@code durationMs}.
    *
    * @param from the node where it last ran
    * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
    *     no longer supposed to run
    */
-  public record Outage(String service, String from, String to, long durationMs) {}
+  public record Outage(
+      String service, String from, String to, long fromMs, long durationMs, long minDurationMs) {
+    /** Describes the downtime, such as {@code 1.0 s to 4.2 s}. */
+    public String downtime() {
+      return range(minDurationMs, durationMs);
+    }
+  }
+
+  private static String range(long minMs, long maxMs) {
+    if (minMs == 0) {
+      return "an unknown time of at most " + seconds(maxMs);
+    }
+    return minMs / 100 == maxMs / 100 ? seconds(maxMs) : seconds(minMs) + " to " + seconds(maxMs);
+  }
 
   public Incident withRemedy(String command) {
     return new Incident(
@@ -88,7 +102,8 @@ public record Incident(
       return summary + ": no downtime";
     }
     String services = outages.size() + (outages.size() == 1 ? " service was" : " services were");
-    return summary + ": " + services + " down for up to " + seconds(longestMs);
+    long minMs = outages.stream().mapToLong(Outage::minDurationMs).max().orElse(0);
+    return summary + ": " + services + " down for " + range(minMs, longestMs);
   }
 
   /** Describes which services are still down, since when (UTC) and, if known, why. */
@@ -97,6 +112,7 @@ public record Incident(
     long longestMs = ongoing.stream().mapToLong(Outage::durationMs).max().orElse(0);
     return "ONGOING: "
         + ongoing.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))
+        + (ongoing.stream().allMatch(each -> each.minDurationMs() > 0) ? "" : " possibly")
         + " down since "
         + Instant.ofEpochSecond((toMs - longestMs) / 1000).toString().substring(11)
         + (blocker.isEmpty() ? "" : " (" + blocker + ")");

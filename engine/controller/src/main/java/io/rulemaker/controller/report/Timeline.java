@@ -8,14 +8,16 @@ import java.util.List;
  *
  * @param events the events, in chronological order
  * @param actions the actions executed on nodes, in order of completion
- * @param runPeriods the periods during which services ran on each node
+ * @param runPeriods the periods during which services are known to have run on each node
+ * @param unknownPeriods the periods during which services may or may not have run
  */
 public record Timeline(
     long fromMs,
     long toMs,
     List<TimelineEvent> events,
     List<ExecutedAction> actions,
-    List<RunPeriod> runPeriods) {
+    List<RunPeriod> runPeriods,
+    List<UnknownPeriod> unknownPeriods) {
 
   /** The end time of a {@code RunPeriod} that is still ongoing. */
   public static final long ONGOING = Long.MAX_VALUE;
@@ -24,6 +26,7 @@ public record Timeline(
     events = Require.all(events, "events");
     actions = Require.all(actions, "actions");
     runPeriods = Require.all(runPeriods, "runPeriods");
+    unknownPeriods = Require.copyOrEmpty(unknownPeriods, "unknownPeriods");
   }
 
   /** Returns the part of the timeline within a period. */
@@ -35,12 +38,15 @@ public record Timeline(
         actions.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList(),
         runPeriods.stream()
             .filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs)
+            .toList(),
+        unknownPeriods.stream()
+            .filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs)
             .toList());
   }
 
   /** Returns a copy extended to a later end time, with no additional events. */
   public Timeline until(long nowMs) {
-    return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods);
+    return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods, unknownPeriods);
   }
 
   /** The category of a {@link TimelineEvent}. */
@@ -86,13 +92,15 @@ public record Timeline(
    * @param neededMs the time at which the service stopped being required; {@link #ONGOING} unless
    *     the service was stopped on request, deleted or made unmanaged
    */
-  public record RunPeriod(String service, String node, long fromMs, long toMs, long neededMs) {
-    public RunPeriod until(long endMs) {
-      return new RunPeriod(service, node, fromMs, Math.max(fromMs, endMs), neededMs);
-    }
+  public record RunPeriod(String service, String node, long fromMs, long toMs, long neededMs) {}
 
-    public RunPeriod neededUntil(long endMs) {
-      return new RunPeriod(service, node, fromMs, toMs, Math.min(neededMs, endMs));
-    }
-  }
+  /**
+   * A period during which a service may or may not have run: it was starting, stopping or failing,
+   * its node was unreachable, or the recording member had no leader with quorum.
+   *
+   * @param service the service; empty for all services
+   * @param node the node; empty for all nodes
+   * @param toMs the end time; {@link #ONGOING} if the state is still unknown
+   */
+  public record UnknownPeriod(String service, String node, long fromMs, long toMs) {}
 }

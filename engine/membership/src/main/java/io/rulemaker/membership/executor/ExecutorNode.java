@@ -65,6 +65,7 @@ public final class ExecutorNode implements Participant {
   private boolean dismissed;
   private String noQuorumPolicy = "stop";
   private long nowMs;
+  private long wallOffsetMs;
   private int runs;
   private boolean stopped;
 
@@ -171,7 +172,9 @@ public final class ExecutorNode implements Participant {
       disk.complete(failure.writeId(), failure.reason())
           .forEach(callback -> callback.done(failure.reason()));
     } else if (input instanceof MemberInput.LocalEvent local) {
-      handleLocalEvent(local.event());
+      handleLocalEvent(local.dated(nowMs + wallOffsetMs));
+    } else if (input instanceof MemberInput.ClockStepped step) {
+      setWallOffsetMs(step.offsetMs());
     } else if (input instanceof MemberInput.ClientRequest client) {
       handleClientRequest(client.request(), client.command());
     } else if (input instanceof MemberInput.TimerFired fired
@@ -378,6 +381,11 @@ public final class ExecutorNode implements Participant {
     if (acceptsLeaderTerm(action.term()) && action.request().node().equals(settings.node())) {
       resources.perform(action);
     }
+  }
+
+  @Override
+  public void setWallOffsetMs(long offsetMs) {
+    wallOffsetMs = offsetMs;
   }
 
   private void handleLocalEvent(Event event) {

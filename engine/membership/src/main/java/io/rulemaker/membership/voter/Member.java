@@ -219,7 +219,7 @@ public final class Member implements Participant {
     } else if (input instanceof MemberInput.PoliciesChecked result) {
       member.localPolicies().handleChecked(result);
     } else if (input instanceof MemberInput.LocalEvent local) {
-      handleLocalEvent(local.event());
+      handleLocalEvent(local.dated(self.wallMs()));
     } else if (input instanceof MemberInput.ClientRequest client) {
       clients.handle(client.request(), client.command());
     } else if (input instanceof MemberInput.ClockStepped stepped) {

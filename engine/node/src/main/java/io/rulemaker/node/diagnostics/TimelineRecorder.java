@@ -24,6 +24,7 @@ import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,7 +44,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class TimelineRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
-  private static final long POLL_INTERVAL_MS = 4_000;
+  private static final long POLL_INTERVAL_MS = TimelineBuilder.POLL_INTERVAL_MS;
+  private static final long MIN_CHECKPOINT_INTERVAL_MS = 5_000;
+  private static final long MAX_CHECKPOINT_INTERVAL_MS = 60_000;
+
+  /** The file with the end of the timeline, which shows what ran before this member went down. */
+  private static final String CHECKPOINT = "timeline.checkpoint";
+
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
   private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
   private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
@@ -61,6 +68,9 @@ public final class TimelineRecorder implements AutoCloseable {
   private final Thread thread = ThreadPriority.computeThread(this::run, "timeline");
   private long term;
   private long lastStep;
+  private volatile long checkpointMs;
+  private boolean changedSinceCheckpoint;
+  private volatile long contactMs;
   private volatile String newestIncidentId = "";
   private volatile long sinceMs;
 
@@ -122,18 +132,19 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  /** Reloads the incidents that were still ongoing when the service stopped. */
-  private void resume() {
+  /** Reloads the timeline and the incidents that were ongoing when the service stopped. */
+  void resume() {
     List<Path> files = files();
     newestIncidentId = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
-    Incidents oldest = null;
+    Timeline saved = null;
     for (Path file : files) {
       try {
         Incidents stored = read(file);
         Incident incident = stored.incidents().get(0);
         if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           ongoing.put(incident.id(), incident);
-          oldest = stored; // The oldest incident's timeline also covers the later incidents.
+          saved =
+              stored.timeline(); // The oldest incident's timeline also covers the later incidents.
         }
       } catch (IOException e) {
         LOG.error(
@@ -143,11 +154,43 @@ public final class TimelineRecorder implements AutoCloseable {
             e.getMessage());
       }
     }
-    if (oldest != null) {
+    Path checkpoint = directory.resolve(CHECKPOINT);
+    try {
+      if (Files.exists(checkpoint)) {
+        saved = json.readValue(checkpoint.toFile(), Timeline.class);
+      }
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot read '{}'; earlier downtime is not reported: {}", checkpoint, e.getMessage());
+    }
+    if (saved != null) {
       synchronized (timeline) {
-        timeline.resume(oldest.timeline());
+        timeline.resume(saved);
       }
     }
+  }
+
+  private void checkpointIfDue() throws IOException {
+    long ageMs = Math.abs(clock.nowMs() - checkpointMs);
+    if (ageMs
+        >= (changedSinceCheckpoint ? MIN_CHECKPOINT_INTERVAL_MS : MAX_CHECKPOINT_INTERVAL_MS)) {
+      checkpointMs = clock.nowMs();
+      changedSinceCheckpoint = false;
+      checkpoint();
+    }
+  }
+
+  /** Saves the part of the timeline that later incident reports may need. */
+  private void checkpoint() throws IOException {
+    Timeline all;
+    long toMs;
+    synchronized (timeline) {
+      toMs = timeline.completeMs();
+      all = timeline.build().until(toMs);
+    }
+    long fromMs =
+        unreportedIncidents(all).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min);
+    write(directory.resolve(CHECKPOINT), all.within(fromMs - Incident.QUIET_MS, toMs));
   }
 
   private void poll() throws InterruptedException {
@@ -168,7 +211,15 @@ public final class TimelineRecorder implements AutoCloseable {
         for (Recording line : page.lines()) {
           listener.onStep(term, ++number, line, timeline.take(line));
         }
+        if (page.completeMs() > 0) {
+          timeline.confirm(page.completeMs(), page.settled());
+        }
         timeline.forget(retentionCutoffMs());
+      }
+      contactMs = clock.nowMs();
+      changedSinceCheckpoint |= !page.lines().isEmpty();
+      if (page.completeMs() > 0) {
+        checkpointIfDue();
       }
       if (page.lines().isEmpty()) {
         if (page.settled() && !idleReported) {
@@ -269,14 +320,17 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private void save(Incidents report) throws IOException {
-    DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
-    Path file = directory.resolve(report.incidents().get(0).id() + ".json");
-    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
-      durable.write(json.writeValueAsBytes(report)).commit();
-    }
+    write(directory.resolve(report.incidents().get(0).id() + ".json"), report);
     List<Path> all = files();
     for (Path old : all.subList(Math.min(MAX_INCIDENTS, all.size()), all.size())) {
       Files.delete(old);
+    }
+  }
+
+  private synchronized void write(Path file, Object content) throws IOException {
+    DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
+    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
+      durable.write(json.writeValueAsBytes(content)).commit();
     }
   }
 
@@ -304,14 +358,18 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private Incidents read(Path file) throws IOException {
-    return json.readValue(file.toFile(), Incidents.class);
+    Incidents report = json.readValue(file.toFile(), Incidents.class);
+    if (report == null || report.incidents().isEmpty()) {
+      throw new IOException("it contains no incident");
+    }
+    return report;
   }
 
   /** Handles a request for the timeline or for incidents. */
   public Reply query(Command.GetIncidents request) {
     Timeline now;
     synchronized (timeline) {
-      now = timeline.build().until(clock.nowMs());
+      now = timeline.build().until(isStale() ? timeline.completeMs() : clock.nowMs());
     }
     List<Incident> current = unreportedIncidents(now);
     try {
@@ -324,15 +382,28 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  private Reply listIncidents(Timeline now, List<Incident> current) throws IOException {
+  private boolean isStale() {
+    return clock.nowMs() - contactMs > RESPONSE_TIMEOUT_MS;
+  }
+
+  private Reply listIncidents(Timeline now, List<Incident> current) {
+    List<String> warnings = new ArrayList<>();
     Map<String, Incident> incidents = new TreeMap<>(Comparator.reverseOrder());
     for (Path file : files()) {
-      read(file).incidents().forEach(each -> incidents.put(each.id(), each));
+      try {
+        read(file).incidents().forEach(each -> incidents.put(each.id(), each));
+      } catch (IOException e) {
+        warnings.add("Skipped the unreadable incident report '" + file.getFileName() + "'.");
+      }
+    }
+    if (contactMs > 0 && isStale()) {
+      Instant since = Instant.ofEpochSecond(contactMs / 1000);
+      warnings.add("The history is stale: no leader has responded since " + since + ".");
     }
     current.forEach(each -> incidents.put(each.id(), each));
     List<Incident> ongoingFirst =
         incidents.values().stream().sorted(Comparator.comparing(each -> !each.ongoing())).toList();
-    return new Reply.Analyzed(new Incidents(now, ongoingFirst, sinceMs));
+    return new Reply.Analyzed(new Incidents(now, ongoingFirst, sinceMs, warnings));
   }
 
   private Reply findIncident(String id, Timeline now, List<Incident> current) throws IOException {
@@ -351,6 +422,13 @@ public final class TimelineRecorder implements AutoCloseable {
   @Override
   public void close() {
     thread.interrupt();
+    try {
+      if (checkpointMs > 0) {
+        checkpoint();
+      }
+    } catch (IOException e) {
+      LOG.warn("Cannot save the timeline in '{}': {}", directory, e.getMessage());
+    }
   }
 
   public void setFailureDetectionMs(long ms) {

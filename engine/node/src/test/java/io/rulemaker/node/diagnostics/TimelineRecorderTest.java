@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.Element;
@@ -12,6 +13,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -34,6 +36,7 @@ class TimelineRecorderTest {
 
   @TempDir Path directory;
 
+  private long completeMs;
   private final FakeCluster cluster = new FakeCluster();
   private final Deque<Recording> lines = new ArrayDeque<>();
 
@@ -66,7 +69,7 @@ class TimelineRecorderTest {
 
   private synchronized Reply next() {
     List<Recording> page = lines.isEmpty() ? List.of() : List.of(lines.remove());
-    return new Reply.Recorded("n1", 3, 1, page, lines.isEmpty());
+    return new Reply.Recorded("n1", 3, 1, page, lines.isEmpty(), completeMs);
   }
 
   @Test
@@ -98,11 +101,57 @@ class TimelineRecorderTest {
 
     // The service restarts; in the meantime, all resources have recovered.
     assertTrue(incidents.get(0).ongoing(), incidents.toString());
+    for (Element operation : cluster.cib.descendants("lrm_rsc_op")) {
+      operation.set("last-rc-change", Long.toString(BEGIN_MS / 1000 + 79));
+    }
     lines.add(segmentStart(BEGIN_MS + 80_000));
     Incident resolved = recorded(2).get(0);
     assertEquals(incidents.get(0).id(), resolved.id());
-    assertEquals("n1 was lost: 3 services were down for up to 31.0 s", resolved.account());
+    assertEquals(
+        "n1 was lost: 3 services were down for an unknown time of at most 30.9 s",
+        resolved.account());
     assertEquals(List.of(resolved), incidents(timelineRecorder(), null).incidents());
+  }
+
+  @Test
+  void skipsUnreadableReportsWithWarning() throws Exception {
+    Path reports = Files.createDirectories(directory.resolve("incidents"));
+    Incidents intact = cluster.account;
+    Files.write(
+        reports.resolve("2026-01-03T00:00:00Z.json"), new ObjectMapper().writeValueAsBytes(intact));
+    Files.writeString(reports.resolve("2026-01-02T00:00:00Z.json"), "{\"timeline\":{\"fro");
+    Files.writeString(reports.resolve("2026-01-01T00:00:00Z.json"), "null");
+
+    Incidents listed = incidents(timelineRecorder(), null);
+
+    assertEquals(intact.incidents(), listed.incidents());
+    assertEquals(
+        List.of(
+            "Skipped the unreadable incident report '2026-01-02T00:00:00Z.json'.",
+            "Skipped the unreadable incident report '2026-01-01T00:00:00Z.json'."),
+        listed.warnings());
+  }
+
+  /** No incident is open when all members fail, so only the checkpoint shows what ran before. */
+  @Test
+  void remembersRunningServicesAcrossRestart() throws Exception {
+    lines.add(segmentStart(BEGIN_MS));
+    completeMs = BEGIN_MS + 20_000;
+    try (TimelineRecorder first = timelineRecorder()) {
+      first.start();
+      while (!Files.exists(directory.resolve("incidents/timeline.checkpoint"))) {
+        Thread.sleep(20);
+      }
+    }
+    Timeline saved =
+        new ObjectMapper()
+            .readValue(directory.resolve("incidents/timeline.checkpoint").toFile(), Timeline.class);
+    assertEquals(completeMs, saved.toMs());
+
+    TimelineRecorder restarted = timelineRecorder();
+    restarted.resume();
+    assertEquals(saved.runPeriods(), incidents(restarted, null).timeline().runPeriods());
+    assertTrue(saved.runPeriods().stream().anyMatch(each -> each.service().equals("apache")));
   }
 
   private Recording segmentStart(long atMs) {

@@ -164,7 +164,7 @@ public final class StreamRecorder {
         requestNewSegment();
       }
       if (!isRetained(segmentStart)) {
-        return new Reply.Recorded(self.name(), 0, 0, List.of(), false);
+        return new Reply.Recorded(self.name(), 0, 0, List.of(), false, 0);
       }
       from = segmentStart - 1;
     }
@@ -198,6 +198,8 @@ public final class StreamRecorder {
             line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
       }
     }
-    return new Reply.Recorded(self.name(), term, to, page, settled && to == last);
+    boolean complete = to == last && segmentStart > 0;
+    return new Reply.Recorded(
+        self.name(), term, to, page, settled && to == last, complete ? self.wallMs() : 0);
   }
 }

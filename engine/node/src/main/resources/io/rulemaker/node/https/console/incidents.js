@@ -53,10 +53,10 @@ function incidentReport(incident, user) {
   const longest = Math.max(1, ...incident.outages.map(each => each.durationMs));
   return h('section', {class: 'data'},
     h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
-    h('ul', {class: 'outages'}, incident.outages.map(({service, from, to, durationMs: ms}) => h('li', {},
+    h('ul', {class: 'outages'}, incident.outages.map(({service, from, to, minDurationMs, durationMs: ms}) => h('li', {},
       h('b', {}, service), h('span', {class: 'bar'}, h('i', {class: 'minus', style: {flexGrow: ms / longest}}),
         h('i', {class: 'rest', style: {flexGrow: 1 - ms / longest}})),
-      h('span', {}, `${seconds(ms)} s`), h('small', {}, `${from} → ${to || '–'}`)))),
+      h('span', {}, `${seconds(minDurationMs)}–${seconds(ms)} s`), h('small', {}, `${from} → ${to || '–'}`)))),
     incident.longestStep && h('p', {}, h('small', {}, t('longest')), ' ', incident.longestStep),
     incident.remedy && h('p', {}, h('small', {}, t('reduceImpact')), ' ', h('code', {}, incident.remedy), ' ',
       user.role === 'operator' &&

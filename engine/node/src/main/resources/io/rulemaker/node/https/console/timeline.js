@@ -66,7 +66,7 @@ export class Timeline extends Component {
           ...gaps(runPeriods.filter(period => period.service === service), timeline.toMs)
             .filter(gap => visible(...gap)).map(gap =>
               h('i', {class: 'gap', style: place(...gap), title: t('downtime', seconds(gap[1] - gap[0]))},
-                `${seconds(gap[1] - gap[0])} s`)),
+                `≤ ${seconds(gap[1] - gap[0])} s`)),
         ]))),
       h('ol', {class: 'events'}, events.toReversed().slice(0, 200).map(each =>
         h('li', {class: `${each.kind.toLowerCase()}${each.atMs > at ? ' later' : ''}`},
@@ -79,7 +79,7 @@ export class Timeline extends Component {
 /** Whether a node was lost, fenced or stopped before a time, and has not rejoined since. */
 function isDown(events, node, at) {
   const last = events.findLast(each => each.subject === node && each.atMs <= at
-    && / (joined|was lost|left|succeeded)$/.test(each.text));
+    && / (joined|was lost|left|succeeded( \(.*\))?)$/.test(each.text));
   return Boolean(last) && !last.text.endsWith(' joined');
 }
 

@@ -1,0 +1,220 @@
+package io.rulemaker.analysis.history;
+
+import static io.rulemaker.analysis.history.ServiceStates.State.RUNNING;
+import static io.rulemaker.analysis.history.ServiceStates.State.STOPPED;
+import static io.rulemaker.analysis.history.ServiceStates.State.UNKNOWN;
+
+import io.rulemaker.analysis.history.ServiceStates.Instance;
+import io.rulemaker.analysis.history.ServiceStates.State;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.StatusDocument;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Derives {@link ServiceStates} from operation results, operation histories and node failures. A
+ * service counts as running or stopped only while there is evidence for that.
+ */
+final class ServiceTracker {
+  private final ServiceStates states;
+
+  /** Since when each unreachable node that may be running resources has been out of contact. */
+  private final Map<String, Long> lostMs = new HashMap<>();
+
+  /** When each node that is known to be down was last known to be running. */
+  private final Map<String, Long> downMs = new HashMap<>();
+
+  /** The nodes that have rejoined, and whose resources may not have been probed yet. */
+  private final Set<String> probing = new HashSet<>();
+
+  /** The running instances that became unknown only because their node was lost. */
+  private final Set<Instance> interrupted = new HashSet<>();
+
+  ServiceTracker(ServiceStates states) {
+    this.states = states;
+  }
+
+  /** Records that the cluster was not observed during a period. */
+  void unobserved(long fromMs, long toMs) {
+    states.activeOn(null).forEach(instance -> states.doubt(instance, fromMs));
+    states.set(Instance.EVERYTHING, fromMs, UNKNOWN);
+    states.set(Instance.EVERYTHING, toMs, STOPPED);
+    interrupted.clear();
+    lostMs.clear();
+    downMs.clear();
+  }
+
+  /** Records the quorum. Without it, another partition may be running any service. */
+  void quorum(long atMs, boolean quorate) {
+    states.set(Instance.EVERYTHING, atMs, quorate ? STOPPED : UNKNOWN);
+    if (!quorate) {
+      interrupted.clear();
+    }
+  }
+
+  /** Records that a node may have failed at any time since {@code fromMs}. */
+  void lost(String node, long fromMs) {
+    for (Instance instance : states.activeOn(node)) {
+      if (states.current(instance) == RUNNING && states.current(Instance.EVERYTHING) == STOPPED) {
+        interrupted.add(instance);
+      }
+      states.doubt(instance, fromMs);
+    }
+    states.set(Instance.anyOn(node), fromMs, UNKNOWN);
+    lostMs.putIfAbsent(node, fromMs);
+    probing.remove(node);
+  }
+
+  /** Records that a node runs nothing. It may have been powered off since {@code fromMs}. */
+  void down(String node, long fromMs, long atMs) {
+    for (Instance instance : states.activeOn(node)) {
+      states.doubt(instance, fromMs);
+      states.set(instance, atMs, STOPPED);
+    }
+    states.set(Instance.anyOn(node), atMs, STOPPED);
+    interrupted.removeIf(instance -> instance.node().equals(node));
+    downMs.put(node, lostMs.getOrDefault(node, fromMs));
+    lostMs.remove(node);
+    probing.remove(node);
+  }
+
+  /** Records that a node has joined without an operation history, so that it will be probed. */
+  void joined(String node, long fromMs) {
+    lost(node, fromMs); // It may have restarted before its absence was noticed.
+    lostMs.remove(node);
+    downMs.remove(node);
+    probing.add(node);
+  }
+
+  /** Records that the cluster is idle, so that all probes are complete. */
+  void idle(long atMs) {
+    probing.forEach(node -> states.set(Instance.anyOn(node), atMs, STOPPED));
+    probing.clear();
+  }
+
+  /**
+   * Applies the operation history of a connected node.
+   *
+   * @param fromMs the time since which the node's operations may have been missed
+   */
+  void restore(String node, Element nodeState, long fromMs, long atMs) {
+
+    Set<Instance> absent = new HashSet<>(states.activeOn(node));
+    for (Element history : StatusDocument.historiesOf(nodeState)) {
+      if (!"stonith".equals(history.get("class"))) {
+        absent.remove(Observation.serviceOf(history.id(), node));
+        absent.remove(Observation.promotedOf(history.id(), node));
+        restoreResource(node, history, fromMs, atMs);
+      }
+    }
+    absent.forEach(instance -> states.set(instance, atMs, STOPPED));
+    states.set(Instance.anyOn(node), atMs, UNKNOWN);
+    interrupted.removeIf(instance -> instance.node().equals(node));
+    lostMs.remove(node);
+    downMs.remove(node);
+    probing.add(node);
+  }
+
+  private void restoreResource(String node, Element history, long fromMs, long atMs) {
+    Instance service = Observation.serviceOf(history.id(), node);
+    Instance promoted = Observation.promotedOf(history.id(), node);
+    Observation last = null;
+    long sinceMs = 0;
+    for (Element entry : chronological(history)) {
+      Observation seen = Observation.of(entry);
+      if (seen.service() != null && !(isRecurring(entry) && seen.equals(last))) {
+        last = seen;
+        // The history has a resolution of one second.
+        sinceMs = Math.min(atMs, seconds(entry) * 1000 + 999);
+      }
+    }
+    if (last != null) {
+      restore(service, last.service(), sinceMs, fromMs);
+      if (last.promoted() != UNKNOWN || states.current(promoted) != STOPPED) {
+        restore(promoted, last.promoted(), sinceMs, fromMs);
+      }
+    }
+  }
+
+  /** Sets a state that has lasted since {@code sinceMs}, but only where none is known. */
+  private void restore(Instance instance, State state, long sinceMs, long missedMs) {
+    long unknownMs = states.current(instance) == UNKNOWN ? states.sinceMs(instance) : missedMs;
+    if (states.current(instance) != state) {
+      states.doubt(instance, missedMs);
+      states.set(instance, Math.max(sinceMs, unknownMs), state);
+    }
+  }
+
+  /** Returns the entries of a history in order, without recurring operations that are pending. */
+  private static List<Element> chronological(Element history) {
+    return history.children("lrm_rsc_op").stream()
+        .filter(entry -> !(isRecurring(entry) && HistoryWriter.isPending(entry)))
+        .sorted(
+            Comparator.comparing(HistoryWriter::isPending).thenComparingLong(HistoryWriter::callId))
+        .toList();
+  }
+
+  private static boolean isRecurring(Element entry) {
+    return !entry.get("interval", "0").equals("0");
+  }
+
+  private static long seconds(Element entry) {
+    String text = entry.get("last-rc-change", "");
+    return text.matches("\\d{1,12}") ? Long.parseLong(text) : 0;
+  }
+
+  /** Returns whether the resource of an operation was last seen running on its node. */
+  boolean isRunning(OperationRequest request) {
+    return states.current(Observation.serviceOf(request.resource(), request.node())) == RUNNING;
+  }
+
+  /** Applies the result of an operation that ran during the given period. */
+  void operation(OperationRequest request, Observation seen, long fromMs, long toMs) {
+    if (seen.service() == null || "stonith".equals(request.agent().standard())) {
+      return;
+    }
+    Instance service = Observation.serviceOf(request.resource(), request.node());
+    Instance promoted = Observation.promotedOf(request.resource(), request.node());
+    // A monitor detects a change that happened at any time since its previous run.
+    long changedMs = fromMs - request.intervalMs();
+    switch (request.type()) {
+      case START, MIGRATE_FROM -> states.set(service, fromMs, UNKNOWN);
+      case PROMOTE -> states.set(promoted, fromMs, UNKNOWN);
+      default -> {} // No other operation activates a service.
+    }
+    apply(service, seen.service(), request.probes(), changedMs, toMs);
+    if (seen.promoted() != UNKNOWN || states.current(promoted) != STOPPED) {
+      apply(promoted, seen.promoted(), request.probes(), changedMs, toMs);
+    }
+    if (request.is(Task.MIGRATE_FROM)) {
+      String source = request.meta().getOrDefault("migrate_source", "");
+      Instance origin = Observation.serviceOf(request.resource(), source);
+      states.doubt(origin, seen.service() == RUNNING ? toMs : fromMs);
+    }
+  }
+
+  private void apply(Instance instance, State state, boolean probe, long changedMs, long toMs) {
+    // Only this cluster starts services, so one that runs before and after a loss never stopped.
+    boolean survived = interrupted.remove(instance) && probe && state == RUNNING;
+    if (state != RUNNING) {
+      states.doubt(instance, changedMs);
+    }
+    states.set(instance, survived ? states.sinceMs(instance) : toMs, state);
+    // A result can arrive after the loss of its node.
+    Long failedMs = lostMs.getOrDefault(instance.node(), downMs.get(instance.node()));
+    if (failedMs != null) {
+      states.doubt(instance, failedMs);
+    }
+    if (downMs.containsKey(instance.node())) {
+      states.set(
+          instance, Math.max(toMs, states.sinceMs(Instance.anyOn(instance.node()))), STOPPED);
+    }
+  }
+}
