@@ -99,7 +99,13 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   private void runAgent(OperationRequest request, Consumer<OperationResult> whenDone) {
     Executor agents = ConnectionAgent.isFor(request.agent()) ? connections : machine.agents();
-    agents.perform(request, result -> runWhenIdle(() -> whenDone.accept(result)));
+    agents.perform(
+        request,
+        result -> {
+          // A paused service notices the end of the agent late.
+          long beganMs = machine.nowMs() - result.execTimeMs();
+          runWhenIdle(() -> whenDone.accept(result.after(machine.nowMs() - beganMs)));
+        });
   }
 
   /**

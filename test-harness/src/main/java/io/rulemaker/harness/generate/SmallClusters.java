@@ -41,6 +41,17 @@ public final class SmallClusters extends RandomPicker {
     CibBuilder.add(properties, "nvpair", "id", property, "name", property, "value", value);
   }
 
+  /** Enables live migration for a top-level primitive of a generated CIB. */
+  public static void allowMigration(Element cib, String id) {
+    for (Element primitive : cib.child("configuration").child("resources").children("primitive")) {
+      if (id.equals(primitive.id())) {
+        Element meta = CibBuilder.add(primitive, "meta_attributes", "id", id + "-migration");
+        CibBuilder.add(
+            meta, "nvpair", "id", id + "-live", "name", "allow-migrate", "value", "true");
+      }
+    }
+  }
+
   /** Removes the fence device from a generated CIB. */
   public static void removeFenceDevice(Element cib) {
     Element resources = cib.child("configuration").child("resources");

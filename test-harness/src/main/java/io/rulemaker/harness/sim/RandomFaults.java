@@ -13,13 +13,19 @@ final class RandomFaults {
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
+  private final ServiceTruth truth;
   private final RandomChoices random;
   private final NetworkFaults network;
   private final long normalDecisionMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
 
-  RandomFaults(VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
+  RandomFaults(
+      VirtualCluster cluster,
+      SimulatedOperator operator,
+      ServiceTruth truth,
+      RandomChoices random) {
+    this.truth = truth;
     this.cluster = cluster;
     this.operator = operator;
     this.random = random;
@@ -195,6 +201,7 @@ final class RandomFaults {
       int exitCode = random.percent(70) ? 7 : 1;
       log(machine.name(), service + " fails with " + exitCode);
       cluster.actualState().injectServiceFailure(service, machine.name(), exitCode);
+      truth.serviceFailed(machine.name(), service);
     }
   }
 

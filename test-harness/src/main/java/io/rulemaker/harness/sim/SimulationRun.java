@@ -30,6 +30,9 @@ public final class SimulationRun {
   private static final long TIMEOUT_SALT = 0x1ea5e;
   private static final long DISK_SALT = 0xd15c;
 
+  private static final long OBSERVER_SALT = 0x0b5e;
+  private static final long MIGRATION_SALT = 0x316a;
+
   private final long seed;
   private final List<String> nodes;
   private final boolean fencing;
@@ -38,6 +41,7 @@ public final class SimulationRun {
   private final long faultPhaseMs;
   private final VirtualCluster cluster;
   private final SafetyChecker safety;
+  private final DowntimeChecker downtime;
   private final SimulatedOperator operator;
   private final RandomFaults randomFaults;
   private final MembershipChanger membership;
@@ -53,6 +57,9 @@ public final class SimulationRun {
     this.faults = random.between(1, 14);
     this.faultPhaseMs = random.between(10_000, 90_000);
     this.cib = SmallClusters.cib(seed, nodes, fencing);
+    if (new RandomChoices(seed ^ MIGRATION_SALT).percent(20)) {
+      SmallClusters.allowMigration(cib, "p1");
+    }
     boolean witness =
         forceWitness
             || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS_SALT).percent(60));
@@ -95,7 +102,12 @@ public final class SimulationRun {
       attachExecutors(new RandomChoices(~seed)); // Executors cannot use a watchdog.
     }
     this.operator = new SimulatedOperator(cluster, random.split());
-    this.randomFaults = new RandomFaults(cluster, operator, random.split());
+    ServiceTruth truth = new ServiceTruth(cluster);
+    cluster.watch(truth);
+    RandomChoices observers = new RandomChoices(seed ^ OBSERVER_SALT);
+    this.downtime = new DowntimeChecker(cluster, truth, observers.pick(cluster.machines()));
+    new StatusChecker(cluster, truth, observers).start();
+    this.randomFaults = new RandomFaults(cluster, operator, truth, random.split());
     this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERSHIP_SALT));
     this.diskLosses =
         new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SALT));
@@ -161,6 +173,7 @@ public final class SimulationRun {
     operator.reenableAllResources();
     awaitConvergence("after the faults ended");
     tickets.check();
+    downtime.inspect();
     new BackupRestoreDrill(
             cluster, operator, safety, new RandomChoices(~seed ^ DISK_SALT), this::awaitConvergence)
         .maybeRun();

@@ -112,7 +112,11 @@ class RecordedSimulationTest {
               random,
               null);
       this.randomFaults =
-          new RandomFaults(cluster, new SimulatedOperator(cluster, random.split()), random.split());
+          new RandomFaults(
+              cluster,
+              new SimulatedOperator(cluster, random.split()),
+              new ServiceTruth(cluster),
+              random.split());
     }
 
     void simulate() {

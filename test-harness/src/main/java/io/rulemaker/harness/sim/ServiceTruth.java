@@ -1,0 +1,230 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.analysis.survive.ServiceLocations;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Records what really runs in a simulated cluster, independently of what the cluster reports. */
+final class ServiceTruth implements Watcher {
+  /** The real state of an instance. */
+  enum State {
+    DOWN,
+    /** An agent is changing the state, or the service has failed and no monitor has run since. */
+    EITHER,
+    UP
+  }
+
+  /** A service that takes no step for this long is regarded as paused. */
+  private static final long PAUSE_MS = 2_000;
+
+  private final VirtualCluster cluster;
+
+  /** The states over time, by service and node. */
+  private final Map<String, Map<String, NavigableMap<Long, State>>> history = new TreeMap<>();
+
+  /** The number of running agents that change the state, by service and node. */
+  private final Map<List<String>, Integer> changing = new HashMap<>();
+
+  private final Map<String, Long> lastStepMs = new HashMap<>();
+  private final Map<String, Long> resumedMs = new HashMap<>();
+  private final Map<String, Long> poweredOffMs = new HashMap<>();
+
+  /** When a resource was probed or an operation on it failed, by resource and node. */
+  private final Map<List<String>, TreeSet<Long>> doubts = new HashMap<>();
+
+  /** Whether all nodes were up and connected, over time. */
+  private final NavigableMap<Long, Boolean> connected = new TreeMap<>(Map.of(0L, false));
+
+  ServiceTruth(VirtualCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public void called(String node, OperationRequest request) {
+    for (String service : changedBy(request)) {
+      changing.merge(List.of(service, node), 1, Integer::sum);
+      if (!request.is(Task.STOP) || state(service, node) != State.DOWN) {
+        set(service, node, State.EITHER);
+      }
+    }
+    if (request.is(Task.MIGRATE_FROM)) {
+      set(request.resource(), request.meta().get("migrate_source"), State.EITHER);
+    }
+  }
+
+  @Override
+  public void ended(String node, OperationRequest request, OperationResult result) {
+    if (request.probes() || request.isUnexpectedExitCode(result.exitCode())) {
+      doubts
+          .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
+          .add(cluster.time().nowMs());
+    }
+    changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
+    if (!"stonith".equals(request.agent().standard())) {
+      sample(request.resource(), node);
+    }
+    if (request.is(Task.MIGRATE_FROM)) {
+      sample(request.resource(), request.meta().get("migrate_source"));
+    }
+  }
+
+  private static List<String> changedBy(OperationRequest request) {
+    String promoted = ServiceLocations.promoted(request.resource());
+    return switch ("stonith".equals(request.agent().standard()) ? Task.OTHER : request.type()) {
+      case START, MIGRATE_FROM -> List.of(request.resource());
+      case STOP -> List.of(request.resource(), promoted);
+      case PROMOTE, DEMOTE -> List.of(promoted);
+      default -> List.of();
+    };
+  }
+
+  private void sample(String resource, String node) {
+    ActualState.Service service = cluster.actualState().service(node, resource);
+    boolean up = service != null && service.healthy();
+    sample(resource, node, up);
+    sample(ServiceLocations.promoted(resource), node, up && service.promoted());
+  }
+
+  private void sample(String service, String node, boolean up) {
+    if (changing.getOrDefault(List.of(service, node), 0) == 0) {
+      set(service, node, up ? State.UP : State.DOWN);
+    }
+  }
+
+  /** Records that a service has failed silently. */
+  void serviceFailed(String node, String resource) {
+    for (String service : List.of(resource, ServiceLocations.promoted(resource))) {
+      if (state(service, node) == State.UP) {
+        set(service, node, State.EITHER);
+      }
+    }
+  }
+
+  @Override
+  public void poweredOff(String node) {
+    poweredOffMs.put(node, cluster.time().nowMs());
+    changing.keySet().removeIf(key -> key.get(1).equals(node));
+    services().forEach(service -> set(service, node, State.DOWN));
+  }
+
+  private void set(String service, String node, State state) {
+    if (state(service, node) != state) {
+      history
+          .computeIfAbsent(service, key -> new TreeMap<>())
+          .computeIfAbsent(node, key -> new TreeMap<>())
+          .put(cluster.time().nowMs(), state);
+    }
+  }
+
+  private State state(String service, String node) {
+    return at(history.getOrDefault(service, Map.of()).get(node), Long.MAX_VALUE);
+  }
+
+  private static State at(NavigableMap<Long, State> states, long atMs) {
+    Map.Entry<Long, State> change = states == null ? null : states.floorEntry(atMs);
+    return change == null ? State.DOWN : change.getValue();
+  }
+
+  /** Returns when a node last lost power; 0 if it never did. */
+  long poweredOffMs(String node) {
+    return poweredOffMs.getOrDefault(node, 0L);
+  }
+
+  @Override
+  public void check() {
+    if (connected.lastEntry().getValue() != cluster.isConnected()) {
+      connected.put(cluster.time().nowMs(), cluster.isConnected());
+    }
+  }
+
+  /** Returns whether all nodes were up and connected from the first time until the second. */
+  boolean wasConnected(long fromMs, long toMs) {
+    Map.Entry<Long, Boolean> change = connected.lowerEntry(toMs);
+    return change.getValue() && change.getKey() <= fromMs;
+  }
+
+  /** Returns whether an instance was probed, or an operation on it failed, within a period. */
+  boolean wasDoubted(String service, String node, long fromMs, long toMs) {
+    Long atMs =
+        doubts.getOrDefault(List.of(service.split(" ")[0], node), new TreeSet<>()).ceiling(fromMs);
+    return atMs != null && atMs <= toMs;
+  }
+
+  @Override
+  public void stepped(String node, MemberInput input) {
+    long nowMs = cluster.time().nowMs();
+    Long beforeMs = lastStepMs.put(node, nowMs);
+    if (beforeMs == null || nowMs - beforeMs > PAUSE_MS) {
+      resumedMs.put(node, nowMs);
+    }
+  }
+
+  /** Returns when the service on a node last started or resumed after a pause. */
+  long resumedMs(String node) {
+    return resumedMs.getOrDefault(node, 0L);
+  }
+
+  Set<String> services() {
+    return history.keySet();
+  }
+
+  /** A period with one state. */
+  record Period(State state, long fromMs, long toMs) {
+    long ms() {
+      return toMs - fromMs;
+    }
+  }
+
+  /**
+   * Returns the states of a service within a period.
+   *
+   * @param node the node, or null for the best state on any node
+   */
+  List<Period> periods(String service, String node, long fromMs, long toMs) {
+    List<NavigableMap<Long, State>> instances = new ArrayList<>();
+    TreeSet<Long> times = new TreeSet<>(Set.of(fromMs));
+    history
+        .getOrDefault(service, Map.of())
+        .forEach(
+            (name, states) -> {
+              if (fromMs < toMs && (node == null || node.equals(name))) {
+                instances.add(states);
+                times.addAll(states.subMap(fromMs, toMs).keySet());
+              }
+            });
+    List<Period> periods = new ArrayList<>();
+    for (long atMs : times) {
+      State best =
+          instances.stream().map(each -> at(each, atMs)).max(State::compareTo).orElse(State.DOWN);
+      Period last = periods.isEmpty() ? null : periods.get(periods.size() - 1);
+      if (last == null || last.state() != best) {
+        if (last != null) {
+          periods.set(periods.size() - 1, new Period(last.state(), last.fromMs(), atMs));
+        }
+        periods.add(new Period(best, atMs, Math.max(atMs, toMs)));
+      }
+    }
+    return periods;
+  }
+
+  /** Returns for how long a service was in a state within a period; see {@link #periods}. */
+  long totalMs(String service, String node, State state, long fromMs, long toMs) {
+    return periods(service, node, fromMs, toMs).stream()
+        .filter(period -> period.state() == state)
+        .mapToLong(Period::ms)
+        .sum();
+  }
+}
