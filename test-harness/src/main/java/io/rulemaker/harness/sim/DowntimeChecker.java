@@ -47,11 +47,11 @@ final class DowntimeChecker {
     this.truth = truth;
     this.observer = observer;
     this.builder = new TimelineBuilder(cluster.failureTimeoutMs());
-    tick();
   }
 
-  private void tick() {
-    cluster.time().after(TimelineBuilder.POLL_INTERVAL_MS, this::tick);
+  /** Polls the leader now, and again after each interval. */
+  void start() {
+    cluster.time().after(TimelineBuilder.POLL_INTERVAL_MS, this::start);
     detectionMs = Math.max(detectionMs, cluster.failureTimeoutMs());
     for (SimulatedMachine machine : cluster.all()) {
       clockStepped |= machine.wallMs() != machine.nowMs();
@@ -115,6 +115,9 @@ final class DowntimeChecker {
 
   /** Checks the history until now. The cluster must have converged. */
   void inspect() {
+    if (service == null) {
+      return; // The checker was not started.
+    }
     cluster.pass(2 * TimelineBuilder.POLL_INTERVAL_MS);
     Timeline timeline = builder.build().until(builder.completeMs());
     if (clockStepped || timeline.fromMs() < 0) {

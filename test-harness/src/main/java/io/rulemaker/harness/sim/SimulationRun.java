@@ -47,7 +47,8 @@ public final class SimulationRun {
   private final MembershipChanger membership;
   private final DiskLossFaults diskLosses;
 
-  private SimulationRun(long seed, boolean forceWitness, Consumer<String> trace) {
+  private SimulationRun(
+      long seed, boolean forceWitness, boolean checkReports, Consumer<String> trace) {
     this.seed = seed;
     RandomChoices random = new RandomChoices(seed);
     int size = random.percent(60) ? 3 : random.between(1, 5);
@@ -57,7 +58,7 @@ public final class SimulationRun {
     this.faults = random.between(1, 14);
     this.faultPhaseMs = random.between(10_000, 90_000);
     this.cib = SmallClusters.cib(seed, nodes, fencing);
-    if (new RandomChoices(seed ^ MIGRATION_SALT).percent(20)) {
+    if (checkReports && new RandomChoices(seed ^ MIGRATION_SALT).percent(20)) {
       SmallClusters.allowMigration(cib, "p1");
     }
     boolean witness =
@@ -103,10 +104,13 @@ public final class SimulationRun {
     }
     this.operator = new SimulatedOperator(cluster, random.split());
     ServiceTruth truth = new ServiceTruth(cluster);
-    cluster.watch(truth);
     RandomChoices observers = new RandomChoices(seed ^ OBSERVER_SALT);
     this.downtime = new DowntimeChecker(cluster, truth, observers.pick(cluster.machines()));
-    new StatusChecker(cluster, truth, observers).start();
+    if (checkReports) {
+      cluster.watch(truth);
+      downtime.start();
+      new StatusChecker(cluster, truth, observers).start();
+    }
     this.randomFaults = new RandomFaults(cluster, operator, truth, random.split());
     this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERSHIP_SALT));
     this.diskLosses =
@@ -124,16 +128,18 @@ public final class SimulationRun {
 
   /** Runs the simulation for one seed. {@code trace} receives each event; null disables tracing. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
-    return run(seed, false, trace);
+    return run(seed, false, true, trace);
   }
 
   /** Like {@link #run(long, Consumer)}, but always with two members and a witness. */
   public static SimulationVerdict runWithWitness(long seed, Consumer<String> trace) {
-    return run(seed, true, trace);
+    return run(seed, true, true, trace);
   }
 
-  private static SimulationVerdict run(long seed, boolean forceWitness, Consumer<String> trace) {
-    SimulationRun run = new SimulationRun(seed, forceWitness, trace);
+  /** Runs a simulation; {@code checkReports} adds the checks of status and downtime reports. */
+  static SimulationVerdict run(
+      long seed, boolean forceWitness, boolean checkReports, Consumer<String> trace) {
+    SimulationRun run = new SimulationRun(seed, forceWitness, checkReports, trace);
     String arguments = forceWitness ? "faults --witness" : "faults";
     return SimulationVerdict.of(seed, arguments, run.cluster, run::simulate, run::summary);
   }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Simulates whole clusters with random faults. {@code rulemaker try faults} runs more seeds. */
@@ -15,12 +16,19 @@ class SimulationRunTest {
 
   @Test
   void clustersSurviveRandomFaults() {
+    assertClean(COUNT, seed -> SimulationRun.run(seed, false, false, null));
+  }
+
+  @Test
+  @Tag("long")
+  void statusAndDowntimeAgreeWithWhatReallyRuns() {
     assertClean(COUNT, seed -> SimulationRun.run(seed, null));
+    assertClean(COUNT / 10, seed -> SimulationRun.runWithWitness(seed, null));
   }
 
   @Test
   void twoMembersWithWitnessSurviveRandomFaults() {
-    assertClean(COUNT / 10, seed -> SimulationRun.runWithWitness(seed, null));
+    assertClean(COUNT / 10, seed -> SimulationRun.run(seed, true, false, null));
   }
 
   private static void assertClean(long count, LongFunction<SimulationVerdict> simulation) {
