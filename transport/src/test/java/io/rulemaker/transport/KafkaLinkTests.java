@@ -231,8 +231,7 @@ abstract class KafkaLinkTests {
   @Order(7)
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
-    Map<String, String> otherKey = Map.of("key", PeerGroup.newKey().toString());
-    try (Peer outsider = new PeerThread("d", "kafka:" + address(), LOSS_DETECTION_MS, otherKey)) {
+    try (Peer outsider = peer("d", PeerGroup.newKey())) {
       outsider.awaitView(0, "d"); // The outsider sees no other member.
       outsider.sendCommand("send a obey");
       peer("a").sendCommand("send b heard");
