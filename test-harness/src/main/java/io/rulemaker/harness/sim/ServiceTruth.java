@@ -73,7 +73,8 @@ final class ServiceTruth implements Watcher {
           .add(cluster.time().nowMs());
     }
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    if (!"stonith".equals(request.agent().standard())) {
+    // A notification does not detect a silent failure.
+    if (!"stonith".equals(request.agent().standard()) && !request.is(Task.NOTIFY)) {
       sample(request.resource(), node);
     }
     if (request.is(Task.MIGRATE_FROM)) {
