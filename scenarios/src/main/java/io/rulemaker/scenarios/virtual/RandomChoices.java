@@ -48,8 +48,8 @@ public class RandomChoices {
     return low + Math.round((high - low) * share * share * share);
   }
 
-  /** Returns a number from 0 inclusive to 1 exclusive. */
-  public double fraction() {
+  /** Returns the share of {@code pcmk_delay_max}, from 0 to 1, that a machine waits to fence. */
+  public double fencingDelayShare(boolean isFirstMachine) {
     return random.nextDouble();
   }
 
@@ -128,8 +128,9 @@ public class RandomChoices {
     }
 
     @Override
-    public double fraction() {
-      return 0;
+    public double fencingDelayShare(boolean isFirstMachine) {
+      // Equal delays would cause the fence race that the random delay exists to prevent.
+      return isFirstMachine ? 0 : 1;
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessOutcome.Ending;
 import io.rulemaker.agents.process.ProcessSpec;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.fencing.AgentHost;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -17,6 +19,10 @@ import java.util.stream.Collectors;
  * Simulates the fence agent processes of a cluster and the power switch that they control. Every
  * agent is installed and can control the power of every machine. Device selection, delays, retries
  * and timeouts are handled by the production fencer.
+ *
+ * <p>Two kinds of agents keep the limits of the real ones. {@code fence_kdump} always fails,
+ * because no simulated kernel dumps. SCSI reservation agents need unfencing, and have no effect
+ * once their own host has been fenced.
  */
 public final class SimulatedFenceDevices {
   private static final String METADATA =
@@ -38,8 +44,11 @@ public final class SimulatedFenceDevices {
   private long extraLatencyMs;
   private long confirmDelayMs;
   private boolean cutsPower = true;
+  private boolean keysRegistered;
 
-  SimulatedFenceDevices(VirtualCluster cluster, RandomChoices random) {
+  SimulatedFenceDevices(VirtualCluster cluster, RandomChoices random, Element cib) {
+    // A resumed cluster was unfenced before the simulation began.
+    this.keysRegistered = !cib.findAll(each -> "unfencing".equals(each.get("value"))).isEmpty();
     this.cluster = cluster;
     this.random = random;
   }
@@ -59,12 +68,13 @@ public final class SimulatedFenceDevices {
 
       @Override
       public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-        runAgent(spec, outcome -> process.accept(() -> whenDone.accept(outcome)));
+        runAgent(spec, process, outcome -> process.accept(() -> whenDone.accept(outcome)));
       }
     };
   }
 
-  private void runAgent(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
+  private void runAgent(
+      ProcessSpec spec, Consumer<Runnable> process, Consumer<ProcessOutcome> whenDone) {
     Map<String, String> input =
         spec.command().size() == 1 ? agentInput(spec) : pluginInput(spec.command());
     String action = input.get("action");
@@ -73,7 +83,15 @@ public final class SimulatedFenceDevices {
       case "metadata" -> whenDone.accept(exited(0, metadata(spec)));
       case "list" -> whenDone.accept(exited(0, machineNames()));
       case "status" -> whenDone.accept(exited(cluster.machine(target).isOn() ? 0 : STATUS_OFF, ""));
-      case "on", "off", "reboot" -> switchPower(action, target, spec.timeoutMs(), whenDone);
+      case "on", "off", "reboot" -> {
+        long delayMs = action.equals("on") ? 0 : Durations.intervalMs(input.get("delay"));
+        Runnable request = () -> switchPower(spec, action, target, delayMs, process, whenDone);
+        if (delayMs == 0) {
+          request.run();
+        } else {
+          cluster.time().after(Math.min(delayMs, spec.timeoutMs()), () -> process.accept(request));
+        }
+      }
       default -> whenDone.accept(exited(0, ""));
     }
   }
@@ -98,9 +116,13 @@ public final class SimulatedFenceDevices {
    * unfence only the node that runs them.
    */
   private static String metadata(ProcessSpec spec) {
-    return spec.command().get(0).matches(".*/fence_(scsi|mpath)")
+    return usesReservations(spec)
         ? METADATA.replace("name=\"on\"", "name=\"on\" on_target=\"1\" automatic=\"1\"")
         : METADATA;
+  }
+
+  private static boolean usesReservations(ProcessSpec spec) {
+    return spec.command().get(0).matches(".*/fence_(scsi|mpath)");
   }
 
   private String machineNames() {
@@ -112,27 +134,38 @@ public final class SimulatedFenceDevices {
    * agent is killed in the meantime.
    */
   private void switchPower(
-      String action, String target, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
+      ProcessSpec spec,
+      String action,
+      String target,
+      long elapsedMs,
+      Consumer<Runnable> process,
+      Consumer<ProcessOutcome> whenDone) {
+    long leftMs = Math.max(0, spec.timeoutMs() - elapsedMs);
     long switchMs = random.fencingMs() + extraLatencyMs;
     long replyMs = confirmDelayMs;
-    boolean timesOut = switchMs + replyMs > timeoutMs;
+    boolean timesOut = switchMs + replyMs > leftMs;
     if (timesOut) {
-      ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", timeoutMs);
-      cluster.time().after(timeoutMs, () -> whenDone.accept(killed));
+      ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", spec.timeoutMs());
+      cluster.time().after(leftMs, () -> whenDone.accept(killed));
     }
-    cluster
-        .time()
-        .after(
-            switchMs,
-            () -> {
-              ProcessOutcome outcome = apply(action, target);
-              if (!timesOut) {
-                cluster.time().after(replyMs, () -> whenDone.accept(outcome));
-              }
-            });
+    Runnable effect =
+        () -> {
+          ProcessOutcome outcome = apply(spec, action, target);
+          if (!timesOut) {
+            cluster.time().after(replyMs, () -> whenDone.accept(outcome));
+          }
+        };
+    cluster.time().after(switchMs, usesReservations(spec) ? () -> process.accept(effect) : effect);
   }
 
-  private ProcessOutcome apply(String action, String target) {
+  private ProcessOutcome apply(ProcessSpec spec, String action, String target) {
+    keysRegistered |= action.equals("on");
+    if (usesReservations(spec) && !keysRegistered) {
+      return new ProcessOutcome(Ending.EXITED, 1, "", "this host has not registered its key", 0);
+    }
+    if (spec.command().get(0).endsWith("/fence_kdump")) {
+      return new ProcessOutcome(Ending.EXITED, 1, "", "no crash dump was announced", 0);
+    }
     if (broken.contains(target)) {
       return new ProcessOutcome(Ending.EXITED, 1, "", "the fence device did not respond", 0);
     }

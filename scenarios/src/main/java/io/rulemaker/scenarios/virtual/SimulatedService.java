@@ -437,7 +437,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
         actions,
         new DeviceTargets(actions, machine::nowMs),
         processTimer(),
-        machine.random()::fraction);
+        () -> machine.random().fencingDelayShare(machine.cluster().machines().get(0) == machine));
   }
 
   private void fence(MemberOutput.Fence fence) {

@@ -85,7 +85,7 @@ public final class VirtualCluster {
     this.lastPartitionedMs = startMs;
     this.quorum = quorum;
     this.network = new SimulatedNetwork(time, random.split(), trace);
-    this.fencer = new SimulatedFenceDevices(this, random);
+    this.fencer = new SimulatedFenceDevices(this, random, cib);
     this.fences = CibQueries.fencingEnabled(cib);
     this.watchdogs =
         (!quorum.twoNode() || CibQueries.property(cib, "witness") != null)
