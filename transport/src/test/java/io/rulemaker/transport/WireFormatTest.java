@@ -12,6 +12,7 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
@@ -23,6 +24,7 @@ import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.report.SurvivalVerdict;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
@@ -39,6 +41,7 @@ import io.rulemaker.scheduler.transition.TransitionRun;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -204,7 +207,13 @@ class WireFormatTest {
               List.of(new Reply.ShadowDifference(13, 7, List.of("+ Start web")))),
           new ResilienceSummary(
               "0.7",
-              new RuntimeFacts(1, 1000, 2400),
+              "1f",
+              SurvivalVerdict.no("web is not running"),
+              new RuntimeFacts(
+                  1,
+                  1000,
+                  2400,
+                  new QuorumCounter.Settings(Set.of("web1"), false, false, true, null)),
               3,
               1,
               List.of("off"),

@@ -2,6 +2,7 @@ package io.rulemaker.cli;
 
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.analysis.explain.ActionExplanation;
@@ -9,8 +10,10 @@ import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.ExplanationText;
 import io.rulemaker.analysis.explain.ResourceExplanation;
 import io.rulemaker.analysis.explain.Standing;
+import io.rulemaker.analysis.survive.Suggestion;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.Program;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Node;
@@ -28,7 +31,8 @@ import picocli.CommandLine.Parameters;
     description =
         "Explain the placement of a resource or the reason for an action. For a resource, shows"
             + " each score with its source, each ban, and why the chosen node won. Given a NODE,"
-            + " shows what would have to change for the resource to run there. For an action such"
+            + " shows why the resource does not run there. Suggests commands only if they are safe and"
+            + " work in a simulation. For an action such"
             + " as web_stop_0, shows why it is scheduled.",
     exitCodeList = {
       "0:success",
@@ -68,7 +72,10 @@ final class ExplainCommand implements Callable<Integer> {
       explainNode(decision, explainer, resource);
     } else {
       ResourceExplanation explanation = explainer.resource(resource);
-      input.output.show(explanation, ExplanationText.of(explanation));
+      List<String> commands = Suggestion.find(decision.cluster(), resource, null);
+      List<String> lines = new ArrayList<>(ExplanationText.of(explanation));
+      lines.addAll(describe(commands));
+      input.output.show(new Explanation(explanation, commands), lines);
     }
     return ExitCodes.OK;
   }
@@ -93,6 +100,8 @@ final class ExplainCommand implements Callable<Integer> {
     ResourceExplanation explanation = explainer.resource(resource);
     List<String> lines = new ArrayList<>(List.of(standing.answer()));
     standing.points().forEach(point -> lines.add("  * " + point));
+    List<String> commands = Suggestion.find(decision.cluster(), resource, node);
+    lines.addAll(describe(commands));
     lines.addAll(ExplanationText.of(explanation));
     NodeExplanation result =
         new NodeExplanation(
@@ -101,9 +110,25 @@ final class ExplainCommand implements Callable<Integer> {
             standing.runs(),
             standing.answer(),
             standing.points(),
+            commands,
             explanation);
     input.output.show(result, lines);
   }
+
+  private static List<String> describe(List<String> commands) {
+    List<String> lines = new ArrayList<>();
+    if (!commands.isEmpty()) {
+      boolean retries = commands.stream().anyMatch(each -> each.startsWith("resource cleanup"));
+      lines.add(
+          "Suggested commands, tested in a simulation"
+              + (retries ? " (fix the cause of the failures first):" : ":"));
+      commands.forEach(command -> lines.add("  " + Program.NAME + " " + command));
+    }
+    return lines;
+  }
+
+  private record Explanation(
+      @JsonUnwrapped ResourceExplanation placement, List<String> suggestion) {}
 
   private record NodeExplanation(
       String resource,
@@ -111,5 +136,6 @@ final class ExplainCommand implements Callable<Integer> {
       boolean runs,
       String answer,
       List<String> points,
+      List<String> suggestion,
       ResourceExplanation explanation) {}
 }

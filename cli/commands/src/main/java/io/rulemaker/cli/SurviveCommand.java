@@ -8,6 +8,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.SurvivalVerdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:every service survives every simulated failure",
-      "1:a failure causes an outage or split brain",
+      "1:a failure causes an outage or split brain, or a service is already down",
       "64:invalid option or argument",
       "65:the input cannot be read",
       "78:unknown configuration schema or invalid policy"
@@ -48,40 +49,34 @@ final class SurviveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CibException {
     Element cib = input.read();
-    List<FailureForecast> forecasts;
+    FailureReport report;
     try {
-      FailureReport report =
-          new FailureReport(cib, input.now(cib), input.policies(), input.runtimeFacts());
-      if (!report.idle().isEmpty()) {
-        String skipped = String.join(", ", report.idle());
-        input.output.console.error("Skipped services that are not running: " + skipped);
-      }
-      forecasts = pairs ? report.pairs() : report.singles();
+      report = new FailureReport(cib, input.now(cib), input.policies(), input.runtimeFacts());
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }
-    long outages = forecasts.stream().filter(each -> !each.survived()).count();
+    if (!report.idle().isEmpty()) {
+      String skipped = String.join(", ", report.idle());
+      input.output.console.error("Skipped services that are not running: " + skipped);
+    }
+    List<FailureForecast> forecasts = pairs ? report.pairs() : report.singles();
     String kind = pairs ? "double failure" : "single failure";
-    String answer =
-        outages == 0
-            ? "yes"
-            : "no, %s of %s %ss cause an outage or split brain"
-                .formatted(outages, forecasts.size(), kind);
-    List<String> lines = new ArrayList<>(List.of("Survives any " + kind + ": " + answer));
+    SurvivalVerdict verdict = report.verdict(forecasts, kind);
+    List<String> lines = new ArrayList<>(List.of("Survives any " + kind + ": " + verdict));
     for (FailureForecast forecast : forecasts) {
       if (all || !forecast.survived() || forecast.remedy() != null) {
         describe(forecast, lines);
       }
     }
     input.output.show(forecasts, lines);
-    return outages == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    return verdict.negative() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 
   private static void describe(FailureForecast forecast, List<String> lines) {
     lines.add("");
     lines.add(forecast.failure());
     describe(lines, "stops", forecast.stopped());
-    describe(lines, "cannot be fenced (no fence device covers it)", forecast.unfenceable());
+    describe(lines, "cannot be fenced", forecast.unfenceable());
     describe(lines, "risk of split brain or concurrent mounts", forecast.multipleActive());
     describe(lines, "also restarts", forecast.restarted());
     describe(

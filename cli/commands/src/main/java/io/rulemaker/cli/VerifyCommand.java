@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -60,6 +61,14 @@ final class VerifyCommand implements Callable<Integer> {
   public Integer call() throws CibException {
     Element cib = input.read(Status.NONE);
     List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
+    problems.addAll(
+        AgentCheck.review(
+            cib,
+            unchecked -> {
+              if (!quiet) {
+                input.output.progress("Not checked: " + unchecked.message());
+              }
+            }));
     if (input.isLive()) {
       ClusterSnapshot now = new ClusterSnapshot(cib.copy(), input.now(cib));
       OutOfService.of(new Scheduler(PolicySet.builtIn()).observe(now))

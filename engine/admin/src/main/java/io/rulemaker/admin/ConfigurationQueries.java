@@ -2,6 +2,7 @@ package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
+import io.rulemaker.admin.agent.AgentCheck;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.admin.common.TransientAttributes;
@@ -87,8 +88,15 @@ public final class ConfigurationQueries {
     return picked;
   }
 
+  /** Validates the configuration, and its use of agents if the member is on this machine. */
   public List<Problem> verify() {
-    return ConfigurationVerifier.review(Cibs.upgraded(cib()));
+    Element cib = Cibs.upgraded(cib());
+    List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
+    if (connection.isOnThisMachine()) {
+      List<Problem> found = AgentCheck.review(cib, problems::add);
+      problems.addAll(found);
+    }
+    return problems;
   }
 
   public List<IntegrationState> integrations() {

@@ -15,6 +15,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.explain.ResourceExplanation;
+import io.rulemaker.analysis.survive.Suggestion;
 import io.rulemaker.analysis.verify.Relation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
@@ -50,11 +51,14 @@ public final class SchedulerQueries {
   /**
    * The placement of a resource, the reasons why it cannot run on each excluded node, and the
    * related resources.
+   *
+   * @param suggestion commands that let a stopped resource run; see {@link Suggestion}
    */
   public record Explanation(
       @JsonUnwrapped ResourceExplanation placement,
       Map<String, List<String>> obstacles,
-      List<Relation> relations) {}
+      List<Relation> relations,
+      List<String> suggestion) {}
 
   /** A custom policy. Its text is null for viewers, because rules may contain parameter values. */
   public record Policy(String name, String text, List<Rule> rules) {}
@@ -86,7 +90,11 @@ public final class SchedulerQueries {
       obstacles.put(node.name, explained.explainer().obstacles(resource, node));
     }
     obstacles.values().removeIf(List::isEmpty);
-    return new Explanation(placement, obstacles, Relation.of(cluster, resource));
+    return new Explanation(
+        placement,
+        obstacles,
+        Relation.of(cluster, resource),
+        Suggestion.find(cluster, resource, null));
   }
 
   /** Returns the latest analysis of which failures the cluster would survive. */

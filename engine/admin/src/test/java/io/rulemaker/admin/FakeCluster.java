@@ -215,14 +215,13 @@ public final class FakeCluster implements LiveConnection {
 
   /** Computes the failure analysis that the leader runs after each change. */
   public void playLosses() throws CibException {
-    playLosses(new RuntimeFacts(1, 2_000, 5_000));
+    playLosses(new RuntimeFacts(1, 2_000, 5_000, null));
   }
 
   public void playLosses(RuntimeFacts runtimeFacts) throws CibException {
     FailureReport report =
         new FailureReport(cib, 1_795_000_100L, PolicySet.builtIn(), runtimeFacts);
-    String version = CibVersion.of(cib).configuration();
-    findings = new Reply.Findings(findings.shadow(), report.summary(version));
+    findings = new Reply.Findings(findings.shadow(), report.summary());
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public record WatchdogPromise(long deviceMs, long leaseMs) {
   /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
-  public static final String ATTRIBUTE = "watchdog-ms";
+  public static final String ATTRIBUTE = WatchdogOptions.PROMISE_ATTRIBUTE;
 
   /** The attribute of the CIB root that holds the committed promises, as {@code node=promise}. */
   private static final String COMMITTED = "watchdog-promises";

@@ -239,7 +239,8 @@ public final class NodeService {
   }
 
   private RuntimeFacts timings() {
-    return new RuntimeFacts(config.links(), failureTimeout.ms(), RuntimeFacts.UNKNOWN.fencingMs());
+    return new RuntimeFacts(
+        config.links(), failureTimeout.ms(), RuntimeFacts.UNKNOWN.fencingMs(), config.quorum());
   }
 
   private AttributePublisher publisher(String attribute) {

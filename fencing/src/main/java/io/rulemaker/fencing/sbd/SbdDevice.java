@@ -124,7 +124,8 @@ public record SbdDevice(
     return split(disks);
   }
 
-  private static List<String> split(String disks) {
+  /** Splits a list of disks as {@code SBD_DEVICE} and the fence agents accept it. */
+  public static List<String> split(String disks) {
     return Arrays.stream(disks.split("[,;\\s]+")).filter(path -> !path.isEmpty()).toList();
   }
 }

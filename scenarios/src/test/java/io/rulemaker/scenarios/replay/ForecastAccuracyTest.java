@@ -59,12 +59,13 @@ class ForecastAccuracyTest {
       Pattern.compile(
           "(?<power>node (\\S+) loses power)|(?<standby>node (\\S+) stays in standby)"
               + "|(?<once>resource (\\S+) fails once)"
-              + "|(?<broken>resource (\\S+) fails permanently)"
+              + "|(?<broken>resource (\\S+) fails permanently on \\S+)"
               + "|(?<hangs>resource (\\S+) fails and its stop hangs)"
               + "|(?<device>fence device (\\S+) fails)"
               + "|(?<ticket>ticket (\\S+) is revoked)"
               + "|(?<way>node (\\S+) cannot reach any ping target)"
-              + "|(?<target>a ping target of (\\S+) becomes unreachable from all nodes)");
+              + "|(?<target>a ping target of (\\S+) becomes unreachable from all nodes)"
+              + "|(?<race>.* lose contact and fence each other)");
 
   /** The separator between two simultaneous failures. */
   private static final String SEPARATOR = ", and (?!its )";
@@ -171,15 +172,8 @@ class ForecastAccuracyTest {
 
   private void check(FailureForecast forecast) throws Exception {
     List<StepAction> actions = new ArrayList<>();
-    Set<String> mayNotRun = new TreeSet<>();
     for (String failure : forecast.failure().split(SEPARATOR)) {
       actions.addAll(actions(failure));
-      Matcher broken = FAILURE.matcher(failure);
-      if (broken.matches() && broken.group("broken") != null) {
-        // The broken resource is expected to stop, so exclude it from the comparison.
-        mayNotRun.add(broken.group(8));
-        mayNotRun.add(broken.group(8) + " (promoted)");
-      }
     }
     // Power off nodes last, because a failure cannot be injected on a node that is already off.
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
@@ -194,10 +188,10 @@ class ForecastAccuracyTest {
         downtimeMs.put(service, ms);
       }
     }
-    stopped.removeAll(mayNotRun);
+
     expect(forecast, "stops", new TreeSet<>(forecast.stopped()), stopped);
     // Skip the downtime check for permanent failures, where it depends on transition timing.
-    if (mayNotRun.isEmpty()) {
+    if (!forecast.failure().contains(" fails permanently")) {
       expect(forecast, "is down", forecast.downtimeSeconds().keySet(), downtimeMs.keySet());
     }
     forecast
@@ -239,14 +233,17 @@ class ForecastAccuracyTest {
       throw new AssertionError("cannot simulate the failure '" + failure + "'");
     }
     List<StepAction> actions = new ArrayList<>();
-    if (matcher.group("power") != null) {
+    if (matcher.group("race") != null) {
+      actions.add(new Cut(List.of(nodes.iterator().next()), List.of(), false));
+    } else if (matcher.group("power") != null) {
       actions.add(new LoseNodes(List.of(matcher.group(2))));
     } else if (matcher.group("standby") != null) {
       actions.add(new SetTransientAttribute(matcher.group(4), "standby", "on"));
     } else if (matcher.group("once") != null) {
       actions.add(breakService(matcher.group(6)));
     } else if (matcher.group("broken") != null) {
-      actions.add(new FailOperation(matcher.group(8), null, "start", 1, false, "", -1));
+      String node = failure.substring(failure.lastIndexOf(' ') + 1);
+      actions.add(new FailOperation(matcher.group(8), node, "start", 1, false, "", -1));
       actions.add(breakService(matcher.group(8)));
     } else if (matcher.group("hangs") != null) {
       actions.add(new FailOperation(matcher.group(10), null, "stop", 1, true, "", -1));

@@ -6,11 +6,20 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.fencing.sbd.SbdDevice;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.config.WatchdogOptions;
+import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -55,10 +64,12 @@ final class AdoptionBlockers {
   }
 
   /**
-   * Reports a blocker for each node that no single member can fence, because the devices of its
-   * fencing level run on different members. Pacemaker supports such levels, but Rulemaker does not.
+   * Reports a blocker for each node that cannot be fenced. This includes a fencing level whose
+   * devices run on different members, which Pacemaker supports but Rulemaker does not.
+   *
+   * @param sbdDisks the disks that the sbd daemon watches
    */
-  static void findSplitLevels(Element cib, Findings findings) {
+  static void findUnfenceable(Element cib, List<String> sbdDisks, Findings findings) {
     Element upgraded = cib.copy();
     try {
       SchemaUpgrade.upgrade(upgraded, notice -> {});
@@ -67,10 +78,48 @@ final class AdoptionBlockers {
       return;
     }
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(upgraded, 0));
+    if (!cluster.options().fencingEnabled) {
+      return;
+    }
+    boolean usesWatchdogs = new WatchdogOptions(cluster.options().texts::get).isEnabled();
+    boolean needsDevice = !usesWatchdogs && !(cluster.resources.isEmpty() && sbdDisks.isEmpty());
+    if (needsDevice && DeviceResources.all(cluster).isEmpty()) {
+      findings.block("no node can be fenced: " + FenceDeviceCoverage.NO_DEVICE_REMEDY);
+      return;
+    }
     FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
-    cluster.nodes.stream()
-        .filter(node -> cluster.options().fencingEnabled && reach.needsSeveralFencers(node))
-        .forEach(node -> findings.block(node.name + " cannot be fenced: " + reach.remedy(node)));
+    Set<String> blockers = new LinkedHashSet<>();
+    for (Node node : cluster.nodes) {
+      if (reach.isUnfenceable(node) && !usesWatchdogs) {
+        blockers.add(node.name + " cannot be fenced: " + reach.remedy(node));
+      }
+      for (SbdDevice device : SbdDevice.findForTarget(cluster, node.name)) {
+        if (!sbdDisks.isEmpty() && !usesDisks(device, sbdDisks)) {
+          blockers.add(
+              "fence device '%s' writes to %s, but sbd watches %s: use the same disks in both"
+                  .formatted(device.id(), device.configuredDisks(), sbdDisks));
+        }
+      }
+    }
+    blockers.forEach(findings::block);
+  }
+
+  /** A device that names no disks uses those of the daemon. */
+  private static boolean usesDisks(SbdDevice device, List<String> disks) {
+    return device.configuredDisks().isEmpty()
+        || resolved(device.configuredDisks()).equals(resolved(disks));
+  }
+
+  private static Set<Path> resolved(List<String> disks) {
+    Set<Path> paths = new HashSet<>();
+    for (String disk : disks) {
+      try {
+        paths.add(Path.of(disk).toRealPath());
+      } catch (IOException e) {
+        paths.add(Path.of(disk)); // The check may run on a host that lacks the disk.
+      }
+    }
+    return paths;
   }
 
   private void checkAgent(String subject, AgentId agent, Predicate<AgentId> isMissing) {

@@ -48,7 +48,7 @@ public final class AdoptionPlan {
       watchdog.put("watchdog", former.watchdog());
     }
     AdoptionBlockers.find(configuration, isMissing, findings);
-    AdoptionBlockers.findSplitLevels(cib, findings);
+    AdoptionBlockers.findUnfenceable(cib, SbdDevice.split(SbdSettings.read(sbd).disks()), findings);
     TimeoutCheck.errors(cib, FailureTimeout.MIN_MS).forEach(findings::block);
     adoptSbd(cib, sbd);
   }

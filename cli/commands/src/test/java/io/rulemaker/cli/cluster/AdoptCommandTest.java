@@ -276,6 +276,27 @@ class AdoptCommandTest {
   }
 
   @Test
+  void rejectsSbdDeviceThatWritesToAnotherDisk() throws Exception {
+    corosync(3, "", "");
+    property("stonith-enabled", "true");
+    sbd = "SBD_DEVICE=/dev/sdz\n";
+    resources =
+        """
+        <primitive id='pill' class='stonith' type='fence_sbd'><instance_attributes id='a'>
+        <nvpair id='n' name='devices' value='/dev/sdy'/></instance_attributes></primitive>
+        """;
+    assertRefused("fence device 'pill' writes to [/dev/sdy], but sbd watches [/dev/sdz]");
+  }
+
+  @Test
+  void rejectsSbdDisksWithoutFenceDevice() throws Exception {
+    corosync(3, "", "");
+    property("stonith-enabled", "true");
+    sbd = "SBD_DEVICE=/dev/sdz\n";
+    assertRefused("no node can be fenced");
+  }
+
+  @Test
   void rejectsMemberWhoseNameDiffersFromTheCib() throws Exception {
     corosync(3, "", "");
     nodes = "<node id='1' uname='web.example.com'/>";

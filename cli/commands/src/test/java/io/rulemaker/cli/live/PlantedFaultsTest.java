@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.report.RuntimeFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,12 +117,50 @@ class PlantedFaultsTest extends LiveConnectionTest {
   void detectsMissingRedundantLink() throws Exception {
     begin("");
     String failure = "the only link between members fails";
-    cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000));
+    cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000, null));
     JsonNode found = forecast(failure);
     assertEquals("[\"web\"]", found.path("stopped").toString());
     assertTrue(found.path("advice").asText().contains("a second network"), found::toString);
-    cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000));
+    cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000, null));
     assertEquals(0, run("survive", "--live", "--all"), output);
     assertFalse(output.contains("link"), output);
+  }
+
+  @Test
+  void statusAndSurviveGiveTheSameVerdictForTheCurrentState() throws Exception {
+    begin("primitive ip ocf:heartbeat:IPaddr2 op monitor interval=10s\ngroup site ip web\n");
+    cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000, null));
+    assertVerdict("yes");
+
+    cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000, null));
+    assertVerdict("yes, if the only network between the members is itself redundant");
+
+    cluster.quorate = false;
+    assertVerdict("no, the cluster has no quorum");
+  }
+
+  @Test
+  void statusDoesNotShowTheVerdictOfAnEarlierConfiguration() throws Exception {
+    begin("");
+    cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000, null));
+    ok("resource", "param", "power", "pcmk_host_list=n2,n3");
+    run("status");
+    assertTrue(output.contains("Survives any single failure: unknown"), output);
+  }
+
+  @Test
+  void countsTheConfiguredVotes() throws Exception {
+    begin("");
+    QuorumCounter.Settings weighted =
+        new QuorumCounter.Settings(Map.of("n2", 3), false, false, false, null, 0, false);
+    cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000, weighted));
+    assertEquals("[\"web\"]", forecast("node n2 loses power").path("stopped").toString());
+  }
+
+  private void assertVerdict(String verdict) {
+    for (String command : List.of("status", "survive --live")) {
+      run(command.split(" "));
+      assertTrue(output.contains("Survives any single failure: " + verdict + "\n"), output);
+    }
   }
 }

@@ -6,7 +6,6 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.survive.FailureReport;
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
@@ -22,7 +21,7 @@ public record ResilienceAnalysis(Element cib, List<PolicySource> policies, Runti
     try {
       return new FailureReport(
               Cibs.upgraded(cib), Cibs.decisionTime(cib, 0), EffectivePolicies.of(policies), facts)
-          .summary(CibVersion.of(cib).configuration());
+          .summary();
     } catch (CibException e) {
       throw INVALID_CONFIGURATION.exception(e);
     }

@@ -10,7 +10,9 @@ public final class Survival {
 
   /** Returns the predicted impact of each failure, or null if it is unknown. */
   public static ResilienceSummary summary(Reply.State state) {
-    return state.findings().survival() instanceof ResilienceSummary summary ? summary : null;
+    return state.findings().survival() instanceof ResilienceSummary summary
+        ? summary.asOf(state.cib(), state.quorate())
+        : null;
   }
 
   /** Returns the cluster's number of networks, failure detection time and fencing duration. */

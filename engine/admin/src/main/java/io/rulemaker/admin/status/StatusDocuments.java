@@ -68,7 +68,8 @@ public final class StatusDocuments {
       json.putObject("survival")
           .put("version", survival.version())
           .put("simulatedFailures", survival.simulatedFailures())
-          .put("unsurvivedFailures", survival.unsurvivedFailures());
+          .put("unsurvivedFailures", survival.unsurvivedFailures())
+          .set("verdict", mapper.valueToTree(survival.verdict()));
     }
     return json;
   }

@@ -200,7 +200,7 @@ public record StatusText(
     policyState(out, policies);
     ResilienceSummary survival = Survival.summary(state);
     if (survival != null) {
-      out.item("Survives any single failure", survival.answer());
+      out.item("Survives any single failure", survival.verdict().toString());
     }
     out.item("Last updated", Dates.formatUtc(Instant.now()));
     out.item("Last change", lastChange(state.cib()));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.scheduler.model.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the warnings about agents, using real agent scripts. */
 @Timeout(60)
@@ -42,6 +45,21 @@ class AgentCheckTest {
       </parameters></resource-agent>
       """;
 
+  private static final String BOARD_METADATA =
+      """
+      <resource-agent name="fence_board"><parameters>
+      <parameter name="ip"/><parameter name="plug"/><parameter name="port_as_ip"/>
+      </parameters></resource-agent>
+      """;
+
+  private static final String REPLICA_METADATA =
+      """
+      <resource-agent name="replica"><actions>
+      <action name="promote"/><action name="notify"/>
+      <action name="monitor" role="Promoted"/><action name="monitor" role="Unpromoted"/>
+      </actions></resource-agent>
+      """;
+
   @TempDir Path directory;
   private InstalledAgents agents;
 
@@ -54,6 +72,8 @@ class AgentCheckTest {
     program(ocf.resolve("mute"), "exit 1\n");
     program(init.resolve("nmb"), "exit 0\n");
     program(fence.resolve("fence_x"), print(FENCE_METADATA));
+    program(fence.resolve("fence_board"), print(BOARD_METADATA));
+    program(ocf.resolve("replica"), print(REPLICA_METADATA));
     agents =
         new InstalledAgents(
             new AgentSettings(directory.resolve("ocf"), init, "systemctl", Map.of(), "3.19.0"),
@@ -110,6 +130,34 @@ class AgentCheckTest {
             + primitive("r", "ocf:pacemaker:remote", "server")
             + primitive("f", "stonith:fence_x", "ip", "pcmk_host_list");
     assertEquals(List.of(), findingsFor("", valid));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ocf:test:x params ip=1 nick=e                             | did you mean nic?
+          ocf:test:x params ip=1 allow_migrate=true                 | set allow-migrate under 'meta'
+          ocf:test:x params ip=1 meta nic=e                         | sets 'nic' as a meta attribute
+          ocf:test:x params ip=1; clone c p meta promotable=true    | 'promote' is not supported
+          ocf:test:replica                                          | is not in a promotable clone
+          ocf:test:replica; clone c p meta promotable=true          | set notify=true
+          ocf:test:replica; clone c p meta promotable=1 notify=1    |
+          stonith:fence_x params pcmk_host_argument=plug            | is missing parameter 'ip'
+          stonith:fence_x params ip=1 pcmk_host_argument=none       | is not told which machine
+          stonith:fence_x params ip=1 pcmk_host_argument=plugg      | pcmk_host_argument=plugg
+          stonith:fence_x params ip=1 plug=2 pcmk_host_argument=none |
+          stonith:fence_board                                       | is missing parameter 'ip'
+          stonith:fence_board params port_as_ip=1                   |
+          stonith:fence_board params pcmk_host_argument=ip          |
+          """)
+  void comparesResourceWithMetadata(String definition, String expected) throws Exception {
+    String text = "primitive p " + definition.replace("; ", "\n");
+    Element cib = ClusterReader.parse(text, "test", ClusterReader.Status.NONE);
+    List<Problem> problems = AgentCheck.problems(agents, null, cib.child("configuration"));
+    assertEquals(expected == null ? 0 : 1, problems.size(), problems::toString);
+    assertTrue(expected == null || problems.toString().contains(expected), problems::toString);
   }
 
   @Test

@@ -2,11 +2,15 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Justification;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scheduler.config.Lifetime;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.model.FailureAttributes.Failures;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -21,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Explains why a resource has a score of -INFINITY on a node, and suggests a remedy. */
+/** Explains why a resource has a score of -INFINITY on a node. */
 record BanExplainer(Cluster cluster) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
@@ -32,32 +36,40 @@ record BanExplainer(Cluster cluster) {
    *     __fail_limit__}
    */
   String sentence(Resource resource, Node node, String source) {
-    String remedy = ": " + remedy(resource, source);
+    String hint = hint(resource, source);
     if (source.equals(NodeBan.FAIL_LIMIT)) {
-      return failures(resource, node, remedy);
+      return failures(resource, node);
     }
     if (source.equals(ScoreSources.NO_CAPACITY)) {
-      return describeMissingCapacity(resource, node) + remedy;
+      return describeMissingCapacity(resource, node);
     }
     String meaning = ScoreSources.meaning(source);
     if (ScoreSources.isInternal(source)) {
-      return (meaning.matches("(its|the|no) .*") ? "" : resource.id + " ") + meaning + remedy;
+      return (meaning.matches("(its|the|no) .*") ? "" : resource.id + " ")
+          + meaning
+          + lastFailure(resource, node)
+          + hint;
     }
     FiredRules rules = new FiredRules(cluster);
     if (!ScoreSources.isRule(source) && !rules.isConstraint(source)) {
       String rule =
           rules.findScoreRule(resource, node, source).map(Justification::rule).orElse(source);
-      return rule + remedy;
+      return rule + hint;
     }
     String text = meaning.equals("constraint") ? describeLifetime(source) : ", " + meaning;
-    return "it is banned by '" + ScoreSources.name(source) + "'" + text + remedy;
+    return "it is banned by '"
+        + ScoreSources.name(source)
+        + "'"
+        + text
+        + new LocationRuleExplainer(cluster, resource, node).because(source)
+        + hint;
   }
 
   /**
    * Explains a ban caused by reaching {@code migration-threshold}. The failures may belong to
    * another primitive in the same group or clone.
    */
-  private String failures(Resource resource, Node node, String remedy) {
+  private String failures(Resource resource, Node node) {
     Resource failed = resource;
     Failures failures = FailCounts.recorded(resource, node);
     for (Primitive other : resource.top().primitives()) {
@@ -67,7 +79,7 @@ record BanExplainer(Cluster cluster) {
       }
     }
     if (failures.count() == 0) {
-      return resource.id + " reached its migration-threshold on this node" + remedy;
+      return resource.id + " reached its migration-threshold on this node";
     }
     String threshold = failed.config.meta("migration-threshold");
     String count =
@@ -75,7 +87,30 @@ record BanExplainer(Cluster cluster) {
             ? "INFINITY, as after a failed start"
             : failures.count() + (threshold == null ? "" : ", threshold " + threshold);
     return "%s reached its migration-threshold on this node (fail count %s)%s%s"
-        .formatted(failed.id, count, remedy, expiry(failed, failures));
+        .formatted(failed.id, count, lastFailure(failed, node), expiry(failed, failures));
+  }
+
+  /** Describes a failed operation of a resource on a node, prefixed with "; "; empty if none. */
+  private String lastFailure(Resource resource, Node node) {
+    String id = InstanceIds.stripInstanceNumber(resource.id);
+    return cluster.failedOperations.stream()
+        .filter(failed -> failed.node().equals(node.name))
+        .map(FailedOperationEntry::xml)
+        .filter(entry -> id.equals(InstanceIds.stripInstanceNumber(entry.parent().id())))
+        .reduce((first, last) -> last)
+        .map(BanExplainer::describeFailure)
+        .orElse("");
+  }
+
+  private static String describeFailure(Element entry) {
+    String reason = entry.get("exit-reason", "");
+    int status = Integers.parse(entry.get("op-status"), 0);
+    String result =
+        status == 0
+            ? ExitText.of(Integers.parse(entry.get("rc-code"), 1))
+            : ExitText.ofState(status);
+    return "; its %s failed with '%s'%s"
+        .formatted(entry.get("operation"), result, reason.isEmpty() ? "" : " (" + reason + ")");
   }
 
   private String expiry(Resource failed, Failures failures) {
@@ -84,7 +119,9 @@ record BanExplainer(Cluster cluster) {
       return "";
     }
     Instant expiry = Instant.ofEpochSecond(failures.lastFailure() + timeout);
-    return ", or wait until " + TIME.format(expiry.atZone(cluster.zone)) + " (failure-timeout)";
+    return "; the failures expire at "
+        + TIME.format(expiry.atZone(cluster.zone))
+        + " (failure-timeout)";
   }
 
   /** Describes the utilization that the resource requires and the node lacks. */
@@ -101,12 +138,10 @@ record BanExplainer(Cluster cluster) {
         .formatted(node.name, resource.id);
   }
 
-  /**
-   * Returns the remedy for a ban source, with the ticket names appended if a ticket caused the ban.
-   */
-  String remedy(Resource resource, String source) {
-    String remedy = ScoreSources.remedy(source);
-    return remedy.endsWith(" the ticket") ? remedy + " " + tickets(resource) : remedy;
+  /** Returns the hint for a ban source, with the ticket names if a ticket caused the ban. */
+  String hint(Resource resource, String source) {
+    String hint = ScoreSources.hint(source);
+    return hint.endsWith(" the ticket") ? hint + " " + tickets(resource) : hint;
   }
 
   /** Lists the tickets named in the constraints of a resource or of its ancestors. */

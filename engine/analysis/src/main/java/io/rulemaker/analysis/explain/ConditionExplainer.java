@@ -16,6 +16,8 @@ import java.util.List;
  * scores.
  */
 final class ConditionExplainer {
+  static final String BLOCKED = "blocked by a failure that requires manual recovery";
+
   private final Cluster cluster;
   private final List<Condition> list = new ArrayList<>();
 
@@ -43,17 +45,14 @@ final class ConditionExplainer {
     if (lacksFenceDevice()) {
       addClusterCondition(
           "fencing is enabled but no fence device is configured, so no resources can start or stop",
-          "configure a fence device, or set fencing-enabled=false if no data is shared");
+          true);
     }
     if (cluster.options().stopAllResources) {
-      addClusterCondition(
-          "all resources are disabled (stop-all-resources)", "set stop-all-resources=false");
+      addClusterCondition("all resources are disabled (stop-all-resources)", true);
     }
     if (!cluster.quorate) {
       boolean matters = cluster.noQuorumPolicy() != QuorumPolicy.IGNORE;
-      addClusterCondition(
-          "the partition has no quorum" + describeOfflineNodes(),
-          matters ? "bring enough nodes online to restore quorum" : "");
+      addClusterCondition("the partition has no quorum" + describeOfflineNodes(), matters);
     }
   }
 
@@ -74,50 +73,37 @@ final class ConditionExplainer {
 
   private void addManagement(Resource resource, String owner) {
     if (resource.isBlocked()) {
-      Condition blocked = blocked(resource);
-      add(owner + blocked.text(), blocked.remedy());
+      add(owner + BLOCKED, true);
     } else if (resource.seen.maintenance()) {
-      add(owner + "in maintenance mode", "turn off maintenance mode");
+      add(owner + "in maintenance mode", true);
     } else if (!resource.isManaged() && !(resource.config.managed() && lacksFenceDevice())) {
-      add(
-          owner + "unmanaged (is-managed=false)",
-          "run 'rulemaker resource manage " + resource.id + "'");
+      add(owner + "unmanaged (is-managed=false)", true);
     }
-  }
-
-  /** Returns the condition of a resource whose failure blocks all actions on it. */
-  static Condition blocked(Resource resource) {
-    return new Condition(
-        false,
-        "blocked by a failure that requires manual recovery",
-        "fix the cause, then clean up the failures of " + resource.id);
   }
 
   private void addResourceConditions(Resource resource) {
     if (resource.seen.removed()) {
-      add(
-          "no longer configured but still has an operation history",
-          "add it to the configuration again");
+      add("no longer configured but still has an operation history", true);
     }
     if (resource.hasFailed()) {
-      add("failed", "");
+      add("failed", false);
     }
     if (resource.config.requestedRole() == Role.STOPPED) {
-      add("disabled (target-role=Stopped)", "set target-role to Started");
+      add("disabled (target-role=Stopped)", true);
     } else if (resource.config.requestedRole() == Role.UNPROMOTED) {
-      add("excluded from promotion (target-role=Unpromoted)", "");
+      add("excluded from promotion (target-role=Unpromoted)", false);
     }
     if (resource.placement.lock() != null) {
-      add("locked to " + resource.placement.lock().node().name + " (shutdown-lock)", "");
+      add("locked to " + resource.placement.lock().node().name + " (shutdown-lock)", false);
     }
   }
 
-  private void add(String text, String remedy) {
-    list.add(new Condition(text.startsWith("its "), text, remedy));
+  private void add(String text, boolean isObstacle) {
+    list.add(new Condition(text.startsWith("its "), text, isObstacle));
   }
 
-  private void addClusterCondition(String text, String remedy) {
-    list.add(new Condition(true, text, remedy));
+  private void addClusterCondition(String text, boolean isObstacle) {
+    list.add(new Condition(true, text, isObstacle));
   }
 
   private static String kind(Resource resource) {
@@ -144,22 +130,5 @@ final class ConditionExplainer {
       return node.standbyOnFail() ? "in standby after a failure" : "in standby";
     }
     return node.maintenance() ? "in maintenance" : "";
-  }
-
-  /** Returns the remedy for the obstacle reported by {@code nodeObstacle}. */
-  static String nodeRemedy(Node node) {
-    if (node.unclean()) {
-      return "fence it, or confirm that it is down";
-    }
-    if (!node.online()) {
-      return "start its node service";
-    }
-    if (node.shuttingDown()) {
-      return "wait for it to rejoin";
-    }
-    if (node.pending()) {
-      return "wait for it to join";
-    }
-    return node.standby() ? "take it out of standby" : "take it out of maintenance";
   }
 }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,16 +22,24 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
 
   private static final Pattern FINISHED = Pattern.compile("_(running|promoted|demoted|stopped)_0$");
 
-  /** Returns the causes that block an action, each with its remedy; empty if the action runs. */
-  List<String> blockingCauses(Action action) {
+  /**
+   * Returns the causes that block an action; empty if the action runs.
+   *
+   * @param whyStopped explains why a resource is assigned to no node; empty if it is assigned
+   */
+  List<String> blockingCauses(Action action, Function<Resource, List<String>> whyStopped) {
     Set<String> found = new LinkedHashSet<>();
     if (!outcome.has(action)) {
-      follow(action, new HashSet<>(), found);
+      follow(action, new HashSet<>(), whyStopped, found);
     }
     return List.copyOf(found);
   }
 
-  private void follow(Action action, Set<Action> visited, Set<String> found) {
+  private void follow(
+      Action action,
+      Set<Action> visited,
+      Function<Resource, List<String>> whyStopped,
+      Set<String> found) {
     if (!visited.add(action)) {
       return;
     }
@@ -43,17 +52,16 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
                   && ((input.kinds() & BLOCKING) != 0
                       || isNamedAsUnrunnable(other, action.reason()));
       if (awaited && !outcome.has(other)) {
-        String cause = cause(action.resource, other);
-        if (cause == null) {
-          follow(other, visited, found);
-        } else {
-          found.add(cause);
+        List<String> causes = causes(action.resource, other, whyStopped);
+        found.addAll(causes);
+        if (causes.isEmpty()) {
+          follow(other, visited, whyStopped, found);
         }
       }
     }
     if (action.resource != null && action.resource.parent != null) {
       for (Action parentAction : action.resource.parent.plan.actionsCreatedFor(action.task())) {
-        follow(parentAction, visited, found);
+        follow(parentAction, visited, whyStopped, found);
       }
     }
   }
@@ -65,21 +73,27 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   }
 
   /**
-   * Explains why {@code other} does not run, as a sentence about the resource that is waiting for
-   * it. Returns null if the caller must look for the cause among the predecessors of {@code other}.
+   * Explains why {@code other} does not run, in sentences about the resource that is waiting for
+   * it. Returns an empty list if the cause lies among the predecessors of {@code other}.
    */
-  private String cause(Resource waiting, Action other) {
+  private List<String> causes(
+      Resource waiting, Action other, Function<Resource, List<String>> whyStopped) {
     if (outcome.isUnreachableFencing(other)) {
-      return "it waits for the fencing of %s, but no fence device can fence that node: %s"
-          .formatted(other.node().name, outcome.remedy(other.node()));
+      return List.of(
+          "it waits for the fencing of %s, but no fence device can fence that node: %s"
+              .formatted(other.node().name, outcome.remedy(other.node())));
     }
     Resource resource = other.resource;
     if (resource == null || resource == waiting || resource.isAncestorOf(waiting)) {
-      return null;
+      return List.of();
     }
     String prefix = "it waits for " + resource.id + " to " + other.operation() + "; ";
     List<Condition> obstacles = ConditionExplainer.obstacles(cluster, resource);
-    return obstacles.isEmpty() ? null : prefix + obstacles.get(0).sentence(resource.id);
+    List<String> causes =
+        obstacles.isEmpty()
+            ? whyStopped.apply(resource)
+            : List.of(obstacles.get(0).sentence(resource.id));
+    return causes.stream().map(cause -> prefix + cause).toList();
   }
 
   /** Returns the nodes that must be fenced before an action runs. */

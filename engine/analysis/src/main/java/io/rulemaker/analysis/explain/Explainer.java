@@ -153,8 +153,8 @@ public final class Explainer {
         .orElse("");
   }
 
-  private static String describeSource(Contribution contribution) {
-    if (contribution.facts().isEmpty()) {
+  private String describeSource(Contribution contribution) {
+    if (contribution.facts().isEmpty() || rules.isConstraint(contribution.source())) {
       return "'" + contribution.source() + "'";
     }
     String rule =
@@ -188,8 +188,8 @@ public final class Explainer {
   }
 
   /**
-   * Returns the obstacles that keep a resource off a node, each with its remedy, strongest first;
-   * empty if the resource runs or will run there.
+   * Returns the obstacles that keep a resource off a node, strongest first; empty if the resource
+   * runs or will run there.
    */
   public List<String> obstacles(Resource resource, Node node) {
     Standing standing = on(resource, node);
@@ -299,7 +299,12 @@ public final class Explainer {
           score, set, ScoreSources.name(source), ScoreSources.meaning(source), facts);
     }
     return rules.isConstraint(source)
-        ? new Contribution(score, set, source, rule.rule(), List.of())
+        ? new Contribution(
+            score,
+            set,
+            source,
+            rule.rule(),
+            new LocationRuleExplainer(cluster, resource, node).decidingConditions(source))
         : new Contribution(score, set, rule.file(), rule.rule(), rule.facts());
   }
 

@@ -12,23 +12,25 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
-/** Finds what would have to change for a resource to run on a node where it will not run. */
+/** Finds why a resource will not run on a node, following its dependencies to the root cause. */
 record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
 
-  /** Returns the obstacles with their remedies, strongest first; never empty. */
+  /** Returns the obstacles, strongest first; never empty. */
   List<String> of(Resource resource, Node node) {
     Set<String> obstacles = new LinkedHashSet<>();
     collect(resource, node, new HashSet<>(), obstacles);
     if (obstacles.isEmpty()) {
-      obstacles.add(
-          "another node has the same score: add a location constraint that prefers " + node.name);
+      obstacles.add("another node has the same score");
     }
     return List.copyOf(obstacles);
   }
@@ -36,14 +38,14 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
   private void collect(Resource resource, Node node, Set<Resource> visited, Set<String> obstacles) {
     String obstacle = ConditionExplainer.nodeObstacle(node);
     if (!obstacle.isEmpty()) {
-      obstacles.add(node.name + " is " + obstacle + ": " + nodeRemedy(node));
+      obstacles.add(node.name + " is " + obstacle + describeCause(node));
     }
     Resource part = part(resource, node);
     if (part == null) {
       String number = resource instanceof Bundle ? "replicas" : "clone-max";
       if (obstacle.isEmpty()) {
         obstacles.add(
-            "all instances run on other nodes: increase " + number + " of " + resource.id);
+            "all instances that " + number + " of " + resource.id + " allows run on other nodes");
       }
       return;
     }
@@ -58,8 +60,10 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     if (outcome.of(part).isEmpty() || part.placement.assigned() == node) {
       // Scores alone do not explain the outcome, so check whether the start is blocked.
       for (Action start : part.plan.actionsCreatedFor(Task.START)) {
-        addBlockingReasons(start, obstacles);
-        part.plan.actionsCreatedFor(Task.STOP).forEach(stop -> addBlockingReasons(stop, obstacles));
+        addBlockingReasons(start, visited, obstacles);
+        part.plan
+            .actionsCreatedFor(Task.STOP)
+            .forEach(stop -> addBlockingReasons(stop, visited, obstacles));
         if (obstacles.isEmpty() && start.reason() != null) {
           obstacles.add("its start is blocked: " + start.reason());
         }
@@ -67,19 +71,19 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     }
   }
 
-  private String nodeRemedy(Node node) {
+  private String describeCause(Node node) {
     if (node.unclean() && outcome.fences(node)) {
-      return "it is being fenced";
+      return ": it is being fenced";
     }
     if (node.connection() != null && !node.online()) {
       // A remote node comes online when its connection resource starts.
       String id = node.connection().id;
       return ConditionExplainer.obstacles(cluster, node.connection()).stream()
           .findFirst()
-          .map(condition -> condition.sentence(id))
-          .orElse("it comes online when its connection resource " + id + " starts");
+          .map(condition -> ": " + condition.sentence(id))
+          .orElse(": it comes online when its connection resource " + id + " starts");
     }
-    return ConditionExplainer.nodeRemedy(node);
+    return "";
   }
 
   /**
@@ -113,12 +117,36 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
   }
 
   /** Adds the reasons an action is blocked, except those already covered by other obstacles. */
-  private void addBlockingReasons(Action action, Set<String> obstacles) {
-    for (String wait : new DependencyExplainer(cluster, outcome).blockingCauses(action)) {
+  private void addBlockingReasons(Action action, Set<Resource> visited, Set<String> obstacles) {
+    Function<Resource, List<String>> whyStopped = other -> whyPlacedNowhere(other, visited);
+    for (String wait :
+        new DependencyExplainer(cluster, outcome).blockingCauses(action, whyStopped)) {
       if (obstacles.stream().noneMatch(wait::endsWith)) {
         obstacles.add(wait);
       }
     }
+  }
+
+  /** Returns why no node is assigned to a resource, as one sentence for each distinct cause. */
+  private List<String> whyPlacedNowhere(Resource resource, Set<Resource> visited) {
+    if (!PlacementText.assigned(resource).isEmpty() || visited.contains(resource)) {
+      return List.of();
+    }
+    Map<String, List<String>> nodesByCause = new LinkedHashMap<>();
+    for (Node node : cluster.nodes.stream().filter(Node::available).toList()) {
+      Set<String> causes = new LinkedHashSet<>();
+      collect(resource, node, new HashSet<>(visited), causes);
+      nodesByCause
+          .computeIfAbsent(String.join("; ", causes), key -> new ArrayList<>())
+          .add(node.name);
+    }
+    nodesByCause.remove("");
+    return nodesByCause.entrySet().stream()
+        .map(
+            each ->
+                "%s cannot run on %s: %s"
+                    .formatted(resource.id, String.join(", ", each.getValue()), each.getKey()))
+        .toList();
   }
 
   private void addScores(
@@ -126,8 +154,8 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     if (resource.placement.allowed() == null || !resource.placement.allowed().contains(node)) {
       String hint = cluster.options().symmetric ? "" : " (symmetric-cluster is false)";
       obstacles.add(
-          "no constraint allows %s to run on %s: add a location constraint%s"
-              .formatted(resource.id, node.name, hint));
+          "no constraint allows %s to run on %s%s".formatted(resource.id, node.name, hint));
+      obstacles.addAll(new LocationRuleExplainer(cluster, resource, node).unmatchedRules());
       return;
     }
     if (resource.placement.allowed().score(node) > -Score.INFINITY) {
@@ -173,17 +201,14 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     Map<Node, Role> places = outcome.of(primary);
     String where = " " + primary.id + (by.explicit() ? " (" + by.id() + ")" : "");
     if (by.score() < 0) {
-      obstacles.add(
-          "it must not run with" + where + ", which is on " + node.name + ": move that resource");
+      obstacles.add("it must not run with" + where + ", which is on " + node.name);
       return;
     }
     if (by.primaryRole() == Role.PROMOTED && places.containsKey(node)) {
       Clone clone = PlacementOutcomes.promotable(primary);
       obstacles.add("it requires" + where + " to be promoted on " + node.name);
       if (clone == null) {
-        String setting =
-            primary instanceof Bundle ? "promoted-max of its container" : "promotable=true";
-        obstacles.add(primary.id + " is not promotable: set " + setting);
+        obstacles.add(primary.id + " is not promotable");
       } else {
         obstacles.addAll(new PromotionExplainer(cluster, recording, outcome).whyNot(clone, node));
       }
@@ -201,7 +226,13 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
       if (reason instanceof Reason.Colocated c && c.node() == node && c.after() < c.before()) {
         names.add("'" + c.by().id() + "'");
       } else if (reason instanceof Reason.Contribution c && c.node() == node && c.score() < 0) {
-        names.add("'" + ScoreSources.name(c.source()) + "'");
+        List<String> conditions =
+            new LocationRuleExplainer(cluster, resource, node).decidingConditions(c.source());
+        names.add(
+            "'"
+                + ScoreSources.name(c.source())
+                + "'"
+                + (conditions.isEmpty() ? "" : ", where " + String.join(" and ", conditions)));
       }
     }
     return names.isEmpty() ? "" : " because of " + String.join(", ", names);
@@ -212,9 +243,13 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     boolean found = false;
     for (Reason.Contribution c : recording.of(resource, Reason.Contribution.class)) {
       if (c.node() == other && c.score() >= Score.INFINITY) {
-        String remedy = new BanExplainer(cluster).remedy(resource, c.source());
         obstacles.add(
-            "'" + ScoreSources.name(c.source()) + "' forces it onto " + other.name + ": " + remedy);
+            "'%s' forces it onto %s%s%s"
+                .formatted(
+                    ScoreSources.name(c.source()),
+                    other.name,
+                    new LocationRuleExplainer(cluster, resource, other).because(c.source()),
+                    ScoreSources.hint(c.source())));
         found = true;
       }
     }
@@ -225,8 +260,8 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     int score = resource.placement.allowed().score(node);
     if (score < 0) {
       obstacles.add(
-          "its score on this node is %s%s, but must be at least 0: increase its preference by %s"
-              .formatted(Score.text(score), describeNegativeContributions(resource, node), -score));
+          "its score on this node is %s%s, but must be at least 0"
+              .formatted(Score.text(score), describeNegativeContributions(resource, node)));
       return;
     }
     if (!ConditionExplainer.nodeObstacle(node).isEmpty() || !resource.isManaged()) {
@@ -235,12 +270,9 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     for (Node other : PlacementText.assigned(resource)) {
       int lead = resource.placement.allowed().scoreOrBanned(other) - score;
       if (other != node && lead >= 0 && !addForcingConstraints(resource, other, obstacles)) {
-        String text =
-            lead == 0
-                ? "%1$s has the same score: increase the preference for %2$s"
-                : "%1$s scores %3$s higher: increase the preference for %2$s by more than that";
         obstacles.add(
-            text.formatted(other.name, node.name, lead) + ", or move the resource manually");
+            other.name + (lead == 0 ? " has the same score" : " scores " + lead + " higher"));
+        obstacles.addAll(new LocationRuleExplainer(cluster, resource, node).unmatchedRules());
       }
     }
   }

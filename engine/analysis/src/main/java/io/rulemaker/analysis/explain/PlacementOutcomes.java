@@ -38,8 +38,8 @@ final class PlacementOutcomes {
     if (then == null) {
       String answer =
           now == null
-              ? resource.id + " does not run on " + node.name + ". To run it there:"
-              : resource.id + " runs on " + node.name + " but will not stay. To keep it there:";
+              ? resource.id + " does not run on " + node.name + ":"
+              : resource.id + " runs on " + node.name + " but will not stay:";
       return new Standing(false, answer, obstacles.of(resource, node));
     }
     List<String> blocked = blocked(resource, node);
@@ -50,14 +50,15 @@ final class PlacementOutcomes {
     List<String> missing = missingMemberObstacles(resource, node);
     if (!missing.isEmpty()) {
       String answer = resource.id + " is only partially active on " + node.name;
-      return new Standing(true, answer + ". To run all of its members:", missing);
+      return new Standing(true, answer + ":", missing);
     }
     Clone clone = promotable(resource);
 
     String role = clone == null ? "" : then == Role.PROMOTED ? ", promoted" : ", unpromoted";
     String answer = resource.id + verb(resource, node, now != null) + node.name + role;
     if (clone != null && then != Role.PROMOTED) {
-      return new Standing(true, answer + ". To promote it there:", promotions.whyNot(clone, node));
+      return new Standing(
+          true, answer + ". It is not promoted there because:", promotions.whyNot(clone, node));
     }
     List<String> details = now == null ? predecessors(resource, node) : restarts.of(resource, node);
     return new Standing(true, answer + (details.isEmpty() ? "." : ":"), details);
@@ -97,7 +98,7 @@ final class PlacementOutcomes {
   private static List<String> blocked(Resource resource, Node node) {
     return resource.primitives().stream()
         .filter(part -> part.isBlocked() && part.seen.activeOn.contains(node))
-        .map(part -> ConditionExplainer.blocked(part).sentence(part.id))
+        .map(part -> part.id + " is " + ConditionExplainer.BLOCKED)
         .toList();
   }
 

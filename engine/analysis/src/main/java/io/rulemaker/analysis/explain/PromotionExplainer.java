@@ -11,10 +11,14 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Explains why an instance of a promotable clone is not promoted. */
 record PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+
+  private static final String UNFIT =
+      "its agent gave %s the promotion score %s, so it considers that instance unfit for promotion";
 
   /** Returns the reasons why the clone's instance on a node is not promoted; never empty. */
   List<String> whyNot(Clone clone, Node place) {
@@ -22,21 +26,18 @@ record PromotionExplainer(Cluster cluster, PlacementReasons recording, Transitio
     List<String> why = new ArrayList<>();
     ConditionExplainer.obstacles(cluster, clone).forEach(each -> why.add(each.sentence(clone.id)));
     if (clone.config.requestedRole() == Role.UNPROMOTED) {
-      why.add(
-          "it is excluded from promotion (target-role=Unpromoted): set target-role to Promoted");
+      why.add("it is excluded from promotion (target-role=Unpromoted)");
     }
     String veto = clone.placement.promotionVeto();
     if (veto != null) {
       String rule =
           new FiredRules(cluster).findVetoRule(clone).map(Justification::rule).orElse(veto);
-      why.add(rule + ": " + new BanExplainer(cluster).remedy(clone, veto));
+      why.add(rule + new BanExplainer(cluster).hint(clone, veto));
     }
     for (Resource instance : clone.instances) {
       if (outcome.of(instance).containsKey(node)) {
         addBans(clone, instance, node, why);
-        if (why.isEmpty()) {
-          addChoice(clone, instance, node, why);
-        }
+        addChoice(clone, instance, node, why);
       }
     }
     return why;
@@ -62,8 +63,13 @@ record PromotionExplainer(Cluster cluster, PlacementReasons recording, Transitio
     locations.addAll(instance.placement.locations);
     for (LocationPreference location : locations) {
       if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
-        String remedy = ScoreSources.remedy(location.id());
-        why.add("'" + location.id() + "' prevents promotion on " + node.name + ": " + remedy);
+        why.add(
+            "'%s' prevents promotion on %s%s%s"
+                .formatted(
+                    location.id(),
+                    node.name,
+                    new LocationRuleExplainer(cluster, clone, node).because(location.id()),
+                    ScoreSources.hint(location.id())));
       }
     }
     for (Reason reason : recording.of(instance)) {
@@ -75,22 +81,41 @@ record PromotionExplainer(Cluster cluster, PlacementReasons recording, Transitio
     }
   }
 
+  /** Returns the promotion score that a source gave an instance on a node, if it gave one. */
+  private Optional<Integer> score(Resource instance, Node node, String source) {
+    return recording.of(instance, Reason.PromotionContribution.class).stream()
+        .filter(c -> c.node() == node && c.source().equals(source))
+        .map(Reason.PromotionContribution::score)
+        .findFirst();
+  }
+
+  /** Describes a node with the promotion score that the agent has set there. */
+  private String withScore(Clone clone, Node node) {
+    return clone.instances.stream()
+        .flatMap(instance -> recording.of(instance, Reason.Contribution.class).stream())
+        .filter(c -> c.node() == node && c.source().equals(ScoreSources.PROMOTION_SCORE))
+        .map(c -> node.name + " (promotion score " + Score.text(c.score()) + ")")
+        .findFirst()
+        .orElse(node.name);
+  }
+
   private void addChoice(Clone clone, Resource instance, Node node, List<String> why) {
     String promoted =
         outcome.of(clone).entrySet().stream()
             .filter(place -> place.getValue() == Role.PROMOTED)
-            .map(place -> place.getKey().name)
+            .map(place -> withScore(clone, place.getKey()))
             .collect(Collectors.joining(", "));
-    if (!promoted.isEmpty()) {
+    score(instance, node, ScoreSources.PROMOTION_SCORE)
+        .map(score -> UNFIT.formatted(node.name, Score.text(score)))
+        .ifPresent(why::add);
+    if (why.isEmpty() && !promoted.isEmpty()) {
       why.add(
-          "it is promoted on %s, and promoted-max is %s"
-                  .formatted(promoted, clone.settings.promotedMax())
-              + ": move the promoted role manually, or increase promoted-max");
+          "it is promoted on %s rather than %s, and promoted-max is %s"
+              .formatted(promoted, withScore(clone, node), clone.settings.promotedMax()));
     }
-    for (var c : recording.of(instance, Reason.PromotionContribution.class)) {
-      if (c.node() == node && c.source().equals(ScoreSources.NO_PROMOTION_SCORE)) {
-        why.add(ScoreSources.meaning(c.source()) + ": " + ScoreSources.remedy(c.source()));
-      }
+    String noScore = ScoreSources.NO_PROMOTION_SCORE;
+    if (score(instance, node, noScore).isPresent()) {
+      why.add(ScoreSources.meaning(noScore) + ScoreSources.hint(noScore));
     }
     if (why.isEmpty()) {
       why.add("its promotion is blocked: " + veto(instance));

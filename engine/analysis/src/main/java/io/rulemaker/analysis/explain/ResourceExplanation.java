@@ -49,8 +49,8 @@ public record ResourceExplanation(
    * @param set true if the score was set, false if it was added
    * @param source a constraint id, a rule's file, or an internal name
    * @param text a short description; for a rule, its name
-   * @param facts the facts that the rule matched; empty if there was no rule or the source is a
-   *     constraint
+   * @param facts the facts that the rule matched or, for a location constraint, the conditions that
+   *     matched
    */
   public record Contribution(
       int score, boolean set, String source, String text, List<String> facts) {}

@@ -4,12 +4,15 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Provides descriptions and remedies for score sources. A score source is the name that the
- * scheduler records with each score: a constraint ID, a rule, or an internal name.
+ * Provides descriptions and hints for score sources. A score source is the name that the scheduler
+ * records with each score: a constraint ID, a rule, or an internal name.
  */
 final class ScoreSources {
   /** The score source for an instance whose agent has not set a promotion score. */
   static final String NO_PROMOTION_SCORE = "no promotion score";
+
+  /** The score source for the promotion score that an agent has set. */
+  static final String PROMOTION_SCORE = "promotion score";
 
   /** The source of a ban for lack of capacity. */
   static final String NO_CAPACITY = "__limit_utilization__";
@@ -21,15 +24,15 @@ final class ScoreSources {
   private static final Pattern CONSEQUENCE =
       Pattern.compile("node not available|removed instance|not allowed for .*");
 
-  private static final String CLEAN_UP = "fix the cause, then clean up its failures on this node";
-  private static final String RESET_HEALTH = "fix the node, then reset its health attribute";
+  private static final String NO_TICKET = "this site does not hold the ticket";
+  private static final String UNHEALTHY = "the node's health attributes report a problem";
 
   /** The descriptions of score sources that are built into the scheduler, by source name. */
   private static final Map<String, String> SOURCE_DESCRIPTIONS =
       Map.ofEntries(
           Map.entry(NO_PROMOTION_SCORE, "its agent has not set a promotion score on this node"),
           Map.entry(NO_CAPACITY, "exceeds the free capacity of this node (utilization)"),
-          Map.entry("promotion score", "set by its agent"),
+          Map.entry(PROMOTION_SCORE, "set by its agent"),
           Map.entry(
               "instance limit per node",
               "the instance limit for this node is reached (clone-node-max)"),
@@ -49,36 +52,27 @@ final class ScoreSources {
           Map.entry("not_managed_default", "is unmanaged and stays on its current node"),
           Map.entry("target-role", "is disabled (target-role)"));
 
-  /** Remedies for sources that ban a resource, by source name. */
-  private static final Map<String, String> REMEDY =
+  /**
+   * Hints for bans whose cause lies outside the configuration, by source name. Changes of the
+   * configuration are suggested only after a simulation, and never here.
+   */
+  private static final Map<String, String> HINTS =
       Map.ofEntries(
-          Map.entry("__fail_limit__", CLEAN_UP),
-          Map.entry("__stop_fail__", CLEAN_UP),
-          Map.entry("__action_migration_auto__", CLEAN_UP),
-          Map.entry(
-              "hard-error", "install or fix the agent on this node, then clean up its failures"),
-          Map.entry("fatal-error", "fix the configuration, then clean up its failures"),
-          Map.entry(
-              "masked-probe-failure",
-              "install the agent's dependencies on this node, then refresh the resource"),
+          Map.entry("hard-error", "check the agent and its software on this node"),
+          Map.entry("fatal-error", "check the resource's parameters"),
+          Map.entry("masked-probe-failure", "check the agent's dependencies on this node"),
           Map.entry(
               NO_PROMOTION_SCORE,
               "the agent sets one when the instance is ready for promotion; check its log"),
-          Map.entry("__stateful_without_ticket__", "grant the ticket"),
-          Map.entry("__no_ticket__", "grant the ticket"),
-          Map.entry("__loss_of_ticket__", "grant the ticket"),
-          Map.entry("__ticket_standby__", "activate the ticket"),
-          Map.entry(NO_CAPACITY, "increase the node's capacity, or move other resources away"),
-          Map.entry("instance limit per node", "increase clone-node-max"),
-          Map.entry("clone:limit_reached", "increase clone-max"),
-          Map.entry("exclusive discovery", "add such a constraint for this node"),
-          Map.entry("structure", "use another node"),
-          Map.entry("shutdown-lock", "start the locked node again, or clear the lock"),
-          Map.entry("target-role", "set target-role to Started"),
-          Map.entry("migrate-on-red", RESET_HEALTH),
-          Map.entry("progressive", RESET_HEALTH),
-          Map.entry("custom", RESET_HEALTH),
-          Map.entry("only-green", RESET_HEALTH));
+          Map.entry("__stateful_without_ticket__", NO_TICKET),
+          Map.entry("__no_ticket__", NO_TICKET),
+          Map.entry("__loss_of_ticket__", NO_TICKET),
+          Map.entry("__ticket_standby__", "this site is in standby for the ticket"),
+          Map.entry("shutdown-lock", "it is locked to a node that was shut down"),
+          Map.entry("migrate-on-red", UNHEALTHY),
+          Map.entry("progressive", UNHEALTHY),
+          Map.entry("custom", UNHEALTHY),
+          Map.entry("only-green", UNHEALTHY));
 
   private ScoreSources() {}
 
@@ -121,19 +115,16 @@ final class ScoreSources {
     return text > 0 ? source.substring(text) : isRule(source) ? "policy" : "constraint";
   }
 
-  /** Returns how to lift a ban imposed by a source. */
-  static String remedy(String source) {
-    String known = REMEDY.get(source);
-    if (known != null) {
-      return known;
+  /** Returns a hint about a ban, prefixed with ": "; empty if there is none. */
+  static String hint(String source) {
+    if (HINTS.containsKey(source)) {
+      return ": " + HINTS.get(source);
     }
     if (source.startsWith("drbd-fence-by-handler-")) {
-      return "DRBD removes the constraint once the data is in sync; do not remove it manually";
+      return ": DRBD removes the constraint once the data is in sync; do not remove it manually";
     }
-    if (source.startsWith("cli-ban-") || source.startsWith("cli-prefer-")) {
-      return "a move or ban command created the constraint; remove it with"
-          + " 'rulemaker resource clear'";
-    }
-    return isRule(source) ? "change that policy" : "remove or change that constraint";
+    return source.startsWith("cli-ban-") || source.startsWith("cli-prefer-")
+        ? ": a move or ban command created the constraint"
+        : "";
   }
 }

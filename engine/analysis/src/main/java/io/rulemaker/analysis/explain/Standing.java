@@ -7,6 +7,6 @@ import java.util.List;
  *
  * @param runs whether the resource, or an instance of it, runs on the node after the transition
  * @param answer a one-sentence summary; ends with a colon if {@code points} is not empty
- * @param points the obstacles, each with its remedy, or the actions that the resource waits for
+ * @param points the obstacles, or the actions that the resource waits for
  */
 public record Standing(boolean runs, String answer, List<String> points) {}

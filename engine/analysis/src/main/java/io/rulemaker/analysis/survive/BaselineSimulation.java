@@ -1,11 +1,14 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -24,13 +27,33 @@ record BaselineSimulation(
 
   /** Runs the simulation and returns the converged cluster. */
   Cluster converge() {
-    boolean hasHistory = !cib.getOrCreateChild("status").descendants("lrm_rsc_op").isEmpty();
+    boolean hasHistory = hasHistory();
+    if (!hasHistory && new WatchdogOptions(ClusterProperties.of(cib, now)::value).isEnabled()) {
+      // The leader sets this property once the members have armed their watchdogs.
+      Element armed = new ConfigurationEdit(cib).property("have-watchdog", "true").result();
+      cib.child("configuration").detach();
+      cib.insert(0, armed);
+    }
     Cluster observed = observe();
     simulate(observed, hasHistory ? FailureCase.NOTHING : initialState(observed));
     if (!hasHistory && setAgentAttributes(observe())) {
       simulate(observe(), FailureCase.NOTHING);
     }
     return observe();
+  }
+
+  /** Returns the nodes that are lost and not yet fenced. Call before {@link #converge}. */
+  List<String> unfencedNodes() {
+    return hasHistory()
+        ? observe().nodes.stream()
+            .filter(node -> node.unclean() && !node.isGuest())
+            .map(node -> node.name)
+            .toList()
+        : List.of();
+  }
+
+  private boolean hasHistory() {
+    return !cib.getOrCreateChild("status").descendants("lrm_rsc_op").isEmpty();
   }
 
   private Cluster observe() {
@@ -48,6 +71,9 @@ record BaselineSimulation(
     return new FailureCase(
         "nothing",
         (document, request) -> {
+          if (down) {
+            document.set("have-quorum", "1");
+          }
           idle.nodes.stream()
               .filter(node -> down && !node.remote)
               .forEach(node -> request.injections().nodesUp().add(node.name));

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.verify.FenceRace;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
@@ -66,11 +67,10 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
           before.stream()
               .allMatch(
                   node -> failure.nodes().contains(node) || simulation.wasStoppedOn(name, node));
-      if (failure.broken().contains(name)) {
-        if (interrupted && !then.isEmpty()) {
-          downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
-        }
-      } else if (then.isEmpty() || interrupted && awaitsFencing) {
+      if (failure.nodes().contains(name)) {
+        continue; // The connection to a remote node is expected to stop with that node.
+      }
+      if (then.isEmpty() || interrupted && awaitsFencing) {
         stops.add(name);
       } else if (interrupted) {
         downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
@@ -113,6 +113,9 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
     if (failure.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
       return "give each member an address in a second network; see 'More than one link'"
           + " in docs/reference/node.md";
+    }
+    if (failure.name().endsWith(FailureScenarios.FENCE_RACE)) {
+      return FenceRace.REMEDY;
     }
     if (simulation.unfenceable().isEmpty()) {
       return null;

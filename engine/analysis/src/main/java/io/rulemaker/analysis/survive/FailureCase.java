@@ -11,7 +11,7 @@ import java.util.Set;
  * @param name a description for operators, such as {@code node s1 loses power}
  * @param nodes the nodes that lose power
  * @param failed the services that fail
- * @param broken the services that fail permanently; their stop does not count as an outage
+ * @param broken the services that also fail to start again on their node
  * @param hanging the actions that hang until their timeout, such as {@code web stop}
  * @param affectedNodes other nodes whose services are affected, or {@link #EVERYWHERE}
  */
@@ -67,6 +67,11 @@ record FailureCase(
   static FailureCase ofServices(
       String name, Set<String> failed, Set<String> hanging, Effect effect) {
     return new FailureCase(name, Set.of(), failed, Set.of(), hanging, Set.of(), effect);
+  }
+
+  /** Returns whether no further action fails during the recovery. */
+  boolean isSimple() {
+    return broken.isEmpty() && hanging.isEmpty();
   }
 
   /** Creates a scenario in which this failure and {@code other} occur simultaneously. */

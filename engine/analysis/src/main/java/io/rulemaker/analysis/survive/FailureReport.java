@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
@@ -9,11 +10,13 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.report.SurvivalVerdict;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,6 +52,11 @@ public final class FailureReport {
   private final FailureScenarios scenarios;
   private final IndependentParts parts;
   private final Consequences consequences;
+  private final String version;
+  private final String basis;
+
+  /** The nodes that are already lost and not yet fenced. */
+  private final List<String> unfenced;
 
   /**
    * Creates a report by simulating a copy of the cluster until it converges.
@@ -65,11 +73,15 @@ public final class FailureReport {
     this.cib = cib.copy();
     this.durations = new EstimatedDurations(cib, runtimeFacts);
     SchemaUpgrade.upgrade(this.cib, notice -> {});
-    this.cluster = new BaselineSimulation(scheduler, this.cib, now, durations).converge();
+    this.version = CibVersion.of(cib).configuration();
+    this.basis = ResilienceSummary.basisOf(cib);
+    BaselineSimulation baseline = new BaselineSimulation(scheduler, this.cib, now, durations);
+    this.unfenced = baseline.unfencedNodes();
+    this.cluster = baseline.converge();
     this.services = ServiceLocations.of(cluster);
-    this.votes = new SurvivingVotes(cluster);
-    this.serviceFailures = new ServiceFailures(cluster, services, votes.nodes());
-    this.scenarios = new FailureScenarios(cluster, runtimeFacts.links(), votes, serviceFailures);
+    this.votes = new SurvivingVotes(cluster, runtimeFacts.quorum());
+    this.serviceFailures = new ServiceFailures(cluster, services);
+    this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
     List<List<String>> disks = SharedDisks.of(cluster);
     this.consequences = new Consequences(cluster, services, disks);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
@@ -99,7 +111,7 @@ public final class FailureReport {
   public Optional<FailureForecast> single(String subject) {
     List<FailureCase> found =
         scenarios.all().stream()
-            .filter(failure -> failure.broken().isEmpty() && failure.hanging().isEmpty())
+            .filter(failure -> failure.isSimple())
             .filter(
                 failure ->
                     failure.nodes().equals(Set.of(subject)) || failure.failed().contains(subject))
@@ -282,15 +294,65 @@ public final class FailureReport {
     }
   }
 
-  /** Simulates all single failures and returns a summary labeled with the configuration version. */
-  public ResilienceSummary summary(String version) {
+  /** Simulates all single failures and summarizes them. */
+  public ResilienceSummary summary() {
     List<FailureForecast> forecasts = singles();
     return new ResilienceSummary(
         version,
+        basis,
+        verdict(forecasts, "single failure"),
         runtimeFacts,
         forecasts.size(),
-        (int) forecasts.stream().filter(each -> !each.survived()).count(),
+        countOutages(forecasts),
         idle(),
         forecasts.subList(0, Math.min(MAX_FORECASTS, forecasts.size())));
+  }
+
+  /**
+   * Returns whether the cluster survives all of the given failures. A cluster that already has an
+   * outage survives nothing.
+   *
+   * @param kind the name of such a failure, such as {@code single failure}
+   */
+  public SurvivalVerdict verdict(List<FailureForecast> forecasts, String kind) {
+    if (!cluster.quorate) {
+      return SurvivalVerdict.NO_QUORUM;
+    }
+    if (!unfenced.isEmpty()) {
+      return SurvivalVerdict.no(listed(unfenced) + " waiting to be fenced");
+    }
+    List<String> down = new ArrayList<>(ServiceLocations.wanted(cluster));
+    down.removeAll(services.keySet());
+    if (!down.isEmpty()) {
+      return SurvivalVerdict.no(listed(down) + " not running");
+    }
+    if (services.isEmpty()) {
+      return SurvivalVerdict.unknown("no service is running");
+    }
+    int outages = countOutages(forecasts);
+    if (outages > 0) {
+      return SurvivalVerdict.no(
+          "%s of %s %ss cause an outage or split brain".formatted(outages, forecasts.size(), kind));
+    }
+    return SurvivalVerdict.yes(
+        forecasts.stream().allMatch(FailureForecast::survived)
+            ? ""
+            : "if the only network between the members is itself redundant");
+  }
+
+  /**
+   * Counts the failures that are not survived. The loss of the members' only network is not
+   * counted, because that network may be bonded across several switches.
+   */
+  private static int countOutages(List<FailureForecast> forecasts) {
+    return (int)
+        forecasts.stream()
+            .filter(each -> !each.survived())
+            .filter(each -> !each.failure().equals(FailureScenarios.SINGLE_LINK_FAILURE))
+            .count();
+  }
+
+  private static String listed(List<String> names) {
+    return names.get(0) + (names.size() == 1 ? " is" : " and " + (names.size() - 1) + " more are");
   }
 }

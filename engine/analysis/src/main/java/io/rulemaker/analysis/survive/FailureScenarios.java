@@ -1,9 +1,12 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.verify.FenceRace;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Ticket;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Enumerates the failure scenarios of a cluster.
- *
- * @param links the number of networks between members; 0 if unknown
- */
+/** Enumerates the failure scenarios of a cluster. */
 record FailureScenarios(
-    Cluster cluster, int links, SurvivingVotes votes, ServiceFailures serviceFailures) {
+    Cluster cluster, RuntimeFacts facts, SurvivingVotes votes, ServiceFailures serviceFailures) {
   static final String SINGLE_LINK_FAILURE = "the only link between members fails";
+
+  static final String FENCE_RACE = " lose contact and fence each other";
 
   /** Node attributes that describe a node's state rather than its location. */
   private static final Set<String> STATE_ATTRIBUTES =
@@ -30,7 +31,8 @@ record FailureScenarios(
    */
   List<FailureCase> doubleFailures() {
     List<FailureCase> failures = new ArrayList<>();
-    if (links == 2) {
+    if (facts.links() == 2) {
+      failures.addAll(fenceRaces());
       failures.addAll(votes.partitionScenarios("both links between members fail"));
     }
     if (votes.nodes().size() > 2) {
@@ -44,7 +46,10 @@ record FailureScenarios(
     List<String> nodes = votes.nodes();
     nodes.forEach(node -> failures.add(powerFailure("node " + node, Set.of(node))));
     nodes.forEach(node -> failures.add(standby(node)));
-    if (links == 1) {
+    if (facts.links() < 2) {
+      failures.addAll(fenceRaces());
+    }
+    if (facts.links() == 1) {
       failures.addAll(votes.partitionScenarios(SINGLE_LINK_FAILURE));
     }
     if (votes.includesWitness()) {
@@ -65,6 +70,23 @@ record FailureScenarios(
       }
     }
     return failures;
+  }
+
+  /** Returns the scenario in which two members power each other off, if that can happen. */
+  private List<FailureCase> fenceRaces() {
+    List<String> nodes = votes.nodes();
+    if (nodes.size() != 2 || !votes.splitsInTwo(nodes.get(0))) {
+      return List.of();
+    }
+    Node first = cluster.nodes.named(nodes.get(0));
+    Node second = cluster.nodes.named(nodes.get(1));
+    long priorityLeadMs =
+        Integer.compare(first.prioritySum(), second.prioritySum())
+            * cluster.options().priorityFencingDelayMs;
+    return new FenceRace(cluster).isPossible(first, second, facts.fencingMs(), priorityLeadMs)
+        ? List.of(
+            FailureCase.ofPowerFailure(String.join(" and ", nodes) + FENCE_RACE, Set.copyOf(nodes)))
+        : List.of();
   }
 
   /**

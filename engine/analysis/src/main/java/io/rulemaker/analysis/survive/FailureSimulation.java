@@ -6,6 +6,7 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
  */
 final class FailureSimulation implements SimulationListener {
   /** The maximum number of transitions to simulate while waiting for the cluster to converge. */
-  private static final int MAX_TRANSITIONS = 8;
+  private static final int MAX_TRANSITIONS = 32;
 
   private final long now;
   private final EstimatedDurations durations;
@@ -55,6 +56,7 @@ final class FailureSimulation implements SimulationListener {
 
   private final Consumer<Decision> listener;
   private double clock;
+  private StatusDocument status;
 
   FailureSimulation(long now, EstimatedDurations durations) {
     this(now, durations, decision -> {});
@@ -80,6 +82,7 @@ final class FailureSimulation implements SimulationListener {
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
     failure.effect().apply(cib, request);
     this.failure = failure;
+    this.status = new StatusDocument(cib);
     request.failingOperations().forEach(each -> failing.add(each.split("=")[0]));
     Simulation simulation = new Simulation(session, request, List.of(this), now);
     Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
@@ -134,7 +137,12 @@ final class FailureSimulation implements SimulationListener {
       GraphAction action, double begin, double end, FenceDeviceCoverage coverage, Cluster cluster) {
     if (action.is(Task.STONITH)) {
       Node node = cluster.nodes.named(action.node());
-      if (node != null && !"on".equals(action.meta().get("stonith_action"))) {
+      if ("on".equals(action.meta().get("stonith_action"))) {
+        // Without this record, every later decision would unfence the node and restart its
+        // resources.
+        StatusDocument.setTransientAttribute(
+            status.nodeState(action.node()), "#node-unfenced", Long.toString(now));
+      } else if (node != null) {
         // Fencing a guest is only a pseudo-action: the guest went down with its host.
         fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);
         if (action.isFencing() && coverage.isUnfenceable(node)) {

@@ -3,8 +3,6 @@ package io.rulemaker.analysis.survive;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.cib.value.Score;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -14,42 +12,32 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** Enumerates the failure scenarios of services, and finds those that no monitor detects. */
 final class ServiceFailures {
-  /**
-   * The middle part of an injected monitor failure, as in {@code web_monitor_10000@n1=7}. The
-   * interval is arbitrary.
-   */
-  private static final String MONITOR = "_monitor_10000@";
-
-  /**
-   * The maximum number of nodes on which the simulation tries to start a permanently failed
-   * resource, not counting the nodes where it was running.
-   */
-  private static final int MAX_START_ATTEMPTS = 4;
-
   private final Cluster cluster;
   private final Map<String, Set<String>> services;
-  private final List<String> nodes;
 
   /** Maps each service to the instance to inject failures into, preferring a promoted instance. */
   private final Map<String, Primitive> running = new TreeMap<>();
 
   private final Map<String, String> unmonitored = new TreeMap<>();
 
+  /** The interval of each service's monitor in ms, which selects the operation's on-fail. */
+  private final Map<String, String> intervals = new HashMap<>();
+
   /**
    * Creates the scenarios for a cluster.
    *
    * @param services the nodes of each service
-   * @param nodes the nodes that are up
    */
-  ServiceFailures(Cluster cluster, Map<String, Set<String>> services, List<String> nodes) {
+  ServiceFailures(Cluster cluster, Map<String, Set<String>> services) {
     this.cluster = cluster;
     this.services = services;
-    this.nodes = nodes;
+
     for (Primitive primitive : cluster.primitives()) {
       if (!primitive.seen.activeOn.isEmpty()) {
         String name = InstanceIds.stripInstanceNumber(primitive.id);
@@ -60,8 +48,9 @@ final class ServiceFailures {
     running.forEach(
         (name, primitive) -> {
           String node = primitive.seen.activeOn.get(0).name;
-          if (services.containsKey(name)
-              && !isMonitored(primitive, histories.get(primitive.historyId() + "@" + node))) {
+          monitorInterval(primitive, histories.get(primitive.historyId() + "@" + node))
+              .ifPresent(interval -> intervals.put(name, interval));
+          if (services.containsKey(name) && !intervals.containsKey(name)) {
             unmonitored.put(name, isPromoted(primitive) ? name + ":Promoted" : name);
           }
         });
@@ -71,12 +60,14 @@ final class ServiceFailures {
     return primitive.role() == Role.PROMOTED;
   }
 
-  /** Returns whether the history has a recurring monitor for the current role. */
-  private static boolean isMonitored(Primitive primitive, List<Element> history) {
+  /** Returns the interval of the recurring monitor for the current role, if the history has one. */
+  private static Optional<String> monitorInterval(Primitive primitive, List<Element> history) {
     return history.stream()
         .filter(each -> "monitor".equals(each.get("operation")))
         .filter(each -> !"0".equals(each.get("interval", "0")))
-        .anyMatch(each -> !isPromoted(primitive) || !"0".equals(each.get("rc-code")));
+        .filter(each -> !isPromoted(primitive) || !"0".equals(each.get("rc-code")))
+        .map(each -> each.get("interval"))
+        .findFirst();
   }
 
   private static Map<String, List<Element>> histories(Element cib) {
@@ -133,11 +124,18 @@ final class ServiceFailures {
     return Set.of(service, ServiceLocations.promoted(service));
   }
 
+  /**
+   * Creates the scenario in which a service can no longer run on its node. A failure on every node
+   * is not a single failure, except for the connection to a remote node that loses power.
+   */
   private FailureCase permanentFailure(String service) {
     boolean remote =
         cluster.nodes.stream().anyMatch(node -> node.remote && node.name.equals(service));
+    String node = running.get(service).seen.activeOn.get(0).name;
     return new FailureCase(
-        remote ? "node " + service + " loses power" : "resource " + service + " fails permanently",
+        remote
+            ? "node " + service + " loses power"
+            : "resource " + service + " fails permanently on " + node,
         remote ? Set.of(service) : Set.of(),
         withPromotedRole(service),
         withPromotedRole(service),
@@ -145,8 +143,11 @@ final class ServiceFailures {
         Set.of(),
         (cib, request) -> {
           fail(service, cib, request);
-          failEverywhere(service + "_start_0", request);
-          banRemainingNodes(service, cib);
+          if (remote) {
+            failEverywhere(service + "_start_0", request);
+          } else {
+            request.failingOperations().add(service + "_start_0@" + node + "=1");
+          }
         });
   }
 
@@ -172,33 +173,8 @@ final class ServiceFailures {
     if (node.remote) {
       addRemoteNode(cib, node);
     }
-    request.injections().operations().add(primitive.historyId() + MONITOR + node.name + "=7");
-  }
-
-  /**
-   * Shortens the simulation by marking the service's start as already failed on all but {@link
-   * #MAX_START_ATTEMPTS} other nodes. Does nothing if the start has an {@code on-fail} setting,
-   * because each failed start could then have further effects.
-   */
-  private void banRemainingNodes(String service, Element cib) {
-    Primitive primitive = running.get(service);
-    for (Element operation : primitive.config.definition().children("operations")) {
-      if (operation.children().stream()
-          .anyMatch(each -> "start".equals(each.get("name")) && each.has("on-fail"))) {
-        return;
-      }
-    }
-    StatusDocument status = new StatusDocument(cib);
-    List<String> others = new ArrayList<>(nodes);
-    others.removeAll(services.get(service));
-    for (String node : others.subList(Math.min(MAX_START_ATTEMPTS, others.size()), others.size())) {
-      Element state = status.nodeState(node);
-      String start = service + "#start_0";
-      StatusDocument.setTransientAttribute(
-          state, "fail-count-" + start, Score.text(Score.INFINITY));
-      StatusDocument.setTransientAttribute(
-          state, "last-failure-" + start, Long.toString(cluster.now));
-    }
+    String monitor = primitive.historyId() + "_monitor_" + intervals.getOrDefault(service, "10000");
+    request.injections().operations().add(monitor + "@" + node.name + "=7");
   }
 
   /**

@@ -1,15 +1,19 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Voters;
-import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Determines which members keep running after other members fail or the network partitions. */
 final class SurvivingVotes {
@@ -18,18 +22,32 @@ final class SurvivingVotes {
 
   private final Cluster cluster;
   private final List<String> nodes;
-  private final boolean witness;
+  private final QuorumCounter counter;
 
-  SurvivingVotes(Cluster cluster) {
+  /**
+   * Creates the vote count of a cluster.
+   *
+   * @param settings the quorum settings; null for the defaults of a new cluster
+   */
+  SurvivingVotes(Cluster cluster, QuorumCounter.Settings settings) {
     this.cluster = cluster;
-    this.nodes =
-        cluster.nodes.stream()
-            .filter(node -> node.online() && !node.remote)
-            .map(node -> node.name)
-            .toList();
-    this.witness =
-        ClusterProperties.of(cluster.cib, cluster.now).text("witness").isPresent()
-            || Voters.of(cluster.cib, Set.of()).includesWitness();
+    List<Node> members = cluster.nodes.stream().filter(node -> !node.remote).toList();
+    this.nodes = members.stream().filter(Node::online).map(node -> node.name).toList();
+    Set<String> names = members.stream().map(node -> node.name).collect(Collectors.toSet());
+    QuorumCounter.Settings used =
+        settings == null
+            ? new QuorumCounter.Settings(Set.of(), names.size() == 2, false, false, null)
+            : settings;
+    this.counter = new QuorumCounter(cluster.policies, used);
+    Set<String> voters = new TreeSet<>(Voters.of(cluster.cib, names).members());
+    if (voters.stream().noneMatch(Voters::isWitness)
+        && cluster.options().texts.containsKey("witness")) {
+      voters.add(Voters.witness(""));
+    }
+    counter.expect(
+        Members.of(cluster.cib).orElse(new Members(Map.of(), 0, used.twoNode())),
+        new Voters(voters, null));
+    counter.recordAllMembersSeen();
   }
 
   /** Returns the nodes that are up and have a vote. */
@@ -38,21 +56,26 @@ final class SurvivingVotes {
   }
 
   boolean includesWitness() {
-    return witness;
+    return counter.voters().includesWitness();
   }
 
-  /**
-   * Returns whether the cluster keeps quorum after losing the given voters. Each node has one vote,
-   * as does the witness. If there are only two votes, one is enough.
-   */
+  /** Returns whether the cluster keeps quorum after losing the given voters. */
   boolean isQuorate(Collection<String> lost) {
-    long votes = cluster.nodes.stream().filter(node -> !node.remote).count();
-    long left = nodes.stream().filter(node -> !lost.contains(node)).count();
-    if (witness) {
-      votes++;
-      left += lost.contains(WITNESS) ? 0 : 1;
+    Set<String> present = new TreeSet<>(nodes);
+    present.removeAll(lost);
+    if (!lost.contains(WITNESS)) {
+      counter.voters().members().stream().filter(Voters::isWitness).forEach(present::add);
     }
-    return 2 * left > votes || votes == 2 && left == 1;
+    return counter.enough(present);
+  }
+
+  /** Returns whether a member and all the others would continue without each other. */
+  boolean splitsInTwo(String member) {
+    // The witness votes for only one side.
+    Set<String> others = allExcept(Set.of(member));
+    return canSurviveWithout(FailureCase.union(others, Set.of(WITNESS)))
+        && !others.isEmpty()
+        && canSurviveWithout(Set.of(member));
   }
 
   private boolean canSurviveWithout(Collection<String> lost) {

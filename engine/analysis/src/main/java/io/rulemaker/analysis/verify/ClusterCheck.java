@@ -7,79 +7,21 @@ import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks for misspelled cluster options and unsafe settings. */
 record ClusterCheck(Cluster cluster) {
-  private static final List<String> OPTIONS =
-      List.of(
-          "batch-limit",
-          "cancel-removed-actions",
-          "cluster-delay",
-          "cluster-infrastructure",
-          "cluster-ipc-limit",
-          "cluster-name",
-          "cluster-recheck-interval",
-          "concurrent-fencing",
-          "dc-deadtime",
-          "dc-version",
-          "election-timeout",
-          "enable-acl",
-          "enable-startup-probes",
-          "fence-reaction",
-          "fence-remote-without-quorum",
-          "fencing-action",
-          "fencing-enabled",
-          "fencing-max-attempts",
-          "fencing-timeout",
-          "fencing-watchdog-timeout",
-          "have-watchdog",
-          "join-finalization-timeout",
-          "join-integration-timeout",
-          "last-lrm-refresh",
-          "load-threshold",
-          "loss-detection",
-          "maintenance-mode",
-          "migration-limit",
-          "no-quorum-policy",
-          "node-action-limit",
-          "node-health-base",
-          "node-health-green",
-          "node-health-red",
-          "node-health-strategy",
-          "node-health-yellow",
-          "node-pending-timeout",
-          "pe-error-series-max",
-          "pe-input-series-max",
-          "pe-warn-series-max",
-          "placement-strategy",
-          "priority-fencing-delay",
-          "policy-stop-limit",
-          "shutdown-escalation",
-          "shutdown-lock",
-          "shutdown-lock-limit",
-          "start-failure-is-fatal",
-          "startup-fencing",
-          "stonith-action",
-          "stonith-enabled",
-          "stonith-max-attempts",
-          "stonith-timeout",
-          "stonith-watchdog-timeout",
-          "stop-all-resources",
-          "stop-orphan-actions",
-          "stop-orphan-resources",
-          "stop-removed-resources",
-          "symmetric-cluster",
-          "time-zone",
-          "transition-delay");
 
   void check() {
     Element section = cluster.document.section("crm_config");
     for (String name : cluster.options().texts.keySet()) {
-      SpellingSuggester.suggest(name, OPTIONS)
-          .ifPresent(
-              remedy ->
-                  cluster.warn(
-                      section, "option '" + name + "' is unknown and has no effect", remedy));
+      Optional<String> remedy =
+          OptionNames.isOnlyMeta(name)
+              ? Optional.of("move it to rsc_defaults")
+              : SpellingSuggester.suggest(name, OptionNames.CLUSTER);
+      remedy.ifPresent(
+          text ->
+              cluster.warn(section, "option '" + name + "' is unknown and has no effect", text));
     }
     checkVersion();
     checkFencing(section);

@@ -37,6 +37,10 @@ public final class ConfigurationVerifier {
    * @return the distinct problems, starting with those found while reading the configuration
    */
   public static List<Problem> verify(Element cib) {
+    return List.copyOf(check(cib).problems);
+  }
+
+  private static Cluster check(Element cib) {
     // Validation does not depend on the current time, so pass 0.
     Cluster cluster = new Cluster(cib, 0, PolicySet.builtIn());
     ConfigurationReader.read(cluster);
@@ -62,16 +66,18 @@ public final class ConfigurationVerifier {
       new RelationCheck(cluster, names).check(constraints);
       new AttributeCheck(cluster).check(constraints);
     }
-    return List.copyOf(cluster.problems);
+    return cluster;
   }
 
   /**
    * Returns the problems found by {@link #verify}, plus errors for {@link UnsupportedResources},
-   * and advisory warnings about watchdog fencing and about leftover constraints from commands such
-   * as move or ban.
+   * and advisory warnings about fence races, watchdog fencing, and leftover constraints from
+   * commands such as move or ban.
    */
   public static List<Problem> review(Element cib) {
-    List<Problem> problems = new ArrayList<>(verify(cib));
+    Cluster cluster = check(cib);
+    List<Problem> problems = new ArrayList<>(cluster.problems);
+    new FenceRace(cluster).warning().ifPresent(problems::add);
     Element configuration = cib.child("configuration");
     if (configuration == null) {
       return problems;

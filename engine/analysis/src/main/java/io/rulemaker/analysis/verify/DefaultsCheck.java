@@ -1,26 +1,16 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 
 /** Checks resource and operation defaults, because a misspelled name would be silently ignored. */
 record DefaultsCheck(Cluster cluster) {
-  private static final List<String> OPERATION_DEFAULT_NAMES =
-      List.of(
-          "description",
-          "enabled",
-          "interval",
-          "interval-origin",
-          "on-fail",
-          "record-pending",
-          "role",
-          "start-delay",
-          "timeout");
 
   void check() {
-    checkSection("rsc_defaults", ResourceCheck.META, OPERATION_DEFAULT_NAMES, "op_defaults");
-    checkSection("op_defaults", OPERATION_DEFAULT_NAMES, ResourceCheck.META, "rsc_defaults");
+    checkSection("rsc_defaults", OptionNames.META, OptionNames.OPERATION, "op_defaults");
+    checkSection("op_defaults", OptionNames.OPERATION, OptionNames.META, "rsc_defaults");
   }
 
   private void checkSection(
@@ -30,13 +20,18 @@ record DefaultsCheck(Cluster cluster) {
       return;
     }
     for (Element block : section.children("meta_attributes")) {
-      for (Element pair : block.children("nvpair")) {
+      for (Element pair : ConfiguredParameter.pairs(cluster, block)) {
         String setting = pair.get("name", "");
         if (!known.contains(setting) && others.contains(setting)) {
           cluster.warn(
               section,
               "default '" + setting + "' has no effect here",
               "move it to " + otherSection);
+        } else if (OptionNames.CLUSTER.contains(setting)) {
+          cluster.warn(
+              section,
+              "default '" + setting + "' has no effect here",
+              "set it as a cluster property");
         } else if (setting.equals("on-fail")) {
           ResourceCheck.checkOnFail(cluster, section, pair.get("value", ""));
         } else {

@@ -16,12 +16,6 @@ import java.util.regex.Pattern;
 
 /** Checks for fence devices that would report success without isolating their target. */
 final class FenceDeviceCheck {
-  /**
-   * Agents that fence a node by removing its SCSI reservation key. The node registers that key only
-   * during unfencing.
-   */
-  private static final Set<String> AGENTS_REQUIRING_UNFENCING = Set.of("fence_scsi", "fence_mpath");
-
   /** The agents for a management board, which controls a single machine. */
   private static final Pattern SINGLE_HOST_AGENTS =
       Pattern.compile("fence_(ipmilan|ipmilanplus|idrac|imm|ilo[2-5]?)");
@@ -45,7 +39,7 @@ final class FenceDeviceCheck {
 
   private void checkUnfencing(Primitive device) {
     String agent = device.config.agent().type();
-    if (AGENTS_REQUIRING_UNFENCING.contains(agent) && !cluster.unfencingInUse()) {
+    if (FenceDeviceCoverage.usesReservations(device) && !cluster.unfencingInUse()) {
       cluster.warn(
           device.config.definition(),
           "agent '%s' requires unfencing, which is not enabled: no node registers its key"
@@ -70,7 +64,7 @@ final class FenceDeviceCheck {
                 device.config.definition(),
                 "%s is used for both '%s' and '%s', so the wrong machine can be fenced"
                     .formatted(outlet, other, node.name),
-                "correct the address, plug, pcmk_host_list or pcmk_host_map of the device");
+                "correct the address, plug, key, pcmk_host_list or pcmk_host_map of the device");
           }
         }
       }
@@ -80,6 +74,9 @@ final class FenceDeviceCheck {
   /** Describes what a device switches to fence a node; empty if the configuration does not say. */
   private List<String> outlets(Primitive device, Node node) {
     String agent = device.config.agent().type();
+    if (FenceDeviceCoverage.usesReservations(device)) {
+      return reservationKeys(device, node);
+    }
     if (!agent.startsWith("fence_")) {
       return List.of(); // For cluster-glue plugins, "port" is a network port.
     }
@@ -100,6 +97,16 @@ final class FenceDeviceCheck {
     }
     List<String> plugs = plug.isEmpty() ? mappedPlugs(device, node) : List.of(plug.split(","));
     return plugs.stream().map(each -> "plug '%s' of %s".formatted(each, controller)).toList();
+  }
+
+  private List<String> reservationKeys(Primitive device, Node node) {
+    String key = parameterValue(device, "key");
+    List<String> keys =
+        key.isEmpty() ? mappedPlugs(device, node) : key.contains(" ") ? List.of() : List.of(key);
+    String disks = parameterValue(device, "devices");
+    return keys.stream()
+        .map(each -> "reservation key '" + each + "'" + (disks.isEmpty() ? "" : " on " + disks))
+        .toList();
   }
 
   private List<String> mappedPlugs(Primitive device, Node node) {

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks that required ids are present and that ids are unique within the configuration. */
+/** Checks that required ids are present, that ids are unique, and that references resolve. */
 final class IdCheck {
   /**
    * Elements whose ID need not be unique: references, which carry the ID of their target, and
@@ -60,9 +60,25 @@ final class IdCheck {
 
   void check(Element configuration) {
     configuration.children().forEach(section -> section.walk(this::checkElementId));
+    configuration.walk(this::checkReference);
     Element tags = configuration.child("tags");
     if (tags != null) {
       tags.children("tag").forEach(this::checkTag);
+    }
+  }
+
+  /** Rules and resource sets are checked with their constraints. */
+  private void checkReference(Element element) {
+    String id = element.get("id-ref");
+    if (id != null
+        && !element.is("rule")
+        && !element.is("resource_set")
+        && cluster.document.resolve(element) == null) {
+      cluster.error(
+          ancestorWithId(element),
+          "id-ref '%s' does not name a <%s>; the reference is ignored"
+              .formatted(id, element.name()),
+          "correct the id, or remove the reference");
     }
   }
 

@@ -1,7 +1,6 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.config.OperationSettings;
@@ -53,51 +52,14 @@ final class ResourceCheck {
           "methods",
           "status");
 
-  /** The required parameters of the most common agents. */
-  private static final Map<String, List<String>> REQUIRED =
+  /** The required parameters of the most common agents, for hosts that lack them. */
+  static final Map<String, List<String>> REQUIRED =
       Map.of(
           "IPaddr2", List.of("ip"),
           "IPaddr", List.of("ip"),
           "Filesystem", List.of("device", "directory"),
           "VirtualDomain", List.of("config"),
           "drbd", List.of("drbd_resource"));
-
-  static final List<String> META =
-      List.of(
-          "allow-migrate",
-          "allow-unhealthy-nodes",
-          "clone-max",
-          "clone-min",
-          "clone-node-max",
-          "collocated",
-          "container",
-          "container-attribute-target",
-          "critical",
-          "description",
-          "failure-timeout",
-          "globally-unique",
-          "interleave",
-          "is-managed",
-          "maintenance",
-          "master-max",
-          "master-node-max",
-          "migration-threshold",
-          "multiple-active",
-          "notify",
-          "ordered",
-          "priority",
-          "promotable",
-          "promoted-max",
-          "promoted-node-max",
-          "provides",
-          "remote-addr",
-          "remote-allow-migrate",
-          "remote-connect-timeout",
-          "remote-node",
-          "remote-port",
-          "requires",
-          "resource-stickiness",
-          "target-role");
 
   private static final Set<String> SINGLE_HOST_FILE_SYSTEMS =
       Set.of("ext2", "ext3", "ext4", "xfs", "btrfs");
@@ -117,15 +79,15 @@ final class ResourceCheck {
     if (resource.config.internal()) {
       return;
     }
-    checkMetaNames(resource);
+    new OptionCheck(cluster, resource).check();
     if (resource instanceof Primitive primitive) {
       checkOperations(primitive);
       checkParameters(primitive);
-      checkMonitor(primitive);
+      new RoleCheck(cluster, primitive).check();
     } else if (resource instanceof Clone clone) {
       // All instances have the same configuration.
       check(clone.instances.get(0));
-      checkNotifications(clone);
+
       checkMounts(clone);
     } else if (resource instanceof Bundle bundle) {
       if (bundle.inner() != null) {
@@ -133,15 +95,6 @@ final class ResourceCheck {
       }
     } else {
       resource.children().forEach(this::check);
-    }
-  }
-
-  private void checkMetaNames(Resource resource) {
-    Element definition = resource.config.definition();
-    for (String name : NameValueBlocks.all(definition, "meta_attributes").keySet()) {
-      String message = "meta-attribute '" + name + "' is unknown and has no effect";
-      SpellingSuggester.suggest(name, META)
-          .ifPresent(remedy -> cluster.warn(definition, message, remedy));
     }
   }
 
@@ -183,19 +136,6 @@ final class ResourceCheck {
           where,
           "on-fail '" + value + "' is unknown; the default applies",
           "use one of " + String.join(" ", ON_FAIL));
-    }
-  }
-
-  /** Warns about a resource without a recurring monitor, whose failures would go undetected. */
-  private void checkMonitor(Primitive primitive) {
-    boolean monitored =
-        primitive.operations.stream()
-            .anyMatch(o -> o.name().equals("monitor") && o.intervalMs() > 0);
-    if (!monitored && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
-      cluster.warn(
-          primitive.config.definition(),
-          "no monitor operation: failures of this resource will not be detected",
-          "add one with 'rulemaker configure monitor " + id(primitive) + " 30s'");
     }
   }
 
@@ -256,23 +196,6 @@ final class ResourceCheck {
                 + " shared disk",
             "remove " + id(primitive) + " from the clone, or use gfs2 or ocfs2");
       }
-    }
-  }
-
-  /**
-   * Warns about a DRBD clone without notifications, which its instances need to discover each
-   * other.
-   */
-  private void checkNotifications(Clone clone) {
-    boolean drbd =
-        clone.primitives().stream()
-            .map(primitive -> primitive.config.agent())
-            .anyMatch(agent -> "linbit".equals(agent.provider()) && "drbd".equals(agent.type()));
-    if (drbd && !clone.notifies()) {
-      cluster.warn(
-          clone.config.definition(),
-          "DRBD requires notifications: without them its instances never connect or promote",
-          "set notify=true for " + clone.id);
     }
   }
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Suggests corrections for misspelled names. */
-final class SpellingSuggester {
+public final class SpellingSuggester {
   private static final int MAX_TYPOS = 2;
 
   private SpellingSuggester() {}
@@ -15,7 +15,7 @@ final class SpellingSuggester {
    * Returns "did you mean X?" for the closest known name within an edit distance of two. Returns
    * empty if there is none, or if the name itself is known.
    */
-  static Optional<String> suggest(String name, List<String> known) {
+  public static Optional<String> suggest(String name, List<String> known) {
     if (known.contains(name)) {
       return Optional.empty();
     }

@@ -41,7 +41,7 @@ class FailureReportTest {
         ClusterReader.parse(text, "test", Status.NODES_UP),
         1_800_000_000L,
         PolicySet.builtIn(),
-        new RuntimeFacts(links, 2_000, 5_000));
+        new RuntimeFacts(links, 2_000, 5_000, null));
   }
 
   private static FailureForecast of(List<FailureForecast> forecasts, String failure) {

@@ -32,7 +32,9 @@ class FenceDeviceVerificationTest {
   }
 
   private static List<Problem> review(String parameters) throws Exception {
-    String text = "node 1: n1\nnode 2: n2\nprimitive power stonith:fence_apc params " + parameters;
+    String text =
+        "node 1: n1\nnode 2: n2\nnode 3: n3\nprimitive power stonith:fence_apc params "
+            + parameters;
     return ConfigurationVerifier.review(
         ClusterReader.parse(text, "test", ClusterReader.Status.NONE));
   }

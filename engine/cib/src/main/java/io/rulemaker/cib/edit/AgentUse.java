@@ -2,26 +2,52 @@ package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.Booleans;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
- * The agent that a primitive or template uses, and the names of the parameters that it sets.
+ * The agent that a primitive or template uses, and the options that concern the agent. Rules are
+ * ignored.
  *
  * @param resource the ID of the primitive or template
  * @param template whether the resource is a template, which may omit required parameters
- * @param own the names of the parameters that the resource sets itself, regardless of rules
- * @param given the names in {@code own}, plus those inherited from its template and enclosing
- *     collective resources
+ * @param own the names of the parameters that the resource sets itself
+ * @param given its parameters, including those inherited from its template and enclosing collective
+ *     resources
+ * @param meta the names of the meta attributes that the resource sets itself
+ * @param parent what directly or indirectly contains the resource
  */
 public record AgentUse(
-    String resource, AgentId agent, boolean template, Set<String> own, Set<String> given) {
+    String resource,
+    AgentId agent,
+    boolean template,
+    Set<String> own,
+    Map<String, String> given,
+    Set<String> meta,
+    Parent parent) {
+  private static final String PARAMETERS = "instance_attributes";
+  private static final String META = "meta_attributes";
+
+  /** The settings of the clone that contains a resource. */
+  public enum Parent {
+    /** The resource is never promoted. */
+    NOT_PROMOTABLE,
+    /** The resource is the child of a promotable clone without notifications. */
+    PROMOTABLE,
+    /** The resource is the child of a promotable clone with notifications. */
+    NOTIFYING,
+    /** The resource is in a bundle, or in a group within a promotable clone. */
+    OTHER
+  }
 
   public AgentUse {
     own = Set.copyOf(own);
-    given = Set.copyOf(given);
+    given = Map.copyOf(given);
+    meta = Set.copyOf(meta);
   }
 
   /** Returns all uses of agents in a {@code <configuration>} element, in document order. */
@@ -48,30 +74,53 @@ public record AgentUse(
     if (standard == null || type == null || resource.id() == null) {
       return;
     }
-    Set<String> own = parameters(resource, tree);
-    Set<String> given = new HashSet<>(own);
+    Map<String, String> own = pairs(resource, PARAMETERS, tree);
+    Map<String, String> given = new HashMap<>(own);
+    if (template != null) {
+      pairs(template, PARAMETERS, tree).forEach(given::putIfAbsent);
+    }
     for (Element e = resource.parent(); e != null && ConfigurationTree.isResource(e); ) {
-      given.addAll(parameters(e, tree));
+      pairs(e, PARAMETERS, tree).forEach(given::putIfAbsent);
       e = e.parent();
     }
-    if (template != null) {
-      given.addAll(parameters(template, tree));
-    }
-    AgentId agent = new AgentId(standard, definition.get("provider"), type);
-    uses.add(new AgentUse(resource.id(), agent, resource.is("template"), own, given));
+    uses.add(
+        new AgentUse(
+            resource.id(),
+            new AgentId(standard, definition.get("provider"), type),
+            resource.is("template"),
+            own.keySet(),
+            given,
+            pairs(resource, META, tree).keySet(),
+            parentOf(resource, tree)));
   }
 
-  private static Set<String> parameters(Element resource, ConfigurationTree tree) {
-    Set<String> names = new HashSet<>();
-    for (Element set : resource.children("instance_attributes")) {
+  private static Parent parentOf(Element resource, ConfigurationTree tree) {
+    if (resource.parent().is("bundle")) {
+      return Parent.OTHER;
+    }
+    Element clone = ConfigurationTree.enclosingClone(resource);
+    Map<String, String> meta = clone == null ? Map.of() : pairs(clone, META, tree);
+    if (clone == null || !(clone.is("master") || Booleans.isTrue(meta.get("promotable")))) {
+      return Parent.NOT_PROMOTABLE;
+    }
+    if (resource.parent() != clone) {
+      return Parent.OTHER;
+    }
+    return Booleans.isTrue(meta.get("notify")) ? Parent.NOTIFYING : Parent.PROMOTABLE;
+  }
+
+  private static Map<String, String> pairs(Element resource, String block, ConfigurationTree tree) {
+    Map<String, String> values = new HashMap<>();
+    for (Element set : resource.children(block)) {
       for (Element pair : resolveReference(set, tree).children("nvpair")) {
-        String name = pair.get("name", resolveReference(pair, tree).get("name"));
+        Element target = resolveReference(pair, tree);
+        String name = pair.get("name", target.get("name"));
         if (name != null) {
-          names.add(name);
+          values.putIfAbsent(name, target.get("value", ""));
         }
       }
     }
-    return names;
+    return values;
   }
 
   /**

@@ -1,11 +1,13 @@
 package io.rulemaker.cib.edit;
 
+import static io.rulemaker.cib.edit.AgentUse.Parent.NOT_PROMOTABLE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.value.AgentId;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -30,8 +32,16 @@ class AgentUseTest {
     AgentId agent = AgentId.parse("ocf:heartbeat:IPaddr2");
     assertEquals(
         List.of(
-            new AgentUse("t", agent, true, Set.of("nic"), Set.of("nic")),
-            new AgentUse("p", agent, false, Set.of("ip"), Set.of("ip", "nic"))),
+            new AgentUse(
+                "t", agent, true, Set.of("nic"), Map.of("nic", "e"), Set.of(), NOT_PROMOTABLE),
+            new AgentUse(
+                "p",
+                agent,
+                false,
+                Set.of("ip"),
+                Map.of("ip", "1", "nic", "e"),
+                Set.of(),
+                NOT_PROMOTABLE)),
         uses);
   }
 
@@ -49,7 +59,15 @@ class AgentUseTest {
             </clone>
             """);
     assertEquals(
-        List.of(new AgentUse("p", AgentId.parse("lsb:nmb"), false, Set.of(), Set.of("x", "y"))),
+        List.of(
+            new AgentUse(
+                "p",
+                AgentId.parse("lsb:nmb"),
+                false,
+                Set.of(),
+                Map.of("x", "1", "y", "1"),
+                Set.of(),
+                NOT_PROMOTABLE)),
         uses);
   }
 

@@ -1,13 +1,19 @@
 package io.rulemaker.controller.report;
 
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.port.AnalysisResult;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A summary of the failures that a cluster survives.
  *
  * @param version the version of the analyzed configuration, as {@code A.E}
+ * @param basis identifies the analyzed state; see {@link #basisOf}
+ * @param verdict whether the cluster survives every single failure
  * @param runtimeFacts the network and timing properties that the analysis assumed
  * @param simulatedFailures the number of simulated single failures
  * @param unsurvivedFailures the number of those failures that stop a service or may leave it
@@ -17,6 +23,8 @@ import java.util.List;
  */
 public record ResilienceSummary(
     String version,
+    String basis,
+    SurvivalVerdict verdict,
     RuntimeFacts runtimeFacts,
     int simulatedFailures,
     int unsurvivedFailures,
@@ -26,16 +34,51 @@ public record ResilienceSummary(
 
   public ResilienceSummary {
     Require.present(version, "version");
-    // A leader that runs an older version does not send runtime facts.
-    runtimeFacts = runtimeFacts == null ? RuntimeFacts.UNKNOWN : runtimeFacts;
+    Require.present(basis, "basis");
+    Require.present(verdict, "verdict");
+    Require.present(runtimeFacts, "runtimeFacts");
     idle = Require.all(idle, "idle");
     forecasts = Require.all(forecasts, "forecasts");
   }
 
-  /** Returns whether all failures are survived, as text such as {@code no, 2 exceptions}. */
-  public String answer() {
-    return unsurvivedFailures == 0
-        ? "yes"
-        : "no, " + unsurvivedFailures + (unsurvivedFailures == 1 ? " exception" : " exceptions");
+  /**
+   * Returns a digest of what invalidates a summary at once: the configuration version, the
+   * membership, standby, fail counts and tickets.
+   */
+  public static String basisOf(Element cib) {
+    Set<String> facts = new TreeSet<>(Set.of(CibVersion.of(cib).configuration()));
+    for (Element state : cib.childrenOf("status", "node_state")) {
+      String node = state.get("uname") + " ";
+      facts.add(node + state.get("join"));
+      for (Element pair : state.descendants("nvpair")) {
+        String name = pair.get("name", "");
+        if (name.equals("standby") || name.startsWith("fail-count-")) {
+          facts.add(node + name + "=" + pair.get("value"));
+        }
+      }
+    }
+    for (Element tickets : cib.childrenOf("status", "tickets")) {
+      tickets.children().forEach(ticket -> facts.add(ticket.id() + " " + ticket.get("granted")));
+    }
+    return Integer.toHexString(facts.toString().hashCode());
+  }
+
+  /** Returns this summary with the verdict that holds for a possibly newer state of the cluster. */
+  public ResilienceSummary asOf(Element cib, boolean quorate) {
+    SurvivalVerdict current =
+        !quorate
+            ? SurvivalVerdict.NO_QUORUM
+            : basis.equals(basisOf(cib))
+                ? verdict
+                : SurvivalVerdict.unknown("the latest change is still being analyzed");
+    return new ResilienceSummary(
+        version,
+        basis,
+        current,
+        runtimeFacts,
+        simulatedFailures,
+        unsurvivedFailures,
+        idle,
+        forecasts);
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.controller.report;
 
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.QuorumCounter;
 
 /**
  * Properties of a running cluster that are not stored in the CIB.
@@ -8,10 +9,12 @@ import io.rulemaker.cib.value.Require;
  * @param links the number of networks between members; 0 if unknown
  * @param detectionMs the time to detect a node failure, in ms
  * @param fencingMs the duration of a fencing operation, in ms
+ * @param quorum the members' quorum settings; null for the defaults of a new cluster
  */
-public record RuntimeFacts(int links, long detectionMs, long fencingMs) {
+public record RuntimeFacts(
+    int links, long detectionMs, long fencingMs, QuorumCounter.Settings quorum) {
   /** Typical values, used when no running cluster can be queried. */
-  public static final RuntimeFacts UNKNOWN = new RuntimeFacts(0, 2_000, 5_000);
+  public static final RuntimeFacts UNKNOWN = new RuntimeFacts(0, 2_000, 5_000, null);
 
   public RuntimeFacts {
     Require.nonNegative(links, "links");
@@ -21,6 +24,6 @@ public record RuntimeFacts(int links, long detectionMs, long fencingMs) {
 
   /** Returns a copy with a measured fencing duration in ms; 0 keeps the current value. */
   public RuntimeFacts with(long recordedMs) {
-    return recordedMs == 0 ? this : new RuntimeFacts(links, detectionMs, recordedMs);
+    return recordedMs == 0 ? this : new RuntimeFacts(links, detectionMs, recordedMs, quorum);
   }
 }

@@ -1,7 +1,6 @@
 package io.rulemaker.node.decision;
 
 import io.rulemaker.admin.analysis.ResilienceAnalysis;
-import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.controller.report.ResilienceSummary;
@@ -26,10 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
 
-  /**
-   * How long the configuration, membership and attributes must be unchanged before the analysis
-   * starts.
-   */
+  /** How long the configuration and membership must be unchanged before the analysis starts. */
   private static final long DEBOUNCE_MS = 3_000;
 
   private final Worker worker;
@@ -42,6 +38,8 @@ public final class SurvivalRunner {
   /** The fingerprint of the most recent input that triggered an analysis. */
   private String lastFingerprint = "";
 
+  private String lastBasis = "";
+  private String analyzedFingerprint = "";
   private Element pendingInput;
   private int changes;
   private boolean busy;
@@ -70,20 +68,31 @@ public final class SurvivalRunner {
    * attributes have changed.
    */
   public synchronized void onSaved(MemberOutput.SaveInput input) {
-    String now = inputFingerprint(input.cib());
-    if (!now.equals(lastFingerprint)) {
-      lastFingerprint = now;
-      pendingInput = input.cib();
-      int change = ++changes;
-      timers.after(DEBOUNCE_MS, () -> begin(change));
+    String basis = ResilienceSummary.basisOf(input.cib());
+    String now = fingerprint(input.cib());
+    if (now.equals(lastFingerprint)) {
+      return;
     }
+    // An attribute that changes constantly must not postpone the analysis forever.
+    if (pendingInput == null || !basis.equals(lastBasis)) {
+      postpone();
+    }
+    lastFingerprint = now;
+    lastBasis = basis;
+    pendingInput = input.cib();
   }
 
-  /** Returns a fingerprint of the configuration version, membership and transient attributes. */
-  private static String inputFingerprint(Element cib) {
-    StringBuilder text = new StringBuilder(CibVersion.of(cib).configuration());
+  private void postpone() {
+    int change = ++changes;
+    timers.after(DEBOUNCE_MS, () -> begin(change));
+  }
+
+  /** Returns a fingerprint of the configuration version, quorum, membership and attributes. */
+  private static String fingerprint(Element cib) {
+    StringBuilder text = new StringBuilder(ResilienceSummary.basisOf(cib) + cib.get("have-quorum"));
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       text.append(state.get("uname")).append(state.get("crmd")).append(state.get("in_ccm"));
+      text.append(state.get("expected"));
       Element attributes = state.getOrCreateChild("transient_attributes");
       attributes.walk(each -> text.append(each.get("name")).append(each.get("value")));
     }
@@ -95,18 +104,32 @@ public final class SurvivalRunner {
       return;
     }
     busy = true;
-    Element cib = pendingInput;
+    Element input = pendingInput;
     pendingInput = null;
-    member.ask(
-        new Command.Query(),
-        reply -> {
-          long fencingMs =
-              reply instanceof Reply.State state ? Reply.Fencing.averageMs(state.fencings()) : 0;
-          analyze(cib, runtimeFacts.get().with(fencingMs));
-        });
+    member.ask(new Command.Query(), reply -> analyze(input, reply));
   }
 
-  private void analyze(Element cib, RuntimeFacts facts) {
+  /**
+   * Analyzes the current state. A transition changes that state without producing another input, so
+   * the state is examined again until the cluster is idle.
+   */
+  private synchronized void analyze(Element input, Reply reply) {
+    if (!(reply instanceof Reply.State state)) {
+      busy = false;
+      return;
+    }
+    if (!state.settled() && pendingInput == null) {
+      pendingInput = input;
+      postpone();
+    }
+    Element cib = state.cib().copy().set("execution-date", input.get("execution-date"));
+    String fingerprint = fingerprint(cib);
+    if (!state.settled() && fingerprint.equals(analyzedFingerprint)) {
+      busy = false;
+      return;
+    }
+    analyzedFingerprint = fingerprint;
+    RuntimeFacts facts = runtimeFacts.get().with(Reply.Fencing.averageMs(state.fencings()));
     worker
         .submit(new ResilienceAnalysis(cib, activePolicies.get(), facts))
         .whenComplete(this::finish);
@@ -122,6 +145,8 @@ public final class SurvivalRunner {
               + " change: {}",
           failure.getMessage());
     }
-    begin(changes);
+    if (pendingInput != null) {
+      postpone();
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Reads the configured values of a parameter, ignoring any rules attached to their attribute sets.
@@ -17,9 +18,8 @@ public final class ConfiguredParameter {
     StringBuilder text = new StringBuilder();
     for (Resource r = primitive; r != null; r = r.parent) {
       for (Element block : r.config.definition().children("instance_attributes")) {
-        for (Element written : pairs(cluster.document.resolve(block))) {
-          Element pair = cluster.document.resolve(written);
-          if (pair != null && name.equals(pair.get("name"))) {
+        for (Element pair : pairs(cluster, block)) {
+          if (name.equals(pair.get("name"))) {
             text.append(text.isEmpty() ? "" : " ").append(pair.get("value", ""));
           }
         }
@@ -28,7 +28,14 @@ public final class ConfiguredParameter {
     return text.toString();
   }
 
-  private static List<Element> pairs(Element block) {
-    return block == null ? List.of() : block.children("nvpair");
+  /** Returns the pairs of a block, following {@code id-ref} and skipping broken references. */
+  public static List<Element> pairs(Cluster cluster, Element block) {
+    Element resolved = cluster.document.resolve(block);
+    return resolved == null
+        ? List.of()
+        : resolved.children("nvpair").stream()
+            .map(cluster.document::resolve)
+            .filter(Objects::nonNull)
+            .toList();
   }
 }

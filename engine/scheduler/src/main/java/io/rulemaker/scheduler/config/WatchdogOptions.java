@@ -10,6 +10,9 @@ import java.util.function.UnaryOperator;
  * @param properties returns the value of a cluster property, or null if it is not set
  */
 public record WatchdogOptions(UnaryOperator<String> properties) {
+  /** The transient node attribute that records a member's promise to reset itself. */
+  public static final String PROMISE_ATTRIBUTE = "watchdog-ms";
+
   /**
    * Returns the name of the watchdog timeout property: the current name if it is set, and otherwise
    * the legacy name.

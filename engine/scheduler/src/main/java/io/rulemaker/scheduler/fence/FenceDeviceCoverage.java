@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.fence;
 
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.config.ConfiguredParameter;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -26,6 +27,12 @@ public final class FenceDeviceCoverage {
   private static final Set<String> AUXILIARY_AGENTS =
       Set.of("fence_kdump", "fence_heuristics_ping", "external/kdumpcheck");
 
+  /**
+   * Agents that fence a node by removing its SCSI reservation key. The node registers that key only
+   * during unfencing.
+   */
+  private static final Set<String> RESERVATION_AGENTS = Set.of("fence_scsi", "fence_mpath");
+
   /** Agent actions that succeed without powering off a node. */
   private static final Set<String> NON_FENCING_ACTIONS =
       Set.of("on", "status", "monitor", "list", "metadata", "validate-all");
@@ -43,13 +50,21 @@ public final class FenceDeviceCoverage {
     this.cluster = cluster;
   }
 
+  /** Returns whether a device fences with SCSI persistent reservations. */
+  public static boolean usesReservations(Primitive device) {
+    return RESERVATION_AGENTS.contains(device.config.agent().type());
+  }
+
   /**
-   * Returns whether devices exist but the configuration prevents them from fencing a node. A device
-   * that discovers its targets dynamically is assumed to reach any node.
+   * Returns whether devices or watchdogs exist but the configuration prevents them from fencing a
+   * node. A device that discovers its targets dynamically is assumed to reach any node.
    */
   public boolean isUnfenceable(Node node) {
-    if (node.isGuest() || cluster.options().haveWatchdog || devices().isEmpty()) {
+    if (node.isGuest() || resetsItself(node)) {
       return false;
+    }
+    if (devices().isEmpty()) {
+      return cluster.options().haveWatchdog;
     }
     List<FencingLevel> levels = levels(node);
     return levels.isEmpty()
@@ -58,17 +73,46 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns whether a node is unfenceable only because no single member may use all devices of a
-   * fencing level.
+   * Returns whether the other members can rely on a node's watchdog. In a running cluster, the
+   * members' promises decide; in a bare configuration, every member is assumed to have a watchdog.
    */
-  public boolean needsSeveralFencers(Node node) {
-    return isUnfenceable(node)
-        && levels(node).stream()
-            .anyMatch(level -> level.devices().stream().allMatch(id -> canFenceAlone(id, node)));
+  private boolean resetsItself(Node node) {
+    if (node.remote || !reliesOnWatchdogs()) {
+      return false;
+    }
+    if (cluster.nodes.stream().anyMatch(FenceDeviceCoverage::hasPromisedReset)) {
+      return hasPromisedReset(node) || (!node.online() && !node.unclean());
+    }
+    return !lacksThirdVote();
   }
 
-  private boolean canFenceAlone(String id, Node node) {
-    return device(id).filter(device -> obstacle(List.of(device), node).isEmpty()).isPresent();
+  private boolean reliesOnWatchdogs() {
+    return cluster.options().haveWatchdog
+        && new WatchdogOptions(cluster.options().texts::get).isEnabled();
+  }
+
+  private static boolean hasPromisedReset(Node node) {
+    return node.attribute(WatchdogOptions.PROMISE_ATTRIBUTE) != null;
+  }
+
+  /** Returns whether the cluster has two members and no witness. */
+  public boolean lacksThirdVote() {
+    return cluster.nodes.stream().filter(node -> !node.remote).count() == 2
+        && !cluster.options().texts.containsKey("witness");
+  }
+
+  /**
+   * Returns the devices of the first level that can fence a node or, if it has no levels, the first
+   * such device. Returns an empty list if no device can fence the node.
+   */
+  public List<Primitive> firstUsableDevices(Node node) {
+    Stream<List<Primitive>> usable =
+        levels(node).isEmpty()
+            ? devices().stream().map(List::of).filter(one -> obstacle(one, node).isEmpty())
+            : levels(node).stream()
+                .filter(level -> obstacle(level, node).isEmpty())
+                .map(level -> level.devices().stream().flatMap(id -> device(id).stream()).toList());
+    return usable.findFirst().orElse(List.of());
   }
 
   private Optional<Primitive> device(String id) {
@@ -77,6 +121,14 @@ public final class FenceDeviceCoverage {
 
   /** Returns the remedy for a node that no device can fence. */
   public String remedy(Node node) {
+    if (devices().isEmpty()) {
+      return node.remote || !reliesOnWatchdogs()
+          ? NO_DEVICE_REMEDY
+          : lacksThirdVote()
+              ? "add a witness or a fence device: watchdogs cannot fence in a two-node cluster,"
+                  + " because both nodes keep quorum"
+              : "set 'watchdog' in its node.yaml, or add a fence device";
+    }
     Stream<Optional<String>> obstacles =
         levels(node).isEmpty()
             ? devicesTargeting(node).stream().map(device -> obstacle(List.of(device), node))
@@ -159,7 +211,9 @@ public final class FenceDeviceCoverage {
       return Optional.of("set target-role of device '" + id + "' to Started");
     }
     Optional<String> unusable =
-        findNonFencingAction(device).or(() -> findInsufficientTimeout(device));
+        findNonFencingAction(device)
+            .or(() -> findInsufficientTimeout(device))
+            .or(() -> findReservationProblem(device));
     if (unusable.isPresent()) {
       return unusable;
     }
@@ -206,6 +260,29 @@ public final class FenceDeviceCoverage {
         : Optional.of(
             "increase %s of device '%s': its agent needs at least %d ms, but is killed after %d ms"
                 .formatted(setting, DeviceResources.id(device), neededMs, timeoutMs));
+  }
+
+  /** Returns a remedy if the nodes never register their keys, or all register the same key. */
+  private Optional<String> findReservationProblem(Primitive device) {
+    if (!usesReservations(device)) {
+      return Optional.empty();
+    }
+    String id = DeviceResources.id(device);
+    if (!cluster.unfencingInUse()) {
+      return Optional.of(
+          "add the meta attribute provides=unfencing to device '%s': no node registers its key"
+              .formatted(id));
+    }
+    // Several values mean that rules select the key, usually by node.
+    String key = ConfiguredParameter.of(cluster, device, "key");
+    boolean shared =
+        key.matches("\\S+")
+            && cluster.nodes.stream().filter(n -> !n.isGuest() && mayReach(device, n)).count() > 1;
+    return shared
+        ? Optional.of(
+            "remove the parameter 'key' from device '%s': each node needs its own key"
+                .formatted(id))
+        : Optional.empty();
   }
 
   private List<String> usersOf(Primitive device) {

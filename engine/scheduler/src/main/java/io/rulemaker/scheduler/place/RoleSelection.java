@@ -81,6 +81,8 @@ final class RoleSelection {
     OptionalInt score = promotion.of(instance, node);
     if (score.isEmpty()) {
       run.recorder.contributed(instance, node, -1, "no promotion score");
+    } else if (score.getAsInt() < 0) {
+      run.recorder.contributed(instance, node, score.getAsInt(), "promotion score");
     }
     return score.orElse(-1);
   }

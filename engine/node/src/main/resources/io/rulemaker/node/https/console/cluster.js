@@ -11,7 +11,7 @@ export function cluster({state}) {
   return [
     h('section', {'aria-label': t('problems'), class: 'problems'},
       status.problems.map(each => problem(each, user)),
-      status.survival?.unsurvivedFailures > 0 && h('a', {class: 'problem next', href: '#/failures'},
+      status.survival?.verdict.answer === 'no' && h('a', {class: 'problem next', href: '#/failures'},
         h('p', {}, h('b', {}, t('atRisk'), ' '), resilienceText(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},
       status.nodes.map(node => nodeCard(status, node, matches)),
@@ -25,7 +25,7 @@ export function cluster({state}) {
       }, ticket.id, h('small', {}, t(ticket.granted ? 'granted' : 'revoked'))))),
     h('p', {class: 'facts'},
       [
-        status.survival?.unsurvivedFailures === 0 && resilienceText(status.survival),
+        status.survival && status.survival.verdict.answer !== 'no' && resilienceText(status.survival),
         t('facts', status.leader ?? '–', status.version),
         status.lastChange && t('changed', new Date(status.lastChange).toLocaleString(undefined, {hour12: false})),
         status.lastChangeBy,

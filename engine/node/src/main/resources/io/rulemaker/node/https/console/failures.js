@@ -38,7 +38,7 @@ export class Failures extends Component {
     const services = [...new Set(report.forecasts.flatMap(affectedServices))].sort()
       .filter(name => name.toLowerCase().includes(filter.toLowerCase()));
     return [
-      h('p', {class: `problem ${report.unsurvivedFailures > 0 ? 'bad' : 'ok'}`},
+      h('p', {class: `problem ${{yes: 'ok', no: 'bad'}[report.verdict.answer] ?? ''}`},
         h('b', {}, resilienceText(report))),
       h('p', {class: 'legend facts'}, ['stop', 'gone', 'again', 'less', 'twice'].map(kind =>
         h('span', {}, h('i', {class: `mark ${kind}`}, marks[kind]), t(`is ${kind}`)))),
@@ -56,8 +56,10 @@ export class Failures extends Component {
 }
 
 /** Summarizes whether the cluster survives every single failure. */
-export const resilienceText = ({unsurvivedFailures, simulatedFailures}) =>
-  unsurvivedFailures > 0 ? t('unsurvivedFailures', unsurvivedFailures, simulatedFailures) : t('survivesAll');
+export const resilienceText = ({verdict, unsurvivedFailures, simulatedFailures}) =>
+  verdict.reason === '' ? t('survivesAll')
+    : verdict.reason.startsWith(`${unsurvivedFailures} of `) ? t('unsurvivedFailures', unsurvivedFailures, simulatedFailures)
+      : t(`survives ${verdict.answer}`, verdict.reason);
 
 const affectedServices = each =>
   [...each.stopped, ...Object.keys(each.downtimeSeconds), ...each.degraded, ...each.multipleActive];

@@ -8,14 +8,17 @@ const INFINITY = 1000000;
 /** Renders the explanation of a resource and of its members. */
 export function why(explanation, user) {
   const parts = leaves(explanation);
-  return parts.map(part => {
+  return [suggestion(explanation), ...parts.map(part => {
     const largest = Math.max(1, ...part.nodes.flatMap(node =>
       node.contributions.map(each => Math.abs(each.score)).filter(score => score < INFINITY)));
     return h('section', {class: 'why', 'aria-label': part.resource},
       parts.length > 1 && h('h2', {}, part.resource),
       part.nodes.map(node => bar(node, largest, explanation, user)));
-  });
+  })];
 }
+
+const suggestion = ({suggestion: commands = []}) => commands.length > 0 &&
+  h('p', {}, t('recommendation'), commands.map(command => [' ', h('code', {}, `rulemaker ${command}`)]));
 
 function leaves(explanation) {
   return explanation.nodes.length > 0 || explanation.parts.length === 0

@@ -1,0 +1,234 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.analysis.verify.Relation;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.MoveTarget;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.Event;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.status.FailCounts;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Lists the commands that might let a resource run. None of them changes fencing, quorum, tickets,
+ * the number of instances, or an attribute that an agent maintains.
+ */
+final class CandidateSteps {
+  private final Cluster cluster;
+  private final List<Node> nodes;
+
+  /** The top-level resources on which the goal may depend, starting with its own. */
+  private final Set<Resource> related = new LinkedHashSet<>();
+
+  /**
+   * Creates the candidates for a resource.
+   *
+   * @param nodes the nodes on which the resource may run
+   */
+  CandidateSteps(Cluster cluster, Resource resource, List<Node> nodes) {
+    this.cluster = cluster;
+    this.nodes = nodes;
+    Deque<Resource> open = new ArrayDeque<>(List.of(resource));
+    nodes.stream().map(Node::connection).filter(Objects::nonNull).forEach(open::add);
+    while (!open.isEmpty()) {
+      Resource top = open.remove().rootIncludingBundle();
+      if (related.add(top)) {
+        top.subtree().stream()
+            .flatMap(part -> Relation.of(cluster, part).stream())
+            .filter(relation -> relation.kind() != Relation.Kind.BEFORE)
+            .forEach(relation -> open.add(cluster.resource(relation.resource())));
+      }
+    }
+  }
+
+  /** Returns the steps that lift location constraints, the most intrusive first. */
+  List<Step> constraintSteps() {
+    List<Step> deletions = new ArrayList<>();
+    Map<String, Step> others = new LinkedHashMap<>();
+    Element configuration = cluster.cib.getOrCreateChild("configuration");
+    for (Element location : configuration.childrenOf("constraints", "rsc_location")) {
+      String id = location.get("id", "");
+      Resource resource = cluster.resource(location.get("rsc", ""));
+      if (resource == null
+          || !related.contains(resource.rootIncludingBundle())
+          || id.startsWith("drbd-fence-by-handler-")) {
+        continue;
+      }
+      List<Step> steps = new ArrayList<>();
+      if (id.startsWith("cli-ban-") || id.startsWith("cli-prefer-")) {
+        steps.add(new Step("resource clear " + resource.id, edit -> edit.clear(resource.id, null)));
+      } else if (isStaticBan(location)) {
+        deletions.add(new Step("configure delete " + id, edit -> edit.delete(id)));
+      } else if (nodes.size() == 1) {
+        location.descendants("expression").forEach(each -> addAttributeStep(each, steps));
+      }
+      steps.forEach(step -> others.putIfAbsent(step.command(), step));
+    }
+    deletions.addAll(others.values());
+    return deletions;
+  }
+
+  /** A rule on an attribute or on the time guards against something, so it is never deleted. */
+  private boolean isStaticBan(Element location) {
+    return location.get("score", "").startsWith("-")
+        && nodes.stream().anyMatch(node -> node.name.equals(location.get("node")));
+  }
+
+  /** Adds a step that gives the node a permanent attribute's value on another node. */
+  private void addAttributeStep(Element expression, List<Step> steps) {
+    String name = expression.get("attribute", "");
+    Node node = nodes.get(0);
+    boolean isTransient =
+        cluster.cib.getOrCreateChild("status").descendants("nvpair").stream()
+            .anyMatch(pair -> name.equals(pair.get("name")));
+    Element section = cluster.cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
+    section.descendants("nvpair").stream()
+        .filter(pair -> !isTransient && name.equals(pair.get("name")) && isLabel(name))
+        .map(pair -> pair.get("value", ""))
+        .filter(value -> value.matches("[\\w.:-]+") && !value.equals(node.attribute(name)))
+        .min(Comparator.comparing(value -> !value.equals(expression.get("value"))))
+        .map(
+            value ->
+                new Step(
+                    "node attribute %s %s=%s".formatted(node.name, name, value),
+                    edit -> edit.nodeAttribute(node.name, name, value)))
+        .ifPresent(steps::add);
+  }
+
+  /** Agents that keep their state in permanent attributes name them after a resource or role. */
+  private boolean isLabel(String attribute) {
+    return attribute.matches("[A-Za-z][\\w.-]*")
+        && !attribute.matches("(?i)(master-|hana_|lpa_).*|.*(status|state)")
+        && cluster.primitives().stream()
+            .noneMatch(each -> attribute.startsWith(each.config.definition().id() + "-"));
+  }
+
+  /** Returns the steps that move the resource, or a resource that it depends on, to the node. */
+  List<Step> moves() {
+    List<Step> steps = new ArrayList<>();
+    for (Resource top : nodes.size() == 1 ? related : Set.<Resource>of()) {
+      Node node = nodes.get(0);
+      boolean promoted = top.config.promotable();
+      boolean isThere =
+          top.primitives().stream()
+              .filter(part -> !promoted || part.role() == Role.PROMOTED)
+              .anyMatch(part -> part.seen.activeOn.contains(node));
+      MoveTarget target = new MoveTarget(node.name, promoted ? "Promoted" : "Started", null);
+      if (!isThere) {
+        steps.add(
+            new Step(
+                "resource move " + top.id + " " + node.name + (promoted ? " --promoted" : ""),
+                edit -> edit.move(top.id, target)));
+      }
+    }
+    return steps;
+  }
+
+  /** Returns the steps that clear failures, and that undo an operator's standby or stop. */
+  List<Step> stateSteps() {
+    List<Step> steps = new ArrayList<>();
+    nodes.forEach(node -> addNodeSteps(node, steps));
+    related.forEach(top -> addResourceSteps(top, steps));
+    for (String property : List.of("maintenance-mode", "stop-all-resources")) {
+      if (Booleans.isTrue(cluster.options().texts.get(property))) {
+        steps.add(
+            new Step(
+                "property set " + property + "=false", edit -> edit.property(property, "false")));
+      }
+    }
+    return steps;
+  }
+
+  private void addNodeSteps(Node node, List<Step> steps) {
+    String name = node.name;
+    if (node.standbyOnFail()) {
+      steps.add(
+          new Step(
+              "resource cleanup --node " + name, null, new Event.HistoryCleared(null, name, true)));
+    } else if (node.standby()) {
+      steps.add(
+          new Step(
+              "node online " + name,
+              edit -> edit.nodeAttribute(name, "standby", null),
+              new Event.AttributeChanged(name, "standby", null)));
+    }
+    if (node.maintenance()) {
+      steps.add(
+          new Step("node ready " + name, edit -> edit.nodeAttribute(name, "maintenance", null)));
+    }
+  }
+
+  private void addResourceSteps(Resource top, List<Step> steps) {
+    String id = top.id;
+    addCleanupSteps(top, steps);
+    if (top.subtree().stream().anyMatch(CandidateSteps::isHeldBack)) {
+      steps.add(
+          new Step("resource start " + id, edit -> edit.request(id, "target-role", "Started")));
+    }
+    if (top.subtree().stream().anyMatch(part -> Booleans.isFalse(part.config.meta("is-managed")))) {
+      steps.add(new Step("resource manage " + id, edit -> edit.request(id, "is-managed", "true")));
+    }
+    if (Booleans.isTrue(top.config.meta("maintenance"))) {
+      steps.add(
+          new Step(
+              "resource meta " + id + " maintenance=false",
+              edit -> edit.meta(id, "maintenance", "false")));
+    }
+  }
+
+  private static boolean isHeldBack(Resource resource) {
+    Role requested = resource.config.requestedRole();
+    return requested == Role.STOPPED || requested == Role.UNPROMOTED;
+  }
+
+  /**
+   * A simulated probe never finds a resource running, so a cleanup can be tested only on the nodes
+   * where the resource has not recovered.
+   */
+  private void addCleanupSteps(Resource top, List<Step> steps) {
+    List<Node> failed =
+        cluster.nodes.stream().filter(node -> anyFailed(top, node, part -> true)).toList();
+    List<Node> unrecovered =
+        failed.stream()
+            .filter(
+                node ->
+                    !anyFailed(
+                        top, node, part -> !part.hasFailed() && part.seen.activeOn.contains(node)))
+            .toList();
+    if (unrecovered.size() < failed.size()) {
+      unrecovered.stream()
+          .filter(nodes::contains)
+          .forEach(node -> steps.add(cleanup(top, node.name)));
+    } else if (!failed.isEmpty()) {
+      steps.add(cleanup(top, null));
+    }
+  }
+
+  private static boolean anyFailed(Resource top, Node node, Predicate<Primitive> condition) {
+    return top.primitives().stream()
+        .filter(
+            part ->
+                FailCounts.recorded(part, node).count() > 0
+                    || (part.hasFailed() && part.seen.activeOn.contains(node)))
+        .anyMatch(condition);
+  }
+
+  private static Step cleanup(Resource top, String node) {
+    String command = "resource cleanup " + top.id + (node == null ? "" : " " + node);
+    return new Step(command, null, new Event.HistoryCleared(top.id, node, true));
+  }
+}

@@ -1,0 +1,168 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds commands that let a resource run, or be promoted, where it otherwise would not. The
+ * commands are simulated one after the other, and are suggested only if they reach that goal
+ * safely.
+ */
+public final class Suggestion {
+  /** Limits on the search, which simulates a number of transitions that is quadratic in them. */
+  private static final int MAX_STEPS = 12;
+
+  private static final int MAX_MOVES = 4;
+
+  private final Element cib;
+  private final long now;
+  private final PolicySet policies;
+  private final Cluster cluster;
+  private final Resource resource;
+  private final Node node;
+  private final Outcome unchanged;
+  private final Set<String> goal = new TreeSet<>();
+
+  /** The state in which a simulated cluster converges. */
+  private record Outcome(Cluster cluster, Map<String, Set<String>> services, List<String> fenced) {
+    Set<String> nodesOf(String service) {
+      return services.getOrDefault(service, Set.of());
+    }
+  }
+
+  private Suggestion(Cluster cluster, Resource resource, Node node) {
+    this.cib = cluster.cib;
+    this.now = cluster.now;
+    this.policies = cluster.policies;
+    this.cluster = cluster;
+    this.resource = resource;
+    this.node = node;
+    this.unchanged = simulate(List.of()).orElseThrow();
+    resource.primitives().stream()
+        .filter(ServiceLocations::isService)
+        .forEach(primitive -> goal.add(InstanceIds.stripInstanceNumber(primitive.id)));
+    if (resource.top().config.promotable() && isReached(unchanged)) {
+      List<String> promoted = goal.stream().map(ServiceLocations::promoted).toList();
+      goal.clear();
+      goal.addAll(promoted);
+    }
+  }
+
+  /**
+   * Returns the arguments of the {@code rulemaker} commands to run, in order. Returns an empty list
+   * if the goal is reached anyway, or if no safe commands were found.
+   *
+   * @param cluster a cluster whose status has been read
+   * @param node where the resource should run or, if it already runs there unpromoted, be promoted;
+   *     null for any node
+   */
+  public static List<String> find(Cluster cluster, Resource resource, Node node) {
+    return new Suggestion(cluster, resource, node).find().stream().map(Step::command).toList();
+  }
+
+  private List<Step> find() {
+    FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
+    // The simulation assumes that every fencing succeeds.
+    if (isReached(unchanged)
+        || unchanged.fenced().stream()
+            .map(cluster.nodes::named)
+            .anyMatch(coverage::isUnfenceable)) {
+      return List.of();
+    }
+    List<Node> nodes = node == null ? cluster.nodes.stream().toList() : List.of(node);
+    CandidateSteps candidates = new CandidateSteps(cluster, resource, nodes);
+    List<Step> constraints = candidates.constraintSteps();
+    List<Step> states = candidates.stateSteps();
+    List<List<Step>> moves = new ArrayList<>(List.of(List.of()));
+    candidates.moves().stream().limit(MAX_MOVES).forEach(move -> moves.add(List.of(move)));
+    for (List<Step> move : moves) {
+      List<Step> steps = Stream.of(constraints, move, states).flatMap(List::stream).toList();
+      if (!steps.isEmpty() && steps.size() <= MAX_STEPS && works(steps)) {
+        return withoutNeedlessSteps(steps);
+      }
+    }
+    return List.of();
+  }
+
+  private List<Step> withoutNeedlessSteps(List<Step> steps) {
+    List<Step> needed = steps;
+    for (Step step : steps) {
+      List<Step> fewer = needed.stream().filter(other -> !other.equals(step)).toList();
+      if (!fewer.isEmpty() && works(fewer)) {
+        needed = fewer;
+      }
+    }
+    return needed;
+  }
+
+  private boolean works(List<Step> steps) {
+    return simulate(steps).filter(this::isReached).filter(this::isSafe).isPresent();
+  }
+
+  /** Returns the outcome of the steps; empty if one of them would be rejected. */
+  private Optional<Outcome> simulate(List<Step> steps) {
+    ChangeSimulation simulation = new ChangeSimulation(cib, now, policies, RuntimeFacts.UNKNOWN);
+    simulation.submit(new Event.PoliciesChanged(), policies); // Complete the pending actions.
+    try {
+      for (Step step : steps) {
+        step.apply(simulation, policies);
+      }
+    } catch (EditException e) {
+      return Optional.empty();
+    }
+    Cluster after = new Scheduler(policies).observe(new ClusterSnapshot(simulation.cib(), now));
+    return Optional.of(new Outcome(after, ServiceLocations.of(after), simulation.fenced()));
+  }
+
+  private boolean isReached(Outcome outcome) {
+    return goal.stream()
+        .map(outcome::nodesOf)
+        .allMatch(nodes -> node == null ? !nodes.isEmpty() : nodes.contains(node.name));
+  }
+
+  /**
+   * Returns whether no further node is fenced, no service is lost, no disk is newly mounted twice,
+   * and no instance is promoted against the judgment of its agent.
+   */
+  private boolean isSafe(Outcome outcome) {
+    return unchanged.fenced().containsAll(outcome.fenced())
+        && outcome.services().keySet().containsAll(unchanged.services().keySet())
+        && SharedDisks.of(cluster).stream()
+            .allMatch(disk -> mounts(outcome, disk) <= Math.max(1, mounts(unchanged, disk)))
+        && outcome.cluster().primitives().stream()
+            .filter(instance -> instance.role() == Role.PROMOTED)
+            .allMatch(this::isFitForPromotion);
+  }
+
+  private static long mounts(Outcome outcome, List<String> disk) {
+    return disk.stream().flatMap(name -> outcome.nodesOf(name).stream()).distinct().count();
+  }
+
+  /** A location constraint can outweigh a missing or negative promotion score. */
+  private boolean isFitForPromotion(Primitive instance) {
+    String name = InstanceIds.stripInstanceNumber(instance.id);
+    Node place = instance.seen.activeOn.get(0);
+    String score = place.attribute("master-" + instance.historyId());
+    return unchanged.nodesOf(ServiceLocations.promoted(name)).contains(place.name)
+        || cluster.options().score(score).orElse(-1) >= 0;
+  }
+}

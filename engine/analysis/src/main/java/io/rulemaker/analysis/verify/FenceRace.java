@@ -1,0 +1,103 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.scheduler.config.ConfiguredParameter;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.fence.HostMap;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Problem;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Determines whether two members that lose contact, and that both keep quorum, fence each other. A
+ * request that has reached a device takes effect even if its sender is fenced in the meantime, so
+ * one member must wait at least as long as a fencing takes.
+ */
+public final class FenceRace {
+  /** How to prevent a fence race. */
+  public static final String REMEDY =
+      "set pcmk_delay_max=15s on the fence devices, or add a witness";
+
+  private final Cluster cluster;
+  private final FenceDeviceCoverage coverage;
+
+  public FenceRace(Cluster cluster) {
+    this.cluster = cluster;
+    this.coverage = new FenceDeviceCoverage(cluster);
+  }
+
+  /**
+   * Returns a warning if nothing at all delays one of two members. Only {@code survive} also
+   * compares the delays with the duration of a fencing.
+   */
+  Optional<Problem> warning() {
+    List<Node> members = cluster.nodes.stream().filter(node -> !node.remote).toList();
+    boolean hasPriorityDelay =
+        cluster.options().priorityFencingDelayMs > 0
+            && cluster.primitives().stream().anyMatch(each -> each.config.priority() != 0);
+    if (!coverage.lacksThirdVote()
+        || hasPriorityDelay
+        || !isPossible(members.get(0), members.get(1), 1, 0)) {
+      return Optional.empty();
+    }
+    String message =
+        "fence race: if '%s' and '%s' lose contact, each fences the other at the same time"
+            .formatted(members.get(0).name, members.get(1).name);
+    return Optional.of(new Problem(Problem.Severity.WARNING, null, message, REMEDY));
+  }
+
+  /**
+   * Returns whether each of two members can fence the other before it is fenced itself.
+   *
+   * @param fencingMs the duration of a fencing operation
+   * @param priorityLeadMs how much longer {@code priority-fencing-delay} protects the first member
+   *     than the second
+   */
+  public boolean isPossible(Node first, Node second, long fencingMs, long priorityLeadMs) {
+    if (!cluster.options().fencingEnabled || !canBePoweredOff(first) || !canBePoweredOff(second)) {
+      return false;
+    }
+    long leadMs = fixedDelayMs(first) + priorityLeadMs - fixedDelayMs(second);
+    return Math.abs(leadMs) < fencingMs
+        && Math.max(randomDelayMs(first), randomDelayMs(second)) < fencingMs;
+  }
+
+  /** A disk serializes changes of its reservations, so the loser cannot remove the winner's key. */
+  private boolean canBePoweredOff(Node node) {
+    List<Primitive> devices = coverage.firstUsableDevices(node);
+    return !devices.isEmpty() && !FenceDeviceCoverage.usesReservations(devices.get(0));
+  }
+
+  private long fixedDelayMs(Node node) {
+    return coverage.firstUsableDevices(node).stream()
+        .mapToLong(device -> baseDelayMs(device, node) + durationMs(device, "delay"))
+        .sum();
+  }
+
+  private long randomDelayMs(Node node) {
+    return coverage.firstUsableDevices(node).stream()
+        .mapToLong(
+            device -> Math.max(0, durationMs(device, "pcmk_delay_max") - baseDelayMs(device, node)))
+        .sum();
+  }
+
+  private long baseDelayMs(Primitive device, Node node) {
+    String text = ConfiguredParameter.of(cluster, device, "pcmk_delay_base");
+    if (!text.contains(":")) {
+      return Durations.intervalMs(text);
+    }
+    return HostMap.hosts(text).stream()
+        .map(entry -> entry.split(":", 2))
+        .filter(entry -> entry.length == 2 && entry[0].equalsIgnoreCase(node.name))
+        .mapToLong(entry -> Durations.intervalMs(entry[1]))
+        .findFirst()
+        .orElse(0);
+  }
+
+  private long durationMs(Primitive device, String parameter) {
+    return Durations.intervalMs(ConfiguredParameter.of(cluster, device, parameter));
+  }
+}
