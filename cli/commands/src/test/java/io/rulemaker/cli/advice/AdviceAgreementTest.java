@@ -46,14 +46,14 @@ class AdviceAgreementTest {
 
   @Test
   void agreesWithReplayOnSomeClusters() throws Exception {
-    check(0, 3);
+    check(0, 2);
   }
 
   @Test
   @Tag("long")
   void agreesWithReplayOnManyClusters() throws Exception {
     check(
-        Integer.getInteger("rulemaker.advice.first", 3),
+        Integer.getInteger("rulemaker.advice.first", 2),
         Integer.getInteger("rulemaker.advice.count", 500));
   }
 

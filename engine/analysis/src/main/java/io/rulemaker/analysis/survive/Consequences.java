@@ -70,6 +70,9 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
       if (failure.nodes().contains(name)) {
         continue; // The connection to a remote node is expected to stop with that node.
       }
+      if (before.stream().anyMatch(node -> simulation.outlivesFencing(name, node))) {
+        continue;
+      }
       if (then.isEmpty() || interrupted && awaitsFencing) {
         stops.add(name);
       } else if (interrupted) {

@@ -198,6 +198,14 @@ final class FailureSimulation implements SimulationListener {
     return unfenceable;
   }
 
+  /** Returns whether a service stays on a live node because that node's fencing cannot succeed. */
+  boolean outlivesFencing(String service, String node) {
+    return unfenceable.contains(node)
+        && !failure.nodes().contains(node)
+        && !failure.failed().contains(service)
+        && !stoppedOn.contains(service + "@" + node);
+  }
+
   /** Returns whether a service was stopped on a node, or the node was fenced. */
   boolean wasStoppedOn(String service, String node) {
     return stoppedOn.contains(service + "@" + node) || fenced.containsKey(node);
