@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param ocfRoot the OCF root directory; agents are at {@code resource.d/PROVIDER/TYPE} below it
  * @param initDirectory the directory of LSB init scripts
- * @param systemctl the command that controls systemd units
+ * @param systemd how to control systemd units, and whether to run agents in scope units
  * @param environment variables added to every agent's environment, such as {@code HA_SBIN_DIR},
  *     which agents use to find the tools that set promotion scores
  * @param featureSet passed to OCF agents as {@code crm_feature_set} unless the operation overrides
@@ -19,7 +19,7 @@ import java.util.Map;
 public record AgentSettings(
     Path ocfRoot,
     Path initDirectory,
-    String systemctl,
+    SystemdSettings systemd,
     Map<String, String> environment,
     String featureSet) {
 
@@ -40,7 +40,11 @@ public record AgentSettings(
   /** Returns the default settings, which use the standard Linux agent directories. */
   public static AgentSettings standard() {
     return new AgentSettings(
-        Path.of("/usr/lib/ocf"), Path.of("/etc/init.d"), "systemctl", Map.of(), "3.19.0");
+        Path.of("/usr/lib/ocf"),
+        Path.of("/etc/init.d"),
+        SystemdSettings.standard(),
+        Map.of(),
+        "3.19.0");
   }
 
   /**
@@ -85,6 +89,6 @@ public record AgentSettings(
 
   /** Returns a copy of these settings with the additional environment variables replaced. */
   public AgentSettings withEnvironment(Map<String, String> additions) {
-    return new AgentSettings(ocfRoot, initDirectory, systemctl, additions, featureSet);
+    return new AgentSettings(ocfRoot, initDirectory, systemd, additions, featureSet);
   }
 }

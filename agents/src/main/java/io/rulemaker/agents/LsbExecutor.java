@@ -43,7 +43,8 @@ record LsbExecutor(AgentSettings settings, ProcessRunner processes) implements E
                   .formatted(type, script(type))));
       return;
     }
-    List<String> command = List.of(script(type).toString(), verb);
+    List<String> command =
+        settings.systemd().command(request.resource(), request.type(), script(type), verb);
     ProcessSpec spec =
         new ProcessSpec(command, AgentEnvironment.base(settings), "", request.timeoutMs());
     processes.run(spec, outcome -> whenDone.accept(read(request, verb, outcome)));

@@ -35,7 +35,8 @@ record OcfExecutor(AgentSettings settings, ProcessRunner processes, SecretStore 
           OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, secrets.problem().get()));
       return;
     }
-    List<String> command = List.of(script.toString(), request.task());
+    List<String> command =
+        settings.systemd().command(request.resource(), request.type(), script, request.task());
     ProcessSpec spec =
         new ProcessSpec(command, AgentEnvironment.ocf(settings, resolved), "", request.timeoutMs());
     processes.run(spec, outcome -> whenDone.accept(read(request, secrets.redact(outcome))));

@@ -10,10 +10,13 @@ import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Controls systemd units (L-23) through {@code systemctl}, which waits for a start or stop job to
@@ -22,6 +25,7 @@ import java.util.function.Consumer;
  */
 record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
     implements Executor {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemdExecutor.class);
   private static final long POLL_MS = 500;
 
   /** Exit code of {@code systemctl} for an unknown unit. */
@@ -31,11 +35,45 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
+    if (AgentSettings.unsafe(request.agent().type())) {
+      whenDone.accept(
+          ProcessOutcomeMapper.notInstalled("invalid unit name '" + unit(request) + "'"));
+      return;
+    }
     switch (request.type()) {
-      case START, STOP, RELOAD -> change(request, whenDone);
-      case MONITOR -> monitor(request, request.timeoutMs(), whenDone);
+      case START -> override(request, true, () -> change(request, whenDone));
+      // While the unit is ordered before the node service, its stop would wait for that of the
+      // node service, which may in turn be waiting for this stop.
+      case STOP -> override(request, false, () -> change(request, whenDone));
+      case RELOAD -> change(request, whenDone);
+      case MONITOR ->
+          monitor(request, request.timeoutMs(), result -> adopt(request, result, whenDone));
       default -> whenDone.accept(ProcessOutcomeMapper.unsupported("systemd units", request));
     }
+  }
+
+  /** Overrides a monitored unit that was already running when the cluster found it. */
+  private void adopt(
+      OperationRequest request, OperationResult result, Consumer<OperationResult> whenDone) {
+    if (request.recurring() && result.exitCode() == ExitCode.OK) {
+      override(request, true, () -> whenDone.accept(result));
+    } else {
+      whenDone.accept(result);
+    }
+  }
+
+  /** Installs or removes the {@link UnitOverride}. A failure does not fail the operation. */
+  private void override(OperationRequest request, boolean install, Runnable next) {
+    UnitOverride override = new UnitOverride(settings.systemd().runtimeUnits(), unit(request));
+    try {
+      if (install ? override.install() : override.remove()) {
+        run(List.of("daemon-reload"), request.timeoutMs(), reloaded -> next.run());
+        return;
+      }
+    } catch (IOException e) {
+      LOG.warn("Cannot update the drop-in of unit '{}': {}", unit(request), e.toString());
+    }
+    next.run();
   }
 
   private void change(OperationRequest request, Consumer<OperationResult> whenDone) {
@@ -112,7 +150,7 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
   }
 
   private void run(List<String> arguments, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
-    List<String> command = new ArrayList<>(List.of(settings.systemctl()));
+    List<String> command = new ArrayList<>(List.of(settings.systemd().systemctl()));
     command.addAll(arguments);
     processes.run(
         new ProcessSpec(command, AgentEnvironment.base(settings), "", timeoutMs), whenDone);

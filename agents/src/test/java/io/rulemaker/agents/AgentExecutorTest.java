@@ -164,6 +164,21 @@ class AgentExecutorTest {
   }
 
   @Test
+  void overridesUnitOnlyWhileTheClusterRunsIt() throws IOException {
+    Files.writeString(directory.resolve("nginx.service"), "inactive");
+    Path dropIn = directory.resolve("nginx.service.d/zz-rulemaker.conf");
+    try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", directory.toString()))) {
+      agents.run("systemd:nginx", "start", Map.of());
+      assertTrue(Files.readString(dropIn).contains("Restart=no"));
+
+      agents.run("systemd:nginx", "stop", Map.of());
+      assertFalse(Files.exists(dropIn));
+
+      assertEquals(5, agents.run("systemd:../nginx", "start", Map.of()).exitCode());
+    }
+  }
+
+  @Test
   void doesNotReportUnitAsStoppedWhileItIsDeactivating() throws IOException {
     Path unit = Files.writeString(directory.resolve("nginx.service"), "deactivating failed");
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", directory.toString()))) {

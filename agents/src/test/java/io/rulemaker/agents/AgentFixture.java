@@ -72,7 +72,10 @@ final class AgentFixture implements AutoCloseable {
         new AgentSettings(
             here.resolve("ocf"),
             here.resolve("init.d"),
-            here.resolve("bin/systemctl").toString(),
+            new SystemdSettings(
+                here.resolve("bin/systemctl").toString(),
+                Path.of(environment.getOrDefault("UNITS", "none")),
+                false),
             environment,
             "3.19.0"),
         secrets);

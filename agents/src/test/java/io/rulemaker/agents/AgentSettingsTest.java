@@ -21,7 +21,8 @@ class AgentSettingsTest {
   @BeforeEach
   void createAgentDirectory() throws Exception {
     settings =
-        new AgentSettings(directory, directory.resolve("init.d"), "systemctl", Map.of(), "1");
+        new AgentSettings(
+            directory, directory.resolve("init.d"), SystemdSettings.standard(), Map.of(), "1");
     scripts = Files.createDirectories(directory.resolve("resource.d").resolve("test"));
   }
 

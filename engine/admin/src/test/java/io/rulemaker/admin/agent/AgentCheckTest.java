@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.SystemdSettings;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
@@ -76,7 +77,8 @@ class AgentCheckTest {
     program(ocf.resolve("replica"), print(REPLICA_METADATA));
     agents =
         new InstalledAgents(
-            new AgentSettings(directory.resolve("ocf"), init, "systemctl", Map.of(), "3.19.0"),
+            new AgentSettings(
+                directory.resolve("ocf"), init, SystemdSettings.standard(), Map.of(), "3.19.0"),
             fence);
   }
 

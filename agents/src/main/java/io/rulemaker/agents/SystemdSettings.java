@@ -1,0 +1,59 @@
+package io.rulemaker.agents;
+
+import io.rulemaker.cib.value.Task;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * How agents are integrated with systemd on this machine.
+ *
+ * @param systemctl the command that controls units
+ * @param runtimeUnits the directory of units that last until the next reboot; absent on a machine
+ *     that does not run systemd
+ * @param useScopes whether to start each resource in a scope unit of its own, so that its daemons
+ *     do not share the control group of the node service
+ */
+public record SystemdSettings(String systemctl, Path runtimeUnits, boolean useScopes) {
+  private static final Path RUNTIME_UNITS = Path.of("/run/systemd/system");
+
+  /** The operations that may leave a daemon running. */
+  private static final Set<Task> STARTING =
+      Set.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
+
+  /**
+   * Without default dependencies, systemd does not stop a scope at shutdown, which is the cluster's
+   * job. With delegation, it does not stop a scope in which one process has run out of memory.
+   */
+  private static final List<String> SCOPE =
+      List.of(
+          "systemd-run",
+          "--scope",
+          "--quiet",
+          "--collect",
+          "--property=DefaultDependencies=no",
+          "--property=Delegate=yes",
+          "--property=TasksMax=infinity");
+
+  /** Returns the default settings, which use scopes if systemd runs this process as root. */
+  public static SystemdSettings standard() {
+    boolean isSystemService =
+        System.getenv("INVOCATION_ID") != null
+            && "root".equals(System.getProperty("user.name"))
+            && Files.isDirectory(RUNTIME_UNITS);
+    return new SystemdSettings("systemctl", RUNTIME_UNITS, isSystemService);
+  }
+
+  /** Returns the command that runs an operation of a resource's agent. */
+  List<String> command(String resource, Task task, Path script, String action) {
+    List<String> command = new ArrayList<>();
+    if (useScopes && STARTING.contains(task)) {
+      command.addAll(SCOPE);
+      command.addAll(List.of("--description=Cluster resource " + resource, "--"));
+    }
+    command.addAll(List.of(script.toString(), action));
+    return command;
+  }
+}
