@@ -1,9 +1,12 @@
 <configuration>
+  <!-- RULEMAKER_LOG=journal replaces the time and the level with the journal's priority prefix. -->
+  <property name="prefix.plain" value="%d{HH:mm:ss.SSS} %-6level"/>
+  <property name="prefix.journal" value="%replace(%replace(%replace(%replace(%level){'ERROR','&lt;3&gt;'}){'WARN','&lt;4&gt;'}){'INFO','&lt;6&gt;'}){'DEBUG|TRACE','&lt;7&gt;'}"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
       <!-- Logged values must not forge a line: replace control characters, indent stack traces. -->
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{0}: %replace(%msg){'[\x00-\x08\x0a-\x1f\x7f-\x9f]','?'}%n%replace(%replace(%ex){'[\x00-\x08\x0b-\x1f\x7f-\x9f]','?'}){'(?m)^(.)','  $1'}%nopex</pattern>
+      <pattern>${prefix.${RULEMAKER_LOG:-plain}}%logger{0}: %replace(%msg){'[\x00-\x08\x0a-\x1f\x7f-\x9f]','?'}%n%replace(%replace(%ex){'[\x00-\x08\x0b-\x1f\x7f-\x9f]','?'}){'(?m)^(.)','  $1'}%nopex</pattern>
     </encoder>
   </appender>
   <logger name="org.drools" level="WARN"/>

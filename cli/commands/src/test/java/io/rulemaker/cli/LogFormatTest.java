@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.fixtures.ChildJvm;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -21,20 +22,31 @@ class LogFormatTest {
   }
 
   @Test
-  void valueCannotForgeLineOrControlTerminal() throws Exception {
-    Process process =
-        new ProcessBuilder(
-                ChildJvm.command(
-                    "-Dlogback.configurationFile=logback.xml",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Writer.class.getName()))
-            .redirectErrorStream(true)
-            .start();
-    String log = new String(process.getInputStream().readAllBytes(), UTF_8);
+  void valueCannotForgeLineOrControlTerminal() throws IOException {
+    String log = log(Map.of());
 
-    assertTrue(log.contains("Set value?FORGED ?[2J"), log);
+    assertTrue(log.contains(" WARN  test: Set value?FORGED ?[2J"), log);
     assertTrue(log.contains("java.io.IOException: value"), log);
     assertFalse(log.contains("\nFORGED") || log.contains("\u001b"), log);
+  }
+
+  @Test
+  void journalFormatStartsWithThePriority() throws IOException {
+    String log = log(Map.of("RULEMAKER_LOG", "journal"));
+
+    assertTrue(log.startsWith("<4>test: Set value"), log);
+  }
+
+  private static String log(Map<String, String> environment) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            ChildJvm.command(
+                "-Dlogback.configurationFile=logback.xml",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Writer.class.getName()));
+    builder.environment().putAll(environment);
+    return new String(
+        builder.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
   }
 }

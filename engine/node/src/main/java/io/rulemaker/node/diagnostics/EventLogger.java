@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Writes the operator-facing log: one line for each event, decision and action. */
 public final class EventLogger {
@@ -88,8 +89,22 @@ public final class EventLogger {
           default ->
               "failed (" + result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")";
         };
-    LOG.info(
-        "Operation '{}' {} after {} ms{}", describe(request), outcome, result.execTimeMs(), reason);
+    LOG.atLevel(isFailure(request, result) ? Level.WARN : Level.INFO)
+        .log(
+            "Operation '{}' {} after {} ms{}",
+            describe(request),
+            outcome,
+            result.execTimeMs(),
+            reason);
+  }
+
+  private static boolean isFailure(OperationRequest request, OperationResult result) {
+    return switch (result.status()) {
+      case CANCELLED -> false;
+      // A probe reports the state, whatever it is.
+      case DONE -> !request.probes() && request.isUnexpectedExitCode(result.exitCode());
+      default -> true;
+    };
   }
 
   private static String describe(OperationRequest request) {
