@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.membership.Command;
+import io.rulemaker.node.channel.MemberAccess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +36,18 @@ class ConsoleTest extends HttpsTest {
   private static final int ENTER = 13;
 
   private static Browser browser;
+
+  /** While this is incomplete, the server sends nothing and keeps its connections open. */
+  private volatile CompletableFuture<Void> responsive = CompletableFuture.completedFuture(null);
+
+  @Override
+  MemberAccess members() {
+    return user ->
+        (command, answer) -> {
+          responsive.join();
+          answer.accept(cluster.ask(command));
+        };
+  }
 
   @BeforeAll
   static void start() throws Exception {
@@ -85,6 +100,33 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('.why .score.chosen b').innerText.includes('n2')");
     browser.await("document.querySelector('.why').innerText.includes('offline')");
     assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
+  }
+
+  @Test
+  void showsUnknownStateAndOtherConsolesWhileServerIsSilent() throws Exception {
+    Members.first(cluster.members, Map.of("n2", List.of("10.0.0.2:7800")), false)
+        .writeTo(cluster.cib);
+    open("vera", verasToken);
+    responsive = new CompletableFuture<>();
+    try {
+      browser.await("document.querySelector('.banner')?.innerText.includes('n1 is not respond')");
+      assertEquals(
+          "https://10.0.0.2:PORT/,https://n3:PORT/".replace("PORT", "" + address().getPort()),
+          browser.value("[...document.querySelectorAll('.banner a')].join()").asText());
+      assertTrue(node("n2").contains("unknown"), node("n2"));
+      assertFalse(browser.value("!!document.querySelector('.problems')").asBoolean());
+    } finally {
+      responsive.complete(null);
+    }
+    browser.await("!document.querySelector('.banner, .node.away:has(.chip)')");
+  }
+
+  @Test
+  void showsResourcesOfLostNodeAsUnknownUntilItIsFenced() throws Exception {
+    cluster.members(List.of("n1", "n3"));
+    open("vera", verasToken);
+    browser.await("document.querySelector('.node.away .chip.unknown')?.innerText.includes('st')");
+    browser.await("document.querySelector('.node:not(.away) .chip.ok')?.innerText === 'vip'");
   }
 
   @Test

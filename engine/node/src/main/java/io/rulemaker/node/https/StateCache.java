@@ -12,6 +12,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -135,9 +136,23 @@ final class StateCache {
       if (json == null) {
         ObjectNode status = Exchange.JSON.createObjectNode();
         status.set("problems", Exchange.JSON.valueToTree(ProblemList.of(view())));
+        status.set("hosts", hosts());
         json = status.setAll(view().document()).toString();
       }
       return json;
+    }
+
+    /** Returns the host of each member, so that a client knows where else it can connect. */
+    private ObjectNode hosts() {
+      ObjectNode hosts = Exchange.JSON.createObjectNode();
+      Members.of(state().cib())
+          .map(Members::addresses)
+          .orElse(Map.of())
+          .forEach(
+              (name, links) ->
+                  hosts.put(
+                      name, links.isEmpty() ? name : links.get(0).replaceFirst(":\\d+$", "")));
+      return hosts;
     }
   }
 }

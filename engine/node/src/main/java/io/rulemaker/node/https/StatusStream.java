@@ -9,12 +9,12 @@ import org.eclipse.jetty.io.Content;
 
 /**
  * Streams status changes as server-sent events. Each stream ends before the response timeout, and
- * browsers reconnect automatically, which authenticates the user again.
+ * clients reconnect, which authenticates the user again. An unchanged status is confirmed with an
+ * {@code alive} event, because a client cannot otherwise tell a quiet cluster from a dead host.
  */
 record StatusStream(Function<User, StateCache> states) implements Router.Endpoint {
   private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long POLL_INTERVAL_MS = 500;
-  private static final int POLLS_PER_KEEPALIVE = 20;
 
   @Override
   public void handle(Exchange exchange) throws IOException {
@@ -29,14 +29,10 @@ record StatusStream(Function<User, StateCache> states) implements Router.Endpoin
     long startNanos = System.nanoTime();
     String previous = "";
     try {
-      for (int poll = 1; System.nanoTime() - startNanos < MAX_DURATION_NANOS; poll++) {
+      while (System.nanoTime() - startNanos < MAX_DURATION_NANOS) {
         String event = currentEvent(user);
-        if (!event.equals(previous)) {
-          write(exchange, event);
-          previous = event;
-        } else if (poll % POLLS_PER_KEEPALIVE == 0) {
-          write(exchange, ":\n\n");
-        }
+        write(exchange, event.equals(previous) ? event("alive", "") : event);
+        previous = event;
         Thread.sleep(POLL_INTERVAL_MS);
       }
     } catch (InterruptedException e) {

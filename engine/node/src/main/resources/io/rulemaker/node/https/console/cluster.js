@@ -5,16 +5,16 @@ import {path} from './links.js';
 import {has, t} from './messages.js';
 
 export function cluster({state}) {
-  const {status, user} = state;
+  const {status, user, connected} = state;
   const matches = name => name.toLowerCase().includes(state.filter.toLowerCase());
   const inactive = status.resources.map(resource => filterResource(resource, isInactive)).filter(Boolean);
   return [
-    h('section', {'aria-label': t('problems'), class: 'problems'},
+    connected && h('section', {'aria-label': t('problems'), class: 'problems'},
       status.problems.map(each => problem(each, user)),
       status.survival?.verdict.answer === 'no' && h('a', {class: 'problem next', href: '#/failures'},
         h('p', {}, h('b', {}, t('atRisk'), ' '), resilienceText(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},
-      status.nodes.map(node => nodeCard(status, node, matches)),
+      status.nodes.map(node => nodeCard(status, node, matches, connected)),
       inactive.length > 0 && h('article', {class: 'node rest', key: ' '},
         h('h2', {}, t('notRunning')),
         inactive.map(resource => resourceBox(resource, null, matches)))),
@@ -25,7 +25,7 @@ export function cluster({state}) {
       }, ticket.id, h('small', {}, t(ticket.granted ? 'granted' : 'revoked'))))),
     h('p', {class: 'facts'},
       [
-        status.survival && status.survival.verdict.answer !== 'no' && resilienceText(status.survival),
+        connected && status.survival && status.survival.verdict.answer !== 'no' && resilienceText(status.survival),
         t('facts', status.leader ?? '–', status.version),
         status.lastChange && t('changed', new Date(status.lastChange).toLocaleString(undefined, {hour12: false})),
         status.lastChangeBy,
@@ -59,15 +59,17 @@ function filterResource(resource, wanted) {
 const isInactive = resource =>
   resource.nodes.length === 0 && !resource.id.includes(':') && !resource.removed;
 
-function nodeCard(status, node, matches) {
+function nodeCard(status, node, matches, connected) {
   const here = status.resources
     .map(resource => filterResource(resource, each => each.nodes.includes(node.name))).filter(Boolean);
-  const healthy = node.online && node.state === 'online';
-  return h('article', {class: node.online ? 'node' : 'node away', key: node.name},
+  const unknown = !connected || status.stale || node.unknown;
+  const online = node.online && !unknown;
+  return h('article', {class: online ? 'node' : 'node away', key: node.name},
     h('h2', {},
       h('a', {href: path('node', node.name)}, node.name),
-      node.name === status.leader && h('small', {}, t('leader')),
-      !healthy && h('small', {class: node.online ? 'warn' : 'bad'}, node.state.toLowerCase())),
+      !unknown && node.name === status.leader && h('small', {}, t('leader')),
+      unknown ? h('small', {class: 'warn'}, t('unknown'))
+        : node.state !== 'online' && h('small', {class: online ? 'warn' : 'bad'}, node.state.toLowerCase())),
     here.map(resource => resourceBox(resource, node.name, matches)));
 }
 
@@ -86,10 +88,12 @@ function resourceBox(resource, node, matches) {
 
 function chip(resource, node, matches) {
   const id = resource.id.replace(/:\d+$/, '');
-  const condition = resource.failed || resource.blocked ? 'bad'
-    : resource.pending ? 'busy'
-      : resource.disabled ? 'off' : node ? 'ok' : 'warn';
+  const condition = resource.role === 'Unknown' ? 'unknown'
+    : resource.failed || resource.blocked ? 'bad'
+      : resource.pending ? 'busy'
+        : resource.disabled ? 'off' : node ? 'ok' : 'warn';
   const notes = [
+    resource.role === 'Unknown' && t('unknown'),
     resource.role === 'Promoted' && t('promoted'),
     resource.failed && t('failed'),
     resource.blocked && t('isBlocked'),

@@ -13,7 +13,8 @@ import {languages, setLanguage, t} from './messages.js';
 const state = {
   status: null, // from /api/v1/status
   user: {name: '', role: 'viewer'},
-  connected: false,
+  connected: false, // whether the status is current
+  silent: false, // whether the server has stopped responding
   error: '', // why the status is unavailable
   filter: '',
   route: [''], // the route of the page, which a dialog may cover
@@ -50,7 +51,7 @@ function draw() {
   const before = positions();
   render(frame(), document.body);
   animateMoves(before);
-  const marker = state.status?.problems[0].kind === 'ok' ? '' : '● ';
+  const marker = state.status?.problems[0].kind === 'ok' && state.connected ? '' : '● ';
   document.title = marker + (state.status?.cluster ?? 'Rulemaker');
 }
 
@@ -77,12 +78,29 @@ function frame() {
       }, Object.entries(languages).map(([code, name]) =>
         h('option', {value: code, selected: code === document.documentElement.lang}, name))),
       h('span', {class: 'user'}, state.user.name)),
+    (state.silent || state.error) && banner(state),
     h('main', {class: state.connected ? '' : 'stale'},
-      state.error && h('p', {class: 'problem bad'}, state.error),
       status && pages[page]({state, update})),
     status && h(Dialog, {path: location.hash, state, update}),
     state.done && toast(state.done),
   ];
+}
+
+/** Reports that the status is unknown, with links to the consoles of the other members. */
+function banner({status, silent, error}) {
+  const others = Object.keys(status?.hosts ?? {}).filter(name => name !== status.node);
+  return h('div', {class: 'problem bad banner', role: 'alert'},
+    h('p', {}, h('b', {}, silent ? t('notResponding', status?.node ?? location.hostname) : error)),
+    others.length > 0 && t('otherConsoles'),
+    others.map(name => h('a', {class: 'button', href: consoleOf(name, status)}, name)));
+}
+
+/** Returns the URL of a member's console. If this page was opened by node name, so is that one. */
+function consoleOf(name, {node, hosts}) {
+  const url = new URL(location.origin);
+  const [first, ...domain] = url.hostname.split('.');
+  url.hostname = first === node ? [name, ...domain].join('.') : hosts[name];
+  return url.href;
 }
 
 /** Opens the preview of a typed command. */
@@ -139,6 +157,8 @@ addEventListener('hashchange', navigate);
 navigate();
 subscribe({
   user: user => update({user}),
-  status: status => update({status, connected: true, error: ''}),
-  unavailable: error => update({connected: false, error: error ?? state.error}),
+  status: status => update({status, connected: true, silent: false, error: ''}),
+  unavailable: error => update({connected: false, silent: false, error}),
+  alive: () => state.silent && update({connected: !state.error, silent: false}),
+  silent: () => update({connected: false, silent: true}),
 });

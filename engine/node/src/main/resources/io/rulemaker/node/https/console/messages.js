@@ -64,9 +64,11 @@ const messages = {
   noDowntime: ['no downtime', '没有服务中断', '停止したサービスなし'],
   noIncidents: ['No incidents have been recorded', '自开始记录以来没有故障', '記録開始以来、障害はありません'],
   nothingMoves: ['No service stops, starts or moves.', '没有服务停止、启动或移动。', '停止・起動・移動するサービスはありません。'],
+  notResponding: ['{0} is not responding. The state of the cluster is unknown. Reconnecting …', '{0} 没有响应，集群状态未知。正在重新连接……', '{0} が応答しません。クラスターの状態は不明です。再接続中…'],
   notRunning: ['Not running', '未运行', '停止中'],
   ongoing: ['Ongoing', '尚未结束', '継続中'],
   online: ['End standby', '恢复服务', 'サービスに復帰'],
+  otherConsoles: ['Other consoles:', '其他控制台：', '他のコンソール：'],
   outageSummary: ['services down: {0}; longest downtime: {1} s', '{0} 个服务中断，最长 {1} 秒', '{0} 個のサービスが停止、最長 {1} 秒'],
   pages: ['Pages', '页面', 'ページ'],
   policies: ['Policies', '策略', 'ポリシー'],
@@ -103,6 +105,7 @@ const messages = {
   tryIt: ['Try', '试算', '試す'],
   tryRule: ['Try a rule against this cluster', '在本集群上试算规则', 'このクラスターでルールを試す'],
   undo: ['Undo', '撤销', '元に戻す'],
+  unknown: ['unknown', '未知', '不明'],
   unmanage: ['Unmanage', '停止管理', '管理を停止'],
   unmanaged: ['unmanaged', '未管理', '管理外'],
   unset: ['Unset', '取消该设置', '解除する'],
@@ -145,6 +148,7 @@ const messages = {
   'is unclean': [, '需要隔离', 'フェンスが必要'],
   'is unconfirmed': [, '最近的更改将被撤回，时间：', '直前の変更は次の時刻に取り消されます：'],
   'is scheduler-failed': [, '没有决定，一切保持原状', '決定なし、現状維持'],
+  'is unknown': [, '状态未知', '状態不明'],
   'is unfenced': [, '已失联且未能隔离：其资源不会在别处启动', '喪失しフェンス失敗：そこで動いていたものは他で起動しません'],
 };
 

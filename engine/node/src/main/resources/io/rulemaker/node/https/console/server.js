@@ -3,18 +3,45 @@
 // Not a relative URL: browsers refuse to fetch those if the page's URL contains credentials.
 const API = location.origin + '/api/v1';
 
-/** Subscribes to the event stream. `on.unavailable` receives null if the connection is lost. */
+/** The server sends two events per second. After this silence, the status is unknown. */
+const SILENCE_MS = 4000;
+
+/** After this silence, the connection is replaced: a host that lost power never closes it. */
+const RECONNECT_MS = 10000;
+
+const RETRY_MS = 1000;
+
+/** Subscribes to the event stream. `on.silent` is called when the server stops responding. */
 export function subscribe(on) {
-  const events = new EventSource(API + '/events');
-  events.addEventListener('user', event => on.user(JSON.parse(event.data)));
-  events.addEventListener('status', event => on.status(JSON.parse(event.data)));
-  events.addEventListener('unavailable', event => on.unavailable(event.data));
-  events.onerror = () => {
-    on.unavailable(null);
-    if (events.readyState === EventSource.CLOSED) { // browsers do not reconnect after an HTTP error
-      setTimeout(() => subscribe(on), 5000);
-    }
+  let events, silence, reconnect;
+  const reconnectAfter = ms => {
+    clearTimeout(reconnect);
+    reconnect = setTimeout(connect, ms);
   };
+  const expectEvent = () => {
+    clearTimeout(silence);
+    silence = setTimeout(on.silent, SILENCE_MS);
+    reconnectAfter(RECONNECT_MS);
+  };
+  const listen = (name, handle) => events.addEventListener(name, event => {
+    expectEvent();
+    handle(event.data);
+  });
+  function connect() {
+    events?.close();
+    events = new EventSource(API + '/events');
+    events.addEventListener('user', event => on.user(JSON.parse(event.data)));
+    listen('status', data => on.status(JSON.parse(data)));
+    listen('unavailable', on.unavailable);
+    listen('alive', on.alive);
+    events.onerror = () => { // the server also ends a healthy stream every minute
+      events.close();
+      reconnectAfter(RETRY_MS);
+    };
+    reconnectAfter(RECONNECT_MS);
+  }
+  connect();
+  expectEvent();
 }
 
 /** Returns the JSON at a path, retrying while the node is not ready. Throws on other errors. */
