@@ -4,15 +4,19 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.Map;
 
@@ -99,20 +103,45 @@ public final class ConfigurationChanges {
         });
   }
 
-  /** Restores a configuration version, or reverts the last change if the version is null. */
+  /**
+   * Restores a configuration version or, if the version is null, reverts the last change that an
+   * operator made. Both keep the entries that the cluster maintains.
+   */
   public static Change undo(String version) {
+    return version == null ? ConfigurationChanges::revertLast : restore(version);
+  }
+
+  private static void revertLast(ChangeContext context) throws EditException {
+    OperatorChange last = OperatorChange.last(context.connection());
+    // Omit the reason of an earlier undo, so that descriptions do not grow with each undo.
+    String what = last.what().replaceFirst("^(Reverted version \\S+) .*", "$1");
+    DocumentChanges.replaceWith(
+            "Reverted version %s (%s)".formatted(last.after(), what),
+            state -> last.revertedIn(state.cib(), context.connection()))
+        .run(context);
+  }
+
+  private static Change restore(String version) {
     return context -> {
-      String target = version == null ? HistoryQueries.previous(context.connection()) : version;
-      Element configuration = HistoryQueries.configuration(context.connection(), target);
+      Element stored = HistoryQueries.configuration(context.connection(), version);
       long changes =
           HistoryQueries.stored(context.connection()).stream()
-              .takeWhile(each -> !each.version().equals(target))
+              .takeWhile(each -> !each.version().equals(version))
               .count();
       String description =
           "Restored configuration version "
-              + target
+              + version
               + (changes > 1 ? ", reverting " + changes + " changes" : "");
-      DocumentChanges.replaceWith(description, state -> configuration).run(context);
+      DocumentChanges.replaceWith(
+              description,
+              state -> {
+                Element current = Cibs.configuration(state.cib());
+                Element restored = stored.copy();
+                Housekeeping.keep(current, restored);
+                ConfiguredPolicies.dropOmitted(current, restored);
+                return restored;
+              })
+          .run(context);
     };
   }
 

@@ -120,7 +120,7 @@ public final class ConfigurationQueries {
         .orElseThrow(() -> ConfigurationChanges.unknownIntegration(id));
   }
 
-  static Map<String, String> redacted(Integration integration) {
+  private static Map<String, String> redacted(Integration integration) {
     Map<String, String> shown = new TreeMap<>();
     integration.parameters().forEach((name, value) -> shown.put(name, Secrets.shown(name, value)));
     return shown;

@@ -5,16 +5,12 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ConfigurationText;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.crmsh.CrmshPrinter;
-import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Base64;
@@ -53,10 +49,10 @@ public final class HistoryQueries {
     return stored(connection).stream().map(Revision::of).toList();
   }
 
-  /** Returns the version before the current one. */
-  public String previousVersion() {
+  /** Returns the last change that an operator made. */
+  public OperatorChange lastChange() {
     caller.requireOperator();
-    return previous(connection);
+    return OperatorChange.last(connection);
   }
 
   /**
@@ -65,18 +61,7 @@ public final class HistoryQueries {
    */
   public String text(String version) {
     caller.requireOperator();
-    Element configuration = configuration(connection, version);
-    StringBuilder text = new StringBuilder(new CrmshPrinter(configuration).all());
-    for (PolicySource policy : ConfiguredPolicies.in(configuration)) {
-      text.append("policy ").append(policy.file()).append('\n').append(policy.text());
-    }
-    for (Integration integration : Integration.of(Cibs.with(new Element("cib"), configuration))) {
-      text.append("integration " + integration.id() + " " + integration.kind().text());
-      ConfigurationQueries.redacted(integration)
-          .forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
-      text.append('\n');
-    }
-    return text.toString();
+    return ConfigurationText.of(configuration(connection, version));
   }
 
   /**
@@ -128,14 +113,6 @@ public final class HistoryQueries {
 
   static List<Reply.StoredVersion> stored(LiveConnection connection) {
     return connection.ask(new Command.GetVersions(null), Reply.Versions.class).versions();
-  }
-
-  static String previous(LiveConnection connection) {
-    List<Reply.StoredVersion> versions = stored(connection);
-    if (versions.size() < 2) {
-      throw NOT_FOUND.exception("This member has no earlier configuration version.");
-    }
-    return versions.get(1).version();
   }
 
   static Element configuration(LiveConnection connection, String version) {

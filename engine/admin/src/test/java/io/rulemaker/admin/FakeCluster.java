@@ -54,7 +54,8 @@ public final class FakeCluster implements LiveConnection {
   public Voting voting = Voting.NONE;
 
   /** The configuration versions, newest first. */
-  private final List<Reply.StoredVersion> past = new ArrayList<>(List.of(version("made", cib)));
+  private final List<Reply.StoredVersion> past =
+      new ArrayList<>(List.of(version("made", "test", cib)));
 
   /** The active policies. */
   public List<PolicySource> policies = List.of();
@@ -79,6 +80,9 @@ public final class FakeCluster implements LiveConnection {
    * db_start_0@n2=5}.
    */
   public final List<String> failing = new ArrayList<>();
+
+  /** Completes each new configuration, as the leader does with the entries that it maintains. */
+  public Consumer<Element> housekeeping = configuration -> {};
 
   public List<String> members = List.of("n1", "n2", "n3");
   public boolean quorate = true;
@@ -285,10 +289,13 @@ public final class FakeCluster implements LiveConnection {
     if (change.expected() != null && !change.expected().equals(current)) {
       return new Reply.Refused(Reply.Kind.CONFLICT, "version " + current + " is now current");
     }
+    Element configuration = change.configuration().copy();
+    ConfiguredPolicies.keep(cib.child("configuration"), configuration);
+    housekeeping.accept(configuration);
     cib.removeChildren(child -> child.is("configuration"));
-    cib.insert(0, change.configuration().copy());
+    cib.insert(0, configuration);
     version.afterConfigurationChange().writeTo(cib);
-    past.add(0, version(change.what(), cib));
+    past.add(0, version(change.what(), change.origin(), cib));
     if (carriesOut) {
       execute();
     }
@@ -304,12 +311,12 @@ public final class FakeCluster implements LiveConnection {
     }
   }
 
-  private static Reply.StoredVersion version(String what, Element cib) {
+  private static Reply.StoredVersion version(String what, String origin, Element cib) {
     CibVersion version = CibVersion.of(cib);
     return new Reply.StoredVersion(
         version.adminEpoch() + "." + version.epoch(),
         "2026-11-21T12:00:00Z",
-        "test",
+        origin,
         what,
         ConfiguredPolicies.of(cib),
         cib.child("configuration").copy());

@@ -18,6 +18,7 @@ import picocli.CommandLine.ScopeType;
       LiveExitCodes.DENIED,
       LiveExitCodes.CONFIGURATION,
       LiveExitCodes.NOT_CONNECTED,
+      LiveExitCodes.OUTDATED,
       LiveExitCodes.NO_SUCH_THING,
       LiveExitCodes.NO_QUORUM,
       LiveExitCodes.UNSAFE,

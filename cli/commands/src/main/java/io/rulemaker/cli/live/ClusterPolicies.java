@@ -6,6 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.analysis.PolicyComparison;
+import io.rulemaker.admin.common.TextDifference;
 import io.rulemaker.admin.status.ShadowReport;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicyException;
@@ -76,8 +77,9 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   static void list(@Mixin LiveSession session) {
     PolicyQueries queries = session.admin().policies();
     List<PolicyQueries.PolicySummary> policies = queries.list();
+    ShadowReport shadow = queries.shadow();
     session.output.show(
-        policies,
+        new Listing(policies, shadow),
         () -> {
           if (policies.isEmpty()) {
             session.line("No custom policies.");
@@ -92,10 +94,13 @@ public final class ClusterPolicies extends ClusterChangeCommand {
             }
             summary.changes().forEach(change -> session.line("  " + change));
           }
-          queries.shadow().summary().ifPresent(text -> session.line("In shadow mode: " + text));
+          shadow.summary().ifPresent(text -> session.line("In shadow mode: " + text));
         },
         () -> ConfiguredPolicies.section(queries.sources(List.of())));
   }
+
+  /** The result of {@code policy list}. */
+  record Listing(List<PolicyQueries.PolicySummary> policies, ShadowReport shadow) {}
 
   @Command(name = "show", description = "Show the source of the named policies (default: all).")
   static void show(

@@ -2,6 +2,8 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.HistoryQueries;
+import io.rulemaker.admin.OperatorChange;
+import io.rulemaker.admin.common.TextDifference;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -34,7 +36,7 @@ public final class ConfigureHistory extends ClusterChangeCommand {
       name = "diff",
       description =
           "Show the differences between configuration versions. Without arguments, shows the last"
-              + " change; with one version, all changes since then; with two, the changes"
+              + " change by an operator; with one version, all changes since then; with two, the changes"
               + " between them.")
   static void diff(
       @Mixin LiveSession session,
@@ -45,7 +47,11 @@ public final class ConfigureHistory extends ClusterChangeCommand {
           List<String> arguments) {
     HistoryQueries history = session.admin().history();
     List<String> versions = Arguments.orEmpty(arguments);
-    String from = versions.isEmpty() ? history.previousVersion() : versions.get(0);
+    if (versions.isEmpty()) {
+      OperatorChange last = history.lastChange();
+      versions = List.of(last.before(), last.after());
+    }
+    String from = versions.get(0);
     String to = versions.size() < 2 ? history.versions().get(0).version() : versions.get(1);
     printDiff(
         session,
@@ -61,15 +67,16 @@ public final class ConfigureHistory extends ClusterChangeCommand {
   @Command(
       name = "undo",
       description =
-          "Revert the last configuration change, or restore an earlier version. Running 'undo'"
-              + " again reverts the undo.")
+          "Revert the last change by an operator, or restore an earlier version. Without a version,"
+              + " later changes by agents and by the cluster itself are kept; if they conflict,"
+              + " the exit code is 103. Running 'undo' again reverts the undo.")
   static void undo(
       @Mixin ChangeSession session,
       @Parameters(
               arity = "0..1",
               paramLabel = "VERSION",
               description =
-                  "Version to restore, from 'configure history' (default: the previous one).")
+                  "Version to restore, from 'configure history' (default: revert the last change).")
           String version) {
     session.apply(ConfigurationChanges.undo(version));
   }

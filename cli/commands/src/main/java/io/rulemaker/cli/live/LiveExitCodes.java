@@ -13,6 +13,7 @@ final class LiveExitCodes {
   static final String CONFIGURATION =
       "78:the configuration failed validation or has an unknown schema";
   static final String NOT_CONNECTED = "102:no cluster member is reachable";
+  static final String OUTDATED = "103:the change conflicts with a newer configuration version";
   static final String NO_SUCH_THING = "105:the resource, node or other named object does not exist";
   static final String NO_QUORUM = "106:no quorum, so the configuration is read-only";
   static final String UNSAFE = "107:the operation is unsafe and was not confirmed";

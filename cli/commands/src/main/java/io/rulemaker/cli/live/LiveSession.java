@@ -11,7 +11,6 @@ import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
-import java.util.List;
 import picocli.CommandLine.Mixin;
 
 /**
@@ -51,12 +50,7 @@ public class LiveSession {
         new ChangeListener(message -> output.progress(prefix + message), output.console::warn);
     ChangeResult result = admin().apply(change, options, printer);
     if (result.dryRun() && result.changed()) {
-      output.progress("The cluster would:");
-      List<String> actions = result.prediction().actions();
-      for (String action : actions.isEmpty() ? List.of("do nothing") : actions) {
-        output.progress("  * " + action);
-      }
-      result.prediction().reasons().forEach(reason -> output.progress("    " + reason));
+      result.prediction().lines().forEach(output::progress);
     }
     return result;
   }

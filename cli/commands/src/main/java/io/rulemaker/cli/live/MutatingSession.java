@@ -9,7 +9,8 @@ import picocli.CommandLine.Option;
 public class MutatingSession extends LiveSession {
   @Option(
       names = {"-n", "--dry-run"},
-      description = "Show what the cluster would do without changing anything.")
+      description =
+          "Show the configuration diff and the resulting actions without changing anything.")
   private boolean dryRun;
 
   public MutatingSession(Console console, LiveConnector connector) {

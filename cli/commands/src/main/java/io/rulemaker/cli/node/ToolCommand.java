@@ -31,7 +31,7 @@ public final class ToolCommand {
               .formatted(String.join(", ", Tools.names())));
       return ExitCodes.USAGE;
     }
-    try (LazyCluster cluster = new LazyCluster()) {
+    try (LazyCluster cluster = new LazyCluster(Caller.local().orAgent(process::variable))) {
       return Tools.run(
           new Invocation(words.get(0), words.subList(1, words.size()), process, cluster));
     }
@@ -39,13 +39,18 @@ public final class ToolCommand {
 
   /** Connects on first use, because many calls do not need a running cluster. */
   private static final class LazyCluster implements LiveCluster, AutoCloseable {
+    private final Caller caller;
     private LiveConnection connection;
     private Admin admin;
+
+    LazyCluster(Caller caller) {
+      this.caller = caller;
+    }
 
     @Override
     public Admin admin() {
       if (admin == null) {
-        admin = new Admin(connection(), Caller.local());
+        admin = new Admin(connection(), caller);
       }
       return admin;
     }

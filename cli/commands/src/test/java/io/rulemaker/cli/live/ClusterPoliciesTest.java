@@ -276,7 +276,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     assertTrue(ok("configure", "history").startsWith("0.6  "), output);
     assertTrue(ok("configure", "diff").contains("+primitive new "), output);
-    assertTrue(ok("configure", "undo", "--dry-run").contains("[dry run] Restored"), output);
+    assertTrue(ok("configure", "undo", "--dry-run").contains("[dry run] Reverted"), output);
     ok("configure", "undo");
     assertEquals(before, section("resources"));
     ok("configure", "undo");

@@ -39,6 +39,28 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   @Test
+  void dryRunShowsDiffAndThenTheRescheduledMonitor() {
+    cluster.carriesOut = true;
+    ok("resource", "stop", "db");
+    ok("configure", "set", "vip.monitor.interval", "20s", "--dry-run");
+    assertTrue(
+        output.matches(
+            "(?s).*\n-\top monitor interval=10s\n\\+\top monitor interval=20s\n.*would:\n.*"),
+        output);
+    assertTrue(output.contains("* Cancel     vip ( n1 ) monitor every 10s\n"), output);
+    assertTrue(output.contains("* Schedule   vip ( n1 ) monitor every 20s\n"), output);
+  }
+
+  @Test
+  void dryRunShowsDroppedOptionsButNoPasswords() {
+    ok("configure", "primitive", "f", "stonith:fence_x", "params", "delay=5", "password=hunter22");
+    String without = "<primitive id='f' class='stonith' type='fence_x'/>";
+    ok("configure", "load", without, "--dry-run");
+    assertTrue(output.contains("\n-\tparams delay=5 password="), output);
+    assertFalse(output.contains("hunter22"), output);
+  }
+
+  @Test
   void explainAndSimulateHonorUserPolicies() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     ok(ONLY_ON_N1);

@@ -3,6 +3,9 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.membership.leader.replication.Housekeeping;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The user of the admin API. The API checks the role. The cluster, which authenticates the
@@ -11,6 +14,8 @@ import io.rulemaker.admin.common.AdminException;
  * @param name the name that is recorded as the author of changes
  */
 public record Caller(String name, Role role) {
+
+  private static final String AGENT = "the agent of ";
 
   /** What a caller may do. */
   public enum Role {
@@ -23,6 +28,23 @@ public record Caller(String name, Role role) {
   /** Creates a caller for the user who runs this process. */
   public static Caller local() {
     return new Caller(System.getProperty("user.name"), Role.OPERATOR);
+  }
+
+  /**
+   * Returns the caller of a low-level tool, which is an agent if the environment names a resource.
+   *
+   * @param environment looks up a variable of the calling process
+   */
+  public Caller orAgent(Function<String, Optional<String>> environment) {
+    return environment
+        .apply("OCF_RESOURCE_INSTANCE")
+        .map(resource -> new Caller(AGENT + resource, role))
+        .orElse(this);
+  }
+
+  /** Returns whether the recorded author of a change is an agent or the cluster itself. */
+  public static boolean isAutomatic(String origin) {
+    return origin.matches(Housekeeping.ORIGIN + "( on \\S+( by " + AGENT + "\\S+)?)?");
   }
 
   /** Throws {@link AdminException} unless the caller is an operator. */

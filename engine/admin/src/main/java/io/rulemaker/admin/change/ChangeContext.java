@@ -41,6 +41,8 @@ public final class ChangeContext {
   private final Set<String> warnings = new LinkedHashSet<>();
   private boolean changed;
   private boolean submittedSinceLastWait;
+  private boolean showsPlan;
+  private ChangeResult.Prediction plan;
   private ChangeResult.Undo undo;
 
   private ChangeContext(
@@ -83,7 +85,7 @@ public final class ChangeContext {
 
   private ChangeResult result() {
     ChangeResult.Prediction prediction =
-        connection instanceof Preview preview ? preview.predict(this::warn) : null;
+        connection instanceof Preview preview ? preview.predict(this::warn, showsPlan) : plan;
     return new ChangeResult(
         changed,
         options.dryRun(),
@@ -162,10 +164,13 @@ public final class ChangeContext {
             .validate(edit.result(), attempt == 1, connection.isOnThisMachine());
       }
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
-      Reply reply =
-          connection.ask(
-              Command.ChangeConfiguration.of(
-                  state.cib(), edit.result(), description, origin, options.undoAfterMs()));
+      Command command =
+          Command.ChangeConfiguration.of(
+              state.cib(), edit.result(), description, origin, options.undoAfterMs());
+      if (showsPlan && !options.dryRun()) {
+        reportPlan(state, command);
+      }
+      Reply reply = connection.ask(command);
       if (reply.isRefused(Reply.Kind.CONFLICT) && attempt < MAX_ATTEMPTS) {
         continue;
       }
@@ -183,6 +188,21 @@ public final class ChangeContext {
       }
       return;
     }
+  }
+
+  /**
+   * Requests that each edit reports its diff, its actions and the change in survivability before it
+   * is committed. An edit that is retried after a conflict reports them again.
+   */
+  public void showPlan() {
+    showsPlan = true;
+  }
+
+  private void reportPlan(Reply.State base, Command command) {
+    Preview preview = new Preview(query -> base, analyzer);
+    preview.ask(command);
+    plan = preview.predict(this::warn, true);
+    plan.lines().forEach(listener.messages());
   }
 
   /** Sends a command that does not change the configuration, and fails if it is rejected. */

@@ -3,13 +3,16 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.change.PreviewSimulation.Depth;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -34,18 +37,21 @@ final class Preview implements LiveConnection {
   /**
    * Returns the predicted effects of all commands, and reports the failures that the cluster would
    * no longer survive to {@code warnings}.
+   *
+   * @param survivability whether to also simulate every single failure, which is slow
    */
-  ChangeResult.Prediction predict(Consumer<String> warnings) {
+  ChangeResult.Prediction predict(Consumer<String> warnings, boolean survivability) {
     if (events.isEmpty()) {
-      return new ChangeResult.Prediction(List.of(), List.of(), List.of(), List.of());
+      return ChangeResult.Prediction.NOTHING;
     }
-    PreviewSimulation.Result result = simulate(true);
+    PreviewSimulation.Result result =
+        simulate(survivability ? Depth.SURVIVABILITY : Depth.WARNINGS);
     result.warnings().forEach(warnings);
     return result.prediction();
   }
 
-  private PreviewSimulation.Result simulate(boolean complete) {
-    return analyzer.run(new PreviewSimulation(state, now, List.copyOf(events), complete));
+  private PreviewSimulation.Result simulate(Depth depth) {
+    return analyzer.run(new PreviewSimulation(state, now, List.copyOf(events), depth));
   }
 
   @Override
@@ -72,7 +78,7 @@ final class Preview implements LiveConnection {
   }
 
   private Reply simulatedState() {
-    return events.isEmpty() ? state : state.with(simulate(false).cib(), state.notes());
+    return events.isEmpty() ? state : state.with(simulate(Depth.ACTIONS).cib(), state.notes());
   }
 
   private Reply add(Command command) {
@@ -91,9 +97,11 @@ final class Preview implements LiveConnection {
   }
 
   /** Returns the event that executing a command would produce. */
-  private static Event event(Command command) {
+  private Event event(Command command) {
     if (command instanceof Command.ChangeConfiguration change) {
-      return new Event.ConfigurationChanged(change.configuration(), change.what(), change.origin());
+      Element configuration = change.configuration().copy();
+      ConfiguredPolicies.keep(state.cib().child("configuration"), configuration);
+      return new Event.ConfigurationChanged(configuration, change.what(), change.origin());
     } else if (command instanceof Command.SubmitEvent submitted) {
       return submitted.event();
     } else if (command instanceof Command.Dampen dampen) {

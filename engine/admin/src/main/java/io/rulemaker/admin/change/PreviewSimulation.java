@@ -1,14 +1,20 @@
 package io.rulemaker.admin.change;
 
 import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.ResilienceAnalysis;
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ConfigurationText;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.survive.ChangeSimulation;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.report.SurvivalVerdict;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
 import java.util.List;
 
 /**
@@ -16,10 +22,18 @@ import java.util.List;
  *
  * @param state the cluster state before the first event
  * @param now the time of all decisions, in epoch seconds
- * @param complete true if no more events will follow; fault tolerance is analyzed only in that case
  */
-record PreviewSimulation(Reply.State state, long now, List<Event> events, boolean complete)
+record PreviewSimulation(Reply.State state, long now, List<Event> events, Depth depth)
     implements Analysis<PreviewSimulation.Result> {
+
+  /** How much to compute. Each level includes the previous ones. */
+  enum Depth {
+    ACTIONS,
+    /** The diff, and the failures that the cluster would no longer survive. */
+    WARNINGS,
+    /** The verdict on all single failures. */
+    SURVIVABILITY
+  }
 
   /**
    * The outcome of the events.
@@ -46,7 +60,33 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, boolea
     return new Result(
         simulation.cib(),
         new ChangeResult.Prediction(
-            simulation.actions(), simulation.reasons(), simulation.effects(), simulation.fenced()),
-        complete ? SurvivalWarnings.between(state, simulation.cib()) : List.of());
+            depth == Depth.ACTIONS ? List.of() : diff(simulation.cib()),
+            simulation.actions(),
+            simulation.reasons(),
+            simulation.effects(),
+            simulation.fenced(),
+            depth == Depth.SURVIVABILITY
+                ? new ChangeResult.Survivability(verdict(state.cib()), verdict(simulation.cib()))
+                : null),
+        depth == Depth.ACTIONS ? List.of() : SurvivalWarnings.between(state, simulation.cib()));
+  }
+
+  private List<String> diff(Element changed) {
+    return ConfigurationText.diff(
+        Cibs.configuration(Cibs.upgraded(state.cib())), Cibs.configuration(changed));
+  }
+
+  private SurvivalVerdict verdict(Element cib) {
+    if (!state.quorate()) {
+      return SurvivalVerdict.NO_QUORUM;
+    }
+    List<PolicySource> policies =
+        EffectivePolicies.after(state, cib).user().map(UserPolicies::sources).orElse(List.of());
+    Element dated = cib.copy().set("execution-date", Long.toString(now));
+    try {
+      return new ResilienceAnalysis(dated, policies, Survival.runtimeFacts(state)).run().verdict();
+    } catch (PolicyFailure e) {
+      return SurvivalVerdict.unknown("policy " + e.file() + " fails in a simulation");
+    }
   }
 }

@@ -19,12 +19,14 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Predicts the effects of changes by applying them to a copy of the cluster and simulating it until
@@ -66,7 +68,10 @@ public final class ChangeSimulation {
         new FailureSimulation(
             now,
             new EstimatedDurations(cib, runtimeFacts),
-            decision -> actions.addAll(decision.summary().lines()));
+            decision -> {
+              actions.addAll(decision.summary().lines());
+              actions.addAll(monitorChanges(decision));
+            });
     this.before =
         ServiceLocations.of(new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now)));
     this.after = before;
@@ -86,6 +91,44 @@ public final class ChangeSimulation {
     clearFailCounts(explain(scheduler));
     Cluster observed = scheduler.observe(new ClusterSnapshot(cib, now));
     after = simulation.run(new SchedulerSession(scheduler), cib, observed, FailureCase.NOTHING);
+  }
+
+  /**
+   * Describes the recurring monitors that a decision schedules or cancels, which the transition
+   * summary omits. Monitors that only accompany another action on the same instance are skipped.
+   */
+  private static List<String> monitorChanges(Decision decision) {
+    List<GraphAction> operations =
+        decision.graph().synapses().stream()
+            .map(Synapse::action)
+            .filter(action -> action.isResourceOperation() && action.primitive() != null)
+            .filter(action -> !action.isProbe() && !action.is(Task.NOTIFY))
+            .toList();
+    Set<String> changing =
+        operations.stream()
+            .filter(action -> !isMonitorChange(action))
+            .map(ChangeSimulation::instance)
+            .collect(Collectors.toSet());
+    return operations.stream()
+        .filter(action -> !changing.contains(instance(action)))
+        .map(
+            action ->
+                "%-10s %s monitor every %ss"
+                    .formatted(
+                        action.is(Task.CANCEL) ? "Cancel" : "Schedule",
+                        instance(action),
+                        BigDecimal.valueOf(action.intervalMs(), 3)
+                            .stripTrailingZeros()
+                            .toPlainString()))
+        .toList();
+  }
+
+  private static boolean isMonitorChange(GraphAction action) {
+    return action.is(Task.MONITOR) || action.is(Task.CANCEL);
+  }
+
+  private static String instance(GraphAction action) {
+    return action.primitive().id() + " ( " + action.node() + " )";
   }
 
   /** Clears the fail counts that the leader would clear before starting resources. */
@@ -128,7 +171,10 @@ public final class ChangeSimulation {
     return cib;
   }
 
-  /** Returns each action that the cluster would take, as in the transition summary. */
+  /**
+   * Returns each action that the cluster would take, as in the transition summary, and monitor
+   * changes.
+   */
   public List<String> actions() {
     return List.copyOf(actions);
   }

@@ -7,8 +7,10 @@ import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.channel.MemberClient;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -100,6 +102,7 @@ public final class UnconfirmedChangeWatcher {
     } else {
       ChangeReverter.apply(configuration, before, after);
     }
+    ConfiguredPolicies.dropOmitted(cib.child("configuration"), configuration);
     Command command =
         configuration.contentEquals(cib.child("configuration"))
             ? new Command.ConfirmChange() // The change has already been reverted.
@@ -107,7 +110,7 @@ public final class UnconfirmedChangeWatcher {
                 cib,
                 configuration,
                 "the change (version " + expired.after() + ") was reverted: not confirmed in time",
-                "rulemaker on " + node,
+                Housekeeping.ORIGIN + " on " + node,
                 Command.ChangeConfiguration.REVERTS_UNCONFIRMED);
     member.ask(command, result -> onResult(expired, result));
   }

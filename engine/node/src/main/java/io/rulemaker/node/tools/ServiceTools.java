@@ -43,7 +43,7 @@ public final class ServiceTools implements ToolServer.Handler {
     if (!Tools.names().contains(words.get(0))) {
       process.requireOwnProcess(); // the installed program may be newer than the running service
     }
-    Caller caller = new Caller(user, Caller.Role.OPERATOR);
+    Caller caller = new Caller(user, Caller.Role.OPERATOR).orAgent(process::variable);
     MemberClient member = members.forUser(user);
     Admin admin = new Admin(member.connection(), caller, analyzer);
     LiveCluster live = new LocalMember(admin, node, update -> updates.submit(user, member, update));

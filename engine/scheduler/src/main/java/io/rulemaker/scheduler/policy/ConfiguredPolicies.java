@@ -215,6 +215,18 @@ public final class ConfiguredPolicies {
   }
 
   /**
+   * Adds an empty policies or integrations section where a configuration lacks one that the former
+   * configuration has. {@link #keep} then does not bring back the former content.
+   */
+  public static void dropOmitted(Element former, Element configuration) {
+    for (String name : List.of(SECTION, Integration.SECTION)) {
+      if (former.child(name) != null) {
+        configuration.getOrCreateChild(name);
+      }
+    }
+  }
+
+  /**
    * Copies the policies and integrations sections from the former configuration if the new
    * configuration omits them. This preserves them when importing crmsh text or a CIB from another
    * program, neither of which can contain these sections.

@@ -16,7 +16,7 @@ final class ConfigurationChange {
   Element configuration;
 
   final String what;
-  String origin = "rulemaker";
+  String origin = Housekeeping.ORIGIN;
 
   /** The version that the change is based on; see {@link Command.ChangeConfiguration#expected}. */
   String expected;

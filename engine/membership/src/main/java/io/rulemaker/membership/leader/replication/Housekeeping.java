@@ -1,6 +1,8 @@
 package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationMerger;
+import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
@@ -22,6 +24,17 @@ import java.util.List;
  * properties that describe the cluster.
  */
 public final class Housekeeping {
+  /** The author of the configuration changes that the leader makes itself. */
+  public static final String ORIGIN = "rulemaker";
+
+  /** The properties whose values the leader overwrites. */
+  private static final List<String> OWNED =
+      List.of("dc-version", "cluster-infrastructure", "have-watchdog");
+
+  /** The properties that the leader adds if they are missing. */
+  private static final List<String> DEFAULTED =
+      List.of("cluster-name", LocalTime.OPTION, FailureTimeout.PROPERTY);
+
   private static final String SET = "cib-bootstrap-options";
 
   /** The version that tools display as {@code dc-version}. */
@@ -105,6 +118,42 @@ public final class Housekeeping {
     // Record the time zone, so that all leaders and later simulations use the same local time.
     String zone = ZoneId.systemDefault().getId();
     property(configuration, LocalTime.OPTION, zone, false);
+  }
+
+  /**
+   * Copies the entries that the cluster maintains into a configuration that is to replace the
+   * current one. The leader then has nothing to add, so a client can compare the two.
+   */
+  public static void keep(Element current, Element replacement) {
+    ConfigurationMerger.keepNodes(replacement, current);
+    keepOwnedProperties(current, replacement);
+    DEFAULTED.forEach(name -> keepProperty(current, replacement, name, false));
+    for (Element resource : current.childrenOf("resources", "primitive")) {
+      if (isExecutorConnection(resource, current)
+          && new ConfigurationTree(replacement).findResource(resource.id()) == null) {
+        replacement.getOrCreateChild("resources").add(resource.copy());
+      }
+    }
+  }
+
+  /** Copies the properties that only the leader sets from the current configuration. */
+  public static void keepOwnedProperties(Element current, Element other) {
+    OWNED.forEach(name -> keepProperty(current, other, name, true));
+  }
+
+  private static void keepProperty(Element current, Element other, String name, boolean replace) {
+    Element options = current.child("crm_config");
+    Element pair = options == null ? null : options.pair("cluster_property_set", name);
+    if (pair != null) {
+      property(other, name, pair.get("value"), replace);
+    }
+  }
+
+  private static boolean isExecutorConnection(Element resource, Element configuration) {
+    return "remote".equals(resource.get("type"))
+        && resource.child("instance_attributes") == null
+        && configuration.childrenOf("nodes", "node").stream()
+            .anyMatch(node -> resource.id().equals(node.get("uname")));
   }
 
   /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */

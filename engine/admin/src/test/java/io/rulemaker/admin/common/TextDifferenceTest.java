@@ -1,4 +1,4 @@
-package io.rulemaker.cli.live;
+package io.rulemaker.admin.common;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

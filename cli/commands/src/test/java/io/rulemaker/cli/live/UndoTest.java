@@ -1,0 +1,104 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Verifies that {@code configure undo} reverts the operator's change and nothing else. */
+class UndoTest extends LiveConnectionTest {
+
+  private void changeAs(String origin, String statements) throws EditException {
+    Element configuration = Cibs.configuration(cluster.cib);
+    new CrmshLoader(configuration, true).load(statements);
+    cluster.ask(new Command.ChangeConfiguration(null, configuration, "follow-up", origin));
+  }
+
+  @Test
+  void revertsOperatorChangeAndKeepsLaterChangesOfTheCluster() throws EditException {
+    changeAs("test", "property stonith-watchdog-timeout=10s have-watchdog=true");
+    ok("property", "unset", "stonith-watchdog-timeout");
+    changeAs("rulemaker", "property have-watchdog=false");
+    changeAs("rulemaker", "node 4: n4");
+
+    assertTrue(ok("configure", "diff").matches("(?s).*\n-[^\n]*watchdog-timeout.*"), output);
+    assertTrue(ok("configure", "undo").contains("version 0.7"), output);
+
+    assertEquals("10s", Cibs.properties(cluster.cib).get("stonith-watchdog-timeout"));
+    assertEquals("false", Cibs.properties(cluster.cib).get("have-watchdog"));
+    assertTrue(section("nodes").contains("n4"));
+  }
+
+  @Test
+  void keepsLaterChangesOfAgents() {
+    ok("resource", "stop", "db");
+    Caller agent = Caller.local().orAgent(variable -> Optional.of("st"));
+    new Admin(cluster, agent)
+        .apply(ConfigurationChanges.setProperties(Map.of("primary", "n1")), ChangeOptions.DEFAULT);
+    ok("configure", "undo");
+    assertFalse(section("resources").contains("Stopped"));
+    assertEquals("n1", Cibs.properties(cluster.cib).get("primary"));
+  }
+
+  @Test
+  void refusesIfTheClusterChangedTheSameValueLater() throws EditException {
+    ok("property", "set", "batch-limit=1");
+    changeAs("rulemaker", "property batch-limit=2");
+    String before = cluster.text();
+    assertTrue(refused(ExitCodes.OUTDATED, "configure", "undo").contains("batch-limit"), errors);
+    assertEquals(before, cluster.text());
+  }
+
+  @Test
+  void refusesIfOnlyTheClusterMadeChanges() throws EditException {
+    changeAs("rulemaker", "node 4: n4");
+    refused(ExitCodes.NO_SUCH_THING, "configure", "undo");
+    assertTrue(section("nodes").contains("n4"));
+  }
+
+  @Test
+  void refusesIfThisMemberMissedAVersion() {
+    cluster.touch();
+    ok("resource", "stop", "db");
+    refused(ExitCodes.NO_SUCH_THING, "configure", "undo");
+    assertTrue(section("resources").contains("Stopped"));
+  }
+
+  @Test
+  void removesTheFirstPolicy(@TempDir Path directory) throws IOException {
+    String policy = Files.writeString(directory.resolve("a.drl"), "package site;\n").toString();
+    ok("policy", "load", policy);
+    ok("configure", "undo");
+    assertFalse(section("policies").contains("a.drl"));
+    ok("policy", "load", policy);
+    ok("configure", "undo", "0.5");
+    assertFalse(section("policies").contains("a.drl"));
+  }
+
+  @Test
+  void restoringAVersionKeepsWhatTheClusterMaintains() throws EditException {
+    ok("resource", "stop", "db");
+    changeAs("rulemaker", "node 4: n4\nproperty have-watchdog=true");
+    ok("configure", "undo", "0.5");
+    assertFalse(section("resources").contains("Stopped"));
+    assertTrue(section("nodes").contains("n4"));
+    assertEquals("true", Cibs.properties(cluster.cib).get("have-watchdog"));
+  }
+}

@@ -1,0 +1,64 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+import static io.rulemaker.admin.common.AdminException.Kind.OUTDATED;
+
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ChangeReverter;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.leader.replication.Housekeeping;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.List;
+
+/**
+ * A configuration change that an operator made, as opposed to an agent or the cluster itself.
+ *
+ * @param before the version to which the change was applied
+ * @param after the version that it created
+ * @param what the description of the change
+ */
+public record OperatorChange(String before, String after, String what) {
+
+  /** Finds the latest one. Fails if a gap in the member's history could hide it. */
+  static OperatorChange last(LiveConnection connection) {
+    CibVersion expected = CibVersion.of(connection.state().cib());
+    Reply.StoredVersion change = null;
+    for (Reply.StoredVersion stored : HistoryQueries.stored(connection)) {
+      if (!stored.version().equals(expected.configuration())) {
+        throw NOT_FOUND.exception(
+            "Cannot identify the last change: this member has not stored version %s. Use another"
+                + " member, or specify a version from 'rulemaker configure history'.",
+            expected.configuration());
+      }
+      if (change != null) {
+        return new OperatorChange(stored.version(), change.version(), change.what());
+      }
+      change = Caller.isAutomatic(stored.origin()) ? null : stored;
+      expected = new CibVersion(expected.adminEpoch(), expected.epoch() - 1, 0);
+    }
+    throw NOT_FOUND.exception(
+        "This member has no earlier configuration version that an operator has changed.");
+  }
+
+  /** Returns the configuration of a CIB without this change, but with all later changes. */
+  Element revertedIn(Element cib, LiveConnection connection) {
+    Element current = Cibs.configuration(cib);
+    Element old = HistoryQueries.configuration(connection, before).copy();
+    Element changed = HistoryQueries.configuration(connection, after).copy();
+    Housekeeping.keepOwnedProperties(current, old);
+    Housekeeping.keepOwnedProperties(current, changed);
+    List<String> conflicts = ChangeReverter.apply(current, old, changed);
+    if (!conflicts.isEmpty()) {
+      throw OUTDATED.exception(
+          "Cannot revert version %s (%s): a later change also modified %s. To discard the later"
+              + " changes too, run 'rulemaker configure undo %s'.",
+          after, what, String.join(", ", conflicts), before);
+    }
+    ConfiguredPolicies.dropOmitted(cib.child("configuration"), current);
+    return current;
+  }
+}
