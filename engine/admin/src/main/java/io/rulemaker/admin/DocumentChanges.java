@@ -8,7 +8,9 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ConfigurationFiles;
 import io.rulemaker.admin.common.ConfigurationSource;
+import io.rulemaker.admin.common.ConfigurationText;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -19,6 +21,8 @@ import io.rulemaker.cib.edit.ConfigurationMerger;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.XmlPatch;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.leader.replication.Housekeeping;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.Objects;
@@ -34,17 +38,49 @@ public final class DocumentChanges {
   }
 
   /** Adds new objects and replaces those with the same ID. */
-  public static Change load(ConfigurationSource source) {
-    Element xml = source.configuration();
-    return Change.edit(
-        (edit, state) -> {
-          if (xml == null) {
-            source.applyTo(edit.result());
-          } else {
-            ConfigurationMerger.into(edit.result(), xml);
-          }
-          return "Loaded " + source.name();
-        });
+  public static Change load(ConfigurationFiles files) {
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              files.addTo(edit.result());
+              PolicyChanges.check(context, Cibs.with(state.cib(), edit.result()), files.policies());
+              return "Loaded " + files.name();
+            });
+  }
+
+  /**
+   * Makes the configuration and the active policies match the files in one change, and reports the
+   * plan first. Keeps the entries that the cluster maintains, and what files cannot declare: shadow
+   * policies and integrations.
+   */
+  public static Change sync(ConfigurationFiles files) {
+    return context -> {
+      context.showPlan();
+      replaceWith(
+              "Synchronized the configuration with " + files.name(),
+              state -> {
+                Element declared = declared(files, Cibs.configuration(state.cib()));
+                PolicyChanges.check(context, Cibs.with(state.cib(), declared), files.policies());
+                return declared;
+              })
+          .run(context);
+    };
+  }
+
+  /** Returns the configuration that files declare, or the current one if it is equivalent. */
+  private static Element declared(ConfigurationFiles files, Element current) throws EditException {
+    Element declared = empty(current);
+    for (PolicySource policy : ConfiguredPolicies.in(current)) {
+      if (files.policies().stream().noneMatch(each -> each.file().equals(policy.file()))) {
+        ConfiguredPolicies.remove(declared, policy.file());
+      }
+    }
+    ConfigurationMerger.keepNodes(declared, current);
+    files.addTo(declared);
+    Housekeeping.keep(current, declared);
+    ConfigurationMerger.keepOrder(declared, current);
+    IdPreserver.restore(declared, current);
+    return ConfigurationText.isEquivalent(current, declared) ? current : declared;
   }
 
   /** Merges XML into existing objects. Attributes that the XML omits keep their values. */
@@ -86,6 +122,7 @@ public final class DocumentChanges {
           if (xml == null) {
             source.applyTo(replacement);
           }
+          Housekeeping.keep(current, replacement);
           return replacement;
         });
   }

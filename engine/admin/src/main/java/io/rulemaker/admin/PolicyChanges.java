@@ -32,16 +32,7 @@ public final class PolicyChanges {
    * @param shadow whether the policies are only evaluated, without affecting decisions
    */
   public static Change load(List<PolicySource> policies, boolean shadow) {
-    Set<String> names = new HashSet<>();
-    for (PolicySource policy : policies) {
-      if (!names.add(policy.file())) {
-        throw INVALID_ARGUMENT.exception("Duplicate policy name '%s'.", policy.file());
-      }
-      if (!policy.file().matches(ConfiguredPolicies.NAME)) {
-        throw INVALID_ARGUMENT.exception(
-            "Invalid policy name '%s': expected a file name without a directory.", policy.file());
-      }
-    }
+    requireValidNames(policies);
     if (shadow) {
       return Change.edit(
           (edit, state) -> {
@@ -52,13 +43,34 @@ public final class PolicyChanges {
     return context -> activate(context, policies);
   }
 
+  private static void requireValidNames(List<PolicySource> policies) {
+    Set<String> names = new HashSet<>();
+    for (PolicySource policy : policies) {
+      if (!names.add(policy.file())) {
+        throw INVALID_ARGUMENT.exception("Duplicate policy name '%s'.", policy.file());
+      }
+      if (!policy.file().matches(ConfiguredPolicies.NAME)) {
+        throw INVALID_ARGUMENT.exception(
+            "Invalid policy name '%s': expected a file name without a directory.", policy.file());
+      }
+    }
+  }
+
+  /** Fails if policies are invalid, and reports their warnings for the given CIB. */
+  static void check(ChangeContext context, Element cib, List<PolicySource> policies) {
+    requireValidNames(policies);
+    if (!policies.isEmpty()) {
+      context.analyze(new Warnings(cib, policies)).forEach(context::warn);
+    }
+  }
+
   /** Stores the policies. Loading a disabled policy with unchanged text enables it again. */
   private static void activate(ChangeContext context, List<PolicySource> policies)
       throws EditException {
     Element cib = context.state().cib();
     List<PolicySource> disabled = new ArrayList<>(policies);
     disabled.removeAll(PolicyRecord.of(cib).enabled(policies));
-    context.analyze(new Warnings(cib, policies)).forEach(context::warn);
+    check(context, cib, policies);
     if (disabled.size() < policies.size()) {
       context.edit(
           (edit, state) -> {

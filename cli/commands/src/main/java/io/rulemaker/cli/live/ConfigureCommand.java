@@ -5,12 +5,17 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
 import io.rulemaker.admin.ConfigurationView;
 import io.rulemaker.admin.DocumentChanges;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ConfigurationFiles;
 import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.model.Problem;
@@ -53,21 +58,47 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "load",
       description = {
-        "Load a file into the configuration. Adds new objects, replaces objects with the same ID"
-            + " and keeps the rest.",
-        "The file contains XML or crmsh statements; - means standard input. XML can also be passed"
-            + " directly instead of a file name."
+        "Load configuration files and policies as one change. Adds new objects, replaces objects"
+            + " with the same ID and, without --sync, keeps the rest.",
+        "A file contains XML, crmsh statements or a policy (.drl); - means standard input. XML can"
+            + " also be passed directly instead of a file name. A directory stands for its .crm,"
+            + " .crmsh, .xml and .drl files, including those in subdirectories."
       })
-  static void load(
+  static int load(
       @Mixin ChangeSession session,
+      @Mixin OptionChecks checks,
       @Option(
               names = "--merge",
-              description = "Merge XML input into existing objects instead of replacing them.")
+              description = "Merge one XML file into existing objects instead of replacing them.")
           boolean merge,
-      @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
-          String file) {
-    ConfigurationSource source = ConfigurationSource.read(file);
-    session.apply(merge ? DocumentChanges.merge(source) : DocumentChanges.load(source));
+      @Option(
+              names = "--sync",
+              description =
+                  "Also delete the objects, options and policies that the files omit. Shows the"
+                      + " diff, the resulting actions and the change in survivability first.")
+          boolean sync,
+      @Option(
+              names = "--check",
+              description = "Like --dry-run, but exit with 1 if the files would change anything.")
+          boolean check,
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "FILE|DIR",
+              description = "Files or directories to apply, or - for standard input.")
+          List<String> paths) {
+    checks.onlyIf(paths.size() == 1 && !sync, "with one file and without --sync", "--merge");
+    checks.onlyIf(!check, "without --check", "--wait", "--undo-after");
+    Change change;
+    if (merge) {
+      change = DocumentChanges.merge(ConfigurationSource.read(paths.get(0)));
+    } else {
+      ConfigurationFiles files = ConfigurationFiles.read(paths);
+      change = sync ? DocumentChanges.sync(files) : DocumentChanges.load(files);
+    }
+    ChangeOptions options = session.options();
+    ChangeResult result = session.execute(change, check ? options.withDryRun(true) : options);
+    session.output.show(result);
+    return check && result.changed() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 
   @Command(

@@ -173,7 +173,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
         \tattributes rack=b
         node 3: n3
         primitive only ocf:heartbeat:Dummy
-        property cib-bootstrap-options: a=1
+        property cib-bootstrap-options: a=1 cluster-name=demo
         """,
         ok("configure", "show"));
   }

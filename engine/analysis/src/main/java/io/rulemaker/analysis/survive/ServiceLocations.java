@@ -39,7 +39,7 @@ public final class ServiceLocations {
   }
 
   /**
-   * Returns the services that should be running: those that are neither disabled nor unmanaged.
+   * Returns the services that should be running: those that are not deleted, disabled or unmanaged.
    *
    * @param cluster the cluster; only its configuration needs to have been read
    */
@@ -50,7 +50,8 @@ public final class ServiceLocations {
     }
     for (Primitive primitive : cluster.primitives()) {
       Role requested = primitive.config.requestedRole();
-      if (isService(primitive) && primitive.isManaged() && requested != Role.STOPPED) {
+      boolean enabled = !primitive.seen.removed() && requested != Role.STOPPED;
+      if (isService(primitive) && primitive.isManaged() && enabled) {
         String name = InstanceIds.stripInstanceNumber(primitive.id);
         wanted.add(name);
         if (primitive.config.promotable() && requested == null) {

@@ -1,6 +1,9 @@
 package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 
 /** Merges a configuration into another one. */
@@ -122,6 +125,31 @@ public final class ConfigurationMerger {
       }
       rejectDuplicateResource(target, member);
     }
+  }
+
+  /**
+   * Sorts the options of each set as in {@code before}, with new ones last. Commands append them,
+   * so their order reflects only the history of the configuration.
+   */
+  public static void keepOrder(Element target, Element before) {
+    for (String section : List.of("crm_config", "rsc_defaults", "op_defaults")) {
+      for (Element old : before.childrenOf(section)) {
+        Element set = target.getOrCreateChild(section).child(old.name(), "id", old.id());
+        if (set != null && set.child("rule") == null) {
+          sortLike(set, old);
+        }
+      }
+    }
+  }
+
+  private static void sortLike(Element set, Element model) {
+    List<String> names = model.children("nvpair").stream().map(pair -> pair.get("name")).toList();
+    List<Element> pairs = new ArrayList<>(set.children("nvpair"));
+    // An unsigned comparison sorts the index -1 last.
+    pairs.sort(
+        Comparator.comparing(pair -> names.indexOf(pair.get("name")), Integer::compareUnsigned));
+    pairs.forEach(Element::detach);
+    pairs.forEach(set::add);
   }
 
   /**

@@ -1,0 +1,148 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.leader.replication.Housekeeping;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code configure load --sync} on a cluster that adds its own entries to each change. */
+class ConfigurationSyncTest extends LiveConnectionTest {
+  @TempDir Path directory;
+
+  @BeforeEach
+  void declareCluster() throws IOException {
+    cluster.carriesOut = true;
+    cluster.housekeeping = it -> Housekeeping.complete(it, cluster.members, false, "demo");
+    write("a-groups.crm", "group web vip\nproperty stonith-enabled=false");
+    write("resources/vip.crm", "primitive vip IPaddr2 params ip=10.0.0.1 op monitor interval=10s");
+    write("db.xml", "<primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/>");
+    write("README.md", "Not a configuration.");
+    write(".git/old.crm", "primitive hidden Dummy");
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.createDirectories(directory.resolve(name).getParent());
+    Files.writeString(directory.resolve(name), text);
+  }
+
+  private String[] sync(String... options) {
+    return Stream.concat(
+            Stream.of("configure", "load", "--sync", directory.toString()), Stream.of(options))
+        .toArray(String[]::new);
+  }
+
+  @Test
+  void appliesConfigurationAndPoliciesAsOneChangeAndOnlyOnce() throws IOException {
+    write("site.drl", "package site;\n");
+    ok(sync());
+    assertTrue(
+        output.matches("(?s).*\n-clone ms .*\\* Stop +apache.*single failure.*\nSynchronized.*"),
+        output);
+    assertFalse(output.matches("(?s).*after: [^\n]*apache.*"), "a deleted service is no outage");
+    onlyCommand(Command.ChangeConfiguration.class);
+    assertTrue(section("policies").contains("site.drl"));
+    assertEquals(List.of("db", "vip"), primitives());
+
+    String applied = cluster.text();
+    assertTrue(ok(sync()).contains("Nothing to change"), output);
+    ok(sync("--check"));
+    assertEquals(applied, cluster.text());
+  }
+
+  private List<String> primitives() {
+    return Cibs.configuration(cluster.cib).descendants("primitive").stream()
+        .map(each -> each.id())
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void checkReportsDriftWithoutRepairingIt() throws IOException {
+    write("site.drl", "package site;\n");
+    ok(sync());
+    ok("property", "set", "batch-limit=3");
+    Files.delete(directory.resolve("site.drl"));
+    String drifted = cluster.text();
+
+    refused(ExitCodes.PROBLEM_FOUND, sync("--check"));
+    assertTrue(output.matches("(?s).*\n-[^\n]*batch-limit=3.*\n-policy site.drl\n.*"), output);
+    assertEquals(drifted, cluster.text());
+
+    ok(sync());
+    assertFalse(cluster.text().contains("batch-limit") || cluster.text().contains("site.drl"));
+  }
+
+  @Test
+  void executorsAndOptionOrderAreNotDrift() throws IOException {
+    ok(sync());
+    ok(
+        "configure",
+        "load",
+        "--force",
+        """
+        <configuration>
+          <nodes><node id="e1" uname="e1" type="remote"/></nodes>
+          <resources><primitive id="e1" class="ocf" provider="pacemaker" type="remote"/></resources>
+        </configuration>""");
+    ok("property", "set", "batch-limit=3");
+    write("0.crm", "property batch-limit=3");
+    ok(sync("--check"));
+  }
+
+  @Test
+  void savedConfigurationIsNotDrift(@TempDir Path other) {
+    ok("configure", "rsc_defaults", "resource-stickiness=1");
+    for (String form : List.of("crmsh", "xml")) {
+      String file = other.resolve("saved." + form).toString();
+      ok("configure", "save", form, file);
+      ok("configure", "load", "--sync", "--check", file);
+    }
+  }
+
+  @Test
+  void reportsTheChangeInSurvivability() throws IOException {
+    write("nodes.crm", "node 1: n1\nnode 2: n2\nnode 3: n3");
+    cluster.begin(directory.resolve("nodes.crm"), cluster.members);
+    write("fence.crm", "primitive f stonith:fence_x params pcmk_host_list=n1,n2,n3");
+    write("a-groups.crm", "group web vip\nproperty stonith-enabled=true");
+    ok(sync());
+    write("pin.crm", "location no2 web -inf: n2\nlocation no3 web -inf: n3");
+    String before = verdictOfSurvive();
+    String plan = ok(sync());
+    String after = verdictOfSurvive();
+    assertNotEquals(before, after);
+    assertTrue(plan.contains("  before: " + before + "\n  after:  " + after + "\n"), plan + after);
+  }
+
+  private String verdictOfSurvive() {
+    run("survive", "--live");
+    return output.replaceFirst("(?s).*Survives any single failure: ([^\n]*).*", "$1");
+  }
+
+  @Test
+  void invalidFileChangesNothingAndIsNamed() throws IOException {
+    write("z.crm", "\ngroup g");
+    assertTrue(
+        refused(ExitCodes.USAGE, sync()).contains("line 2 of " + directory.resolve("z.crm")),
+        errors);
+    write("z.crm", "group web db");
+    assertTrue(refused(ExitCodes.EXISTS, sync()).matches("(?s).*z.crm.*a-groups.crm.*"), errors);
+    write("z.crm", "");
+    write("bad.drl", "rule without end");
+    assertTrue(refused(ExitCodes.BAD_CONFIGURATION, sync()).contains("bad.drl"), errors);
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+}
