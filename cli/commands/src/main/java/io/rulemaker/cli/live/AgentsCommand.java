@@ -34,8 +34,18 @@ public final class AgentsCommand {
   void classes(@Mixin Output output) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       output.list(
-          InstalledAgents.STANDARDS,
-          name -> name.equals("ocf") ? "ocf / " + String.join(" ", agents.providers()) : name);
+          InstalledAgents.STANDARDS.stream()
+              .map(
+                  name -> new AgentClass(name, name.equals("ocf") ? agents.providers() : List.of()))
+              .toList(),
+          AgentClass::line);
+    }
+  }
+
+  /** An agent class. Only {@code ocf} has providers. */
+  record AgentClass(String name, List<String> providers) {
+    String line() {
+      return providers.isEmpty() ? name : name + " / " + String.join(" ", providers);
     }
   }
 

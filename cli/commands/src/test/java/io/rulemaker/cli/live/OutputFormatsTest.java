@@ -45,7 +45,8 @@ class OutputFormatsTest extends LiveConnectionTest {
       configure verify                     | /0/severity         | WARNING
       incident list                        | /0/outages/0/from   | n3
       recipe list                          | /web/parameters/ip/is | address
-      agent classes                        | /1                  | ocf
+      agent classes                        | /1/name             | ocf
+      resource stop db --dry-run           | /prediction/diff/0  | --- current
       explain --live db n1                 | /node               | n1
       resource stop db                     | /undo/version       | 0.5
       resource start db                    | /changed            | false
