@@ -260,7 +260,7 @@ public final class DocumentChanges {
     return context ->
         context.edit(
             (edit, state) -> {
-              int resources = countResources(edit.result());
+              long resources = countResources(edit.result());
               overwrite(edit, replacement.create(state));
               if (resources > 0
                   && countResources(edit.result()) == 0
@@ -292,9 +292,10 @@ public final class DocumentChanges {
     }
   }
 
-  private static int countResources(Element configuration) {
-    Element section = configuration.child("resources");
-    return section == null ? 0 : section.children().size();
+  private static long countResources(Element configuration) {
+    return configuration.childrenOf("resources").stream()
+        .filter(resource -> !Housekeeping.isExecutorConnection(resource, configuration))
+        .count();
   }
 
   /** Returns a configuration that keeps the policies but has all other sections empty. */

@@ -100,6 +100,10 @@ class ConfigurationSyncTest extends LiveConnectionTest {
     ok("property", "set", "batch-limit=3");
     write("0.crm", "property batch-limit=3");
     ok(sync("--check"));
+
+    String noResources = directory.resolve("0.crm").toString();
+    refused(ExitCodes.BAD_CONFIGURATION, "configure", "load", "--sync", noResources);
+    assertTrue(errors.contains("remove all 2 resources"), errors);
   }
 
   @Test

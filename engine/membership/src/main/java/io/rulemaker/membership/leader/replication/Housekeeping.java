@@ -149,7 +149,8 @@ public final class Housekeeping {
     }
   }
 
-  private static boolean isExecutorConnection(Element resource, Element configuration) {
+  /** Returns whether a resource is the connection that the leader added for an executor. */
+  public static boolean isExecutorConnection(Element resource, Element configuration) {
     return "remote".equals(resource.get("type"))
         && resource.child("instance_attributes") == null
         && configuration.childrenOf("nodes", "node").stream()
