@@ -305,6 +305,9 @@ class ForecastAccuracyTest {
     private List<ResourceLocation> after = List.of();
     private ReplayResult result;
 
+    /** When a monitor found each resource stopped. Forecasts count downtime from then on. */
+    private final Map<String, Long> detectedMs = new TreeMap<>();
+
     @Override
     public void converged(long timeMs, List<ResourceLocation> placements) {
       after = placements;
@@ -318,7 +321,21 @@ class ForecastAccuracyTest {
 
     @Override
     public void onMessage(long timeMs, Message message) {
-      builder.take(timeMs, message);
+      if (message instanceof Event.OperationFinished end
+          && end.request().recurring()
+          && end.result().exitCode() == 7) {
+        detectedMs.putIfAbsent(end.request().resource(), timeMs);
+      }
+      if (message instanceof Event.MembershipChanged change && change.lost().isEmpty()) {
+        // The nodes only resume. Without their histories, their services would be unknown.
+        List<Element> histories = StatusDocument.statesOf(cib);
+        builder.take(
+            timeMs,
+            new Event.MembershipChanged(
+                change.leader(), change.joined(), List.of(), List.of(), true, histories));
+      } else {
+        builder.take(timeMs, message);
+      }
     }
 
     @Override
@@ -328,11 +345,11 @@ class ForecastAccuracyTest {
 
     /** Returns a service's downtime in ms, or -1 if it does not recover. */
     long downtimeMs(String service) {
-      if (isDownUndetected(service)) {
+      if (isDown(service)) {
         return -1;
       }
       Timeline timeline = builder.build();
-      long untilMs = 0;
+      long untilMs = detectedMs.getOrDefault(service.split(" ")[0], 0L);
       long downtimeMs = 0;
       for (RunPeriod period :
           timeline.runPeriods().stream()
@@ -358,14 +375,10 @@ class ForecastAccuracyTest {
           .orElse(period.toMs());
     }
 
-    /**
-     * Returns whether a service is not running anywhere although the cluster status shows it as
-     * running.
-     */
-    private boolean isDownUndetected(String service) {
+    /** Returns whether a service is not running anywhere, even if no member has recorded that. */
+    private boolean isDown(String service) {
       String name = service.split(" ")[0];
       return after.stream()
-          .filter(each -> each.remark().startsWith("the cluster reports it on"))
           .filter(each -> CibQueries.primitives(cib, each.resource()).contains(name))
           .anyMatch(
               each ->
