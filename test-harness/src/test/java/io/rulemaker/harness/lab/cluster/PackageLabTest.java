@@ -86,7 +86,7 @@ class PackageLabTest {
         crm_mon -1 | grep 'Online: .* web1 '
         pcs property set maintenance-mode=true
         crm configure show | grep maintenance-mode=true
-        crm_simulate -sL | grep 'Online: .* web1 '
+        crm_simulate -sL | grep -F '[ web1 ]'
         corosync-quorumtool -s | grep 'Quorate: *Yes'
         runuser -u hacluster -- crm_node --name | grep -x web1
         """);
