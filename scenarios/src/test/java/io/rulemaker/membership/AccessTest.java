@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.rules.PolicySource;
@@ -111,6 +112,19 @@ class AccessTest {
 
   static Command change(Element configuration) {
     return new Command.ChangeConfiguration(null, configuration, "a change", "the test");
+  }
+
+  @Test
+  void aclsNeverGrantWriteAccessToConsole() throws Exception {
+    ScriptedCluster cluster = cluster();
+    Element without = configuration(cluster);
+    Element with = without.copy();
+    new ConsoleSettings(7801, Map.of()).writeTo(with);
+    assertInstanceOf(Reply.Refused.class, cluster.machine("a").answer(by("admin", change(with))));
+    assertEquals(0, ConsoleSettings.of(configuration(cluster)).port());
+    cluster.machine("a").answer(change(with));
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(by("admin", change(without))));
+    assertEquals(7801, ConsoleSettings.of(configuration(cluster)).port());
   }
 
   /** Returns one test case per command, in the form {@code description: permitted users}. */

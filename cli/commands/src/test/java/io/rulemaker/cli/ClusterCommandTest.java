@@ -109,15 +109,12 @@ class ClusterCommandTest {
 
   @Test
   void hostCommandsPrintOneJsonDocument() throws IOException {
-    assertEquals(43, json("user", "add", "ann", "--json").get("token").asText().length());
-    assertEquals(
-        "[{\"name\":\"ann\",\"role\":\"viewer\"}]", json("user", "list", "--json").toString());
     assertTrue(json("certificate", "make", "--json").get("names").toString().contains("s1"));
     assertTrue(json("certificate", "show", "--json").get("pem").asText().startsWith("-----BEGIN"));
     String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(archive, json("backup", archive, "--json").get("file").asText());
     assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
-    assertEquals(4, json("destroy", "--yes", "--json").get("removed").size());
+    assertEquals(3, json("destroy", "--yes", "--json").get("removed").size());
   }
 
   @Test
@@ -323,33 +320,6 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.OK, run("s1", "destroy", "--yes"));
     assertFalse(Files.exists(data()));
     assertFalse(Files.exists(config("s1")));
-  }
-
-  @Test
-  void userCommandsMaintainUsersFile() throws Exception {
-    assertEquals(
-        ExitCodes.OK, run("s1", "user", "add", "alice", "--role", "operator"), () -> "" + err);
-    assertTrue(out.toString().strip().matches("[A-Za-z0-9_-]{43}"), out.toString());
-    Path users = config("s1").resolveSibling("users");
-    assertFalse(
-        Files.readString(users).contains(out.toString().strip()), "the token is not stored");
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(users)));
-    assertEquals(ExitCodes.EXISTS, run("s1", "user", "add", "alice"));
-    assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "eve", "--role", "admin"));
-    assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "a b"));
-    assertEquals(ExitCodes.OK, run("s1", "user", "add", "vera"));
-    assertEquals(ExitCodes.OK, run("s1", "user", "list"));
-    assertEquals("alice operator\nvera viewer\n", out.toString());
-
-    String invitation = config("s1").getParent().toString();
-    assertEquals(ExitCodes.OK, run("s2", "join", "--from", invitation, "--node", "s2"));
-    assertEquals(Files.readString(users), Files.readString(config("s2").resolveSibling("users")));
-
-    assertEquals(ExitCodes.OK, run("s1", "user", "remove", "alice"));
-    assertEquals(ExitCodes.NO_SUCH_THING, run("s1", "user", "remove", "alice"));
-    Files.writeString(users, "damaged\n");
-    assertEquals(ExitCodes.BAD_INPUT, run("s1", "user", "list"));
-    assertTrue(err.toString().contains("users:1: invalid user entry"), err.toString());
   }
 
   @Test

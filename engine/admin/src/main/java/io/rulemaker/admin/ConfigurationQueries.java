@@ -10,6 +10,7 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Problem;
@@ -110,6 +111,15 @@ public final class ConfigurationQueries {
               each.id(), each.kind().text(), each.receives(), redacted(each), problem));
     }
     return states;
+  }
+
+  /** Returns the role of each HTTPS user. Users whom ACLs restrict see none. */
+  public Map<String, String> consoleUsers() {
+    Map<String, String> roles = new TreeMap<>();
+    ConsoleSettings.of(cib().child("configuration"))
+        .users()
+        .forEach((name, account) -> roles.put(name, account.role()));
+    return roles;
   }
 
   /** Returns an integration, including its secrets. */

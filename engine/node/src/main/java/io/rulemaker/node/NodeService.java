@@ -31,6 +31,7 @@ import io.rulemaker.node.execution.AlertRunner;
 import io.rulemaker.node.execution.LocalWorker;
 import io.rulemaker.node.execution.StartedFiles;
 import io.rulemaker.node.https.HttpsService;
+import io.rulemaker.node.https.HttpsSwitch;
 import io.rulemaker.node.integration.Integrations;
 import io.rulemaker.node.request.AccessGate;
 import io.rulemaker.node.request.ClientRequestRouter;
@@ -99,11 +100,10 @@ public final class NodeService {
   private final RestartGuard restartGuard;
   private final ServiceShutdown shutdown;
 
-  /**
-   * The HTTPS server, or null if node.yaml does not enable HTTPS, in which case the server's
-   * classes are never loaded.
-   */
-  private final HttpsService https;
+  /** Starting the HTTPS server is slow, and must not delay the other timers. */
+  private final NodeTimers httpsTimers = new NodeTimers(1);
+
+  private final HttpsSwitch https;
 
   private volatile FailureTimeout failureTimeout;
 
@@ -189,15 +189,19 @@ public final class NodeService {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
     this.https =
-        config.http() == null
-            ? null
-            : new HttpsService(
-                config.http(),
-                config.node(),
-                gate::https,
-                decisions.requests(),
-                timers,
-                config.hosts());
+        new HttpsSwitch(
+            config.http(),
+            current::console,
+            config::certificateNames,
+            settings ->
+                new HttpsService(
+                    settings,
+                    current::console,
+                    config.node(),
+                    gate::https,
+                    decisions.requests(),
+                    httpsTimers,
+                    config.hosts()));
     // Never treat an executor as idle: its resources are unknown until a leader probes them.
     this.watchdog = new NodeWatchdog(config, loop, executor ? () -> false : worker::isIdle);
     this.shutdown = new ServiceShutdown(manager, watchdog);
@@ -288,9 +292,7 @@ public final class NodeService {
     if (!config.role().isExecutor()) {
       timeline.start();
       timers.every(POLL_INTERVAL_MS, integrations::reconcile);
-    }
-    if (https != null) {
-      https.start();
+      httpsTimers.every(POLL_INTERVAL_MS, https::reconcile);
     }
     try {
       network.link.open(network);
@@ -412,10 +414,8 @@ public final class NodeService {
 
   private void stop(int exitCode) {
     List<AutoCloseable> components = new ArrayList<>(List.of(network.link, network.witness));
-    if (https != null) {
-      components.add(https);
-    }
-    components.addAll(List.of(server, tools, timeline, integrations, decisions));
+    components.addAll(
+        List.of(https, httpsTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, timers, worker, sbd, storageProbe, alerts));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
@@ -133,11 +134,13 @@ public final class StartingPoint {
 
   /**
    * Formats a cluster in crmsh syntax, or as XML if it contains something that crmsh cannot
-   * express. Removes its integrations, which are not simulated and may contain credentials.
+   * express. Removes its integrations and users, which are not simulated and may contain
+   * credentials.
    */
   private static String text(Element cib) {
     Element configuration = cib.getOrCreateChild("configuration");
     configuration.removeChildren(section -> section.is(Integration.SECTION));
+    ConsoleSettings.removeFrom(configuration);
     boolean needsXml =
         !cib.childrenOf("status").isEmpty()
             || cib.has("execution-date")

@@ -93,10 +93,7 @@ public final class BackupCommand implements Callable<Integer> {
   private static TreeSet<Path> files(Path file, NodeConfig config) throws IOException {
     List<Path> roots = new ArrayList<>(List.of(file.getParent(), config.key()));
     roots.addAll(config.policies());
-    if (config.http() != null) {
-      roots.add(config.http().certificate());
-      roots.add(config.http().users());
-    }
+    roots.add(config.http().certificate());
     TreeSet<Path> files = new TreeSet<>();
     for (Path root : roots) {
       if (Files.exists(root)) {

@@ -6,16 +6,11 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.node.https.ServerCertificate;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,13 +48,13 @@ public final class CertificateCommand {
           List<String> names)
       throws CommandFailure, IOException {
     output.rejectXml();
-    Path file = file();
+    Path file = cluster.config().http().certificate();
     if (Files.exists(file)) {
       throw ALREADY_EXISTS.exception(
           "Certificate '%s' already exists. Remove it to create a new one.", file);
     }
     Set<String> all = new LinkedHashSet<>(names == null ? List.of() : names);
-    all.addAll(localHostNames(output));
+    all.addAll(cluster.config().certificateNames());
     for (String name : all) {
       if (!name.matches("[A-Za-z0-9._:-]+")) {
         throw INVALID_ARGUMENT.exception(
@@ -81,7 +76,7 @@ public final class CertificateCommand {
   void show(@Mixin Output output) throws CommandFailure {
     output.rejectXml();
     try {
-      ServerCertificate certificate = ServerCertificate.read(file());
+      ServerCertificate certificate = ServerCertificate.read(cluster.config().http().certificate());
       String expires = certificate.chain().get(0).getNotAfter().toInstant().toString();
       String fingerprint = certificate.fingerprint();
       String pem = certificate.certificateChainPem();
@@ -91,34 +86,5 @@ public final class CertificateCommand {
     } catch (IOException | GeneralSecurityException e) {
       throw INVALID_INPUT.exception(e);
     }
-  }
-
-  private Path file() throws CommandFailure {
-    HttpsSettings http = cluster.config().http();
-    return http == null ? cluster.beside(HttpsSettings.CERTIFICATE) : http.certificate();
-  }
-
-  /** Returns the names and addresses of this host, and the node's name. */
-  private Set<String> localHostNames(Output output) throws CommandFailure {
-    NodeConfig config = cluster.config();
-    Set<String> names = new LinkedHashSet<>(List.of(config.node()));
-    try {
-      names.add(InetAddress.getLocalHost().getHostName());
-      names.add(InetAddress.getLocalHost().getCanonicalHostName());
-    } catch (UnknownHostException e) {
-      output.console.error("Cannot resolve this host's name; add names with --name if needed");
-    }
-    List<String> addresses = new ArrayList<>(config.addresses());
-    if (config.http() != null) {
-      addresses.addAll(config.http().listen());
-    }
-    for (String address : addresses) {
-      String host = address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
-      if (!host.equals("0.0.0.0") && !host.equals("::")) {
-        names.add(host);
-      }
-    }
-    names.addAll(List.of("localhost", "127.0.0.1"));
-    return names;
   }
 }

@@ -11,6 +11,8 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.ClusterConsoleCommand;
+import io.rulemaker.cli.live.ClusterUserCommand;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.cli.node.NodeConfigOption;
 import io.rulemaker.common.PrivateFiles;
@@ -21,7 +23,6 @@ import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.SocketConnection;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.transport.ClusterKey;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +49,8 @@ import picocli.CommandLine.Option;
       BackupCommand.class,
       RestoreCommand.class,
       ClusterWitnessCommand.class,
-      UserCommand.class,
+      ClusterConsoleCommand.class,
+      ClusterUserCommand.class,
       CertificateCommand.class
     },
     description = {
@@ -66,7 +68,6 @@ import picocli.CommandLine.Option;
       "77:the join code was already used or has expired",
       "78:node.yaml is invalid",
       "102:cannot connect to the node service",
-      "105:user not found",
       "107:the operation is unsafe and was not confirmed",
       "108:this host is already a member, or the object already exists",
       "124:some invited hosts did not join in time"
@@ -142,7 +143,7 @@ public final class ClusterCommand {
     }
 
     List<String> removed = new ArrayList<>();
-    for (Path path : List.of(config.data(), config.key(), usersFile(), file())) {
+    for (Path path : List.of(config.data(), config.key(), file())) {
       if (Files.exists(path)) {
         remove(path);
         removed.add(path.toString());
@@ -162,12 +163,6 @@ public final class ClusterCommand {
 
   NodeConfig config() throws CommandFailure {
     return nodeConfig.read();
-  }
-
-  /** Returns the path of the HTTPS users file, even if node.yaml does not enable HTTPS yet. */
-  Path usersFile() throws CommandFailure {
-    HttpsSettings http = config().http();
-    return http == null ? beside(HttpsSettings.USERS) : http.users();
   }
 
   Path file() {

@@ -16,7 +16,6 @@ import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeRole;
-import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.transport.ClusterKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -182,10 +181,6 @@ abstract class InvitationCommand implements Callable<Integer> {
     }
     files.put(NodeConfig.FILE.getFileName().toString(), own.getBytes(StandardCharsets.UTF_8));
     files.put(ClusterCommand.KEY, key(config, guest));
-    Path users = cluster.usersFile();
-    if (Files.isRegularFile(users)) {
-      files.put(HttpsSettings.USERS, Files.readAllBytes(users));
-    }
     return files;
   }
 }

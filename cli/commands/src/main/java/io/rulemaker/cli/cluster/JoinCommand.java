@@ -20,8 +20,6 @@ import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
-import io.rulemaker.node.https.HttpsSettings;
-import io.rulemaker.node.https.UsersFile;
 import io.rulemaker.transport.ClusterKey;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -233,11 +231,9 @@ public final class JoinCommand implements Callable<Integer> {
         DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
         Files.delete(own);
       }
-      copyUsers();
     } catch (IOException | LinkException e) {
       cluster.undo();
-      throw INVALID_INPUT.exception(
-          e, "Cannot copy the key or users from '%s': %s", from, e.getMessage());
+      throw INVALID_INPUT.exception(e, "Cannot copy the key from '%s': %s", from, e.getMessage());
     }
     warnIfAddressesNotLocal(cluster.config());
     String title = executor ? "executor " + self : self;
@@ -270,18 +266,6 @@ public final class JoinCommand implements Callable<Integer> {
       } catch (IOException e) {
         output.console.error("Cannot check the address '" + name + "': " + e.getMessage());
       }
-    }
-  }
-
-  /**
-   * Copies the other host's HTTPS users. The certificate is not copied, because each host has its
-   * own.
-   */
-  private void copyUsers() throws IOException, CommandFailure {
-    Path target = cluster.usersFile();
-    Path source = from.resolve(HttpsSettings.USERS);
-    if (Files.isRegularFile(source) && !Files.exists(target)) {
-      UsersFile.write(target, UsersFile.read(source).values());
     }
   }
 

@@ -15,11 +15,9 @@ import io.rulemaker.node.archive.ArchiveReader;
 import io.rulemaker.node.https.RemoteMember;
 import io.rulemaker.node.https.SecretFile;
 import io.rulemaker.node.https.ServerCertificate;
-import io.rulemaker.node.https.User;
-import io.rulemaker.node.https.UserRole;
-import io.rulemaker.node.https.UsersFile;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,24 +78,39 @@ class NodeServiceTest {
       Files.writeString(node.config(), yaml.replaceAll("(?m)^socket:.*\n", ""));
       Files.writeString(node.config(), "socket: " + socket + "\n", StandardOpenOption.APPEND);
     }
-    prepareHttps(nodes.get(0));
+    httpsPort = FreePorts.one();
+    for (TestNode node : nodes) {
+      String listen = "127.0.0.%d:%d".formatted(nodes.indexOf(node) + 1, httpsPort);
+      Files.writeString(
+          node.config(), "http: {listen: '" + listen + "'}\n", StandardOpenOption.APPEND);
+    }
     for (TestNode node : nodes) {
       node.start();
     }
   }
 
-  private void prepareHttps(TestNode node) throws Exception {
-    httpsPort = FreePorts.one();
-    Files.writeString(
-        node.config(), "http:\n  listen: 127.0.0.1:" + httpsPort + "\n", StandardOpenOption.APPEND);
-    Path certificate = node.config().resolveSibling("https.pem");
-    ServerCertificate.make(certificate, List.of("localhost"));
+  /** Enables the console and adds a user on the second node, and waits for the first to listen. */
+  private void enableConsole() throws Exception {
+    String socket = nodes.get(1).socket().toString();
+    String token =
+        nodes
+            .get(1)
+            .run("cluster", "user", "add", "alice", "--role", "operator", "--socket", socket);
+    SecretFile.write(directory.resolve("token"), token.strip());
+    assertFalse(listensForHttps());
+    nodes.get(1).run("cluster", "console", "enable", "--socket", socket);
+    await("the console is enabled", this::listensForHttps);
+    Path certificate = nodes.get(0).config().resolveSibling("https.pem");
     Files.writeString(
         directory.resolve("trust.pem"), ServerCertificate.read(certificate).certificateChainPem());
-    String token = User.newToken();
-    SecretFile.write(directory.resolve("token"), token);
-    User operator = User.make("alice", UserRole.OPERATOR, token);
-    UsersFile.write(node.config().resolveSibling("users"), List.of(operator));
+  }
+
+  private boolean listensForHttps() {
+    try (Socket socket = new Socket("127.0.0.1", httpsPort)) {
+      return socket.isConnected();
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private Reply askOverHttps(Command command) throws Exception {
@@ -125,9 +138,13 @@ class NodeServiceTest {
     await("all three nodes have joined", () -> agreed(nodes));
     dummy.configure(nodes.get(1), "");
     await("the resource runs on one node", () -> dummy.activeNodes().size() == 1);
+    enableConsole();
     Reply.State state = assertInstanceOf(Reply.State.class, askOverHttps(new Command.Query()));
     assertEquals(nodes.get(0).name, state.node());
     assertEquals(Set.of("s1", "s2", "s3"), Set.copyOf(state.members()));
+
+    nodes.get(2).run("cluster", "console", "disable", "--socket", "" + nodes.get(2).socket());
+    await("the console is disabled", () -> !listensForHttps());
 
     assertReportHasNoSecrets(nodes.get(1));
 

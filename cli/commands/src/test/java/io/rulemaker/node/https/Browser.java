@@ -107,9 +107,11 @@ final class Browser implements AutoCloseable {
     return answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** Opens a page with the given Authorization header. */
+  /** Opens a page with the given Authorization header, or without one if it is null. */
   void open(String url, String authorization) throws Exception {
-    call("Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", authorization)));
+    Map<String, String> headers =
+        authorization == null ? Map.of() : Map.of("Authorization", authorization);
+    call("Network.setExtraHTTPHeaders", Map.of("headers", headers));
     call("Page.navigate", Map.of("url", url));
   }
 

@@ -129,6 +129,27 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('.node:not(.away) .chip.ok')?.innerText === 'vip'");
   }
 
+  private void logIn(String token) throws Exception {
+    browser.await("document.querySelector('.login form')");
+    browser.value(
+        "(f => { f.user.value = 'vera'; f.token.value = '%s' })(document.forms[0])"
+            .formatted(token));
+    browser.click(".login button", "Log in");
+  }
+
+  @Test
+  void logsInAndOut() throws Exception {
+    browser.open("https://localhost:" + address().getPort() + "/", null);
+    logIn("wrong");
+    browser.await("document.querySelector('.login .bad')?.innerText.includes('invalid token')");
+    logIn(verasToken);
+    browser.await("document.querySelector('.node')");
+    assertEquals("", browser.value("document.cookie").asText("unreadable"));
+    browser.click("header button", "Log out");
+    browser.await("document.querySelector('.login')");
+    browser.errors.removeIf(error -> error.contains("status of 401"));
+  }
+
   @Test
   void rendersReplayAsStandalonePage() throws Exception {
     Path page = directory.resolve("replay.html");

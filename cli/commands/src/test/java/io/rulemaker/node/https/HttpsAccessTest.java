@@ -1,15 +1,21 @@
 package io.rulemaker.node.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.common.Secrets;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Command;
+import io.rulemaker.tools.common.CibSchema;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,14 +54,14 @@ class HttpsAccessTest extends HttpsTest {
   @Test
   void rejectsUnauthenticatedRequests() throws Exception {
     for (String path :
-        List.of("/", "/api/v1/status", "/metrics", "/api/v1/resources/db/explanation", "/none")) {
+        List.of("/api/v1/status", "/metrics", "/api/v1/resources/db/explanation", "/none")) {
       assertEquals(401, send(request(path)).statusCode(), path);
     }
     assertEquals(401, statusOf("vera", alicesToken));
     assertEquals(401, statusOf("nobody", verasToken));
     assertEquals(401, statusOf("vera", ""));
-    assertEquals(401, send(request("/").header("Authorization", "Basic ???")).statusCode());
-    assertEquals(401, send(request("/").header("Authorization", "Bearer x")).statusCode());
+    assertEquals(401, send(request("/metrics").header("Authorization", "Basic ???")).statusCode());
+    assertEquals(401, send(request("/metrics").header("Authorization", "Bearer x")).statusCode());
     assertEquals(ExitCodes.DENIED, run("alice", verasToken, "node", "standby", "n2"));
     assertTrue(errors.contains("unknown user or invalid token"), errors);
     assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
@@ -72,24 +78,86 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void reloadsUsersFileWhenItChanges() throws Exception {
-    assertEquals(200, statusOf("vera", verasToken));
-    UsersFile.write(users(), List.of(alice));
-    assertEquals(401, statusOf("vera", verasToken));
-    UsersFile.write(users(), List.of(alice, vera));
-    assertEquals(200, statusOf("vera", verasToken));
+  void commandsManageUsersInConfiguration() throws Exception {
+    console.get().writeTo(cluster.cib.child("configuration"));
+    console = () -> ConsoleSettings.of(cluster.cib.child("configuration"));
+    assertEquals(ExitCodes.OK, user("add", "ann"), errors);
+    String token = output.strip();
+    assertEquals(200, statusOf("ann", token));
+    assertFalse(cluster.text().contains(token), "the token is not stored");
+    assertEquals(ExitCodes.EXISTS, user("add", "ann"));
+    assertEquals(ExitCodes.USAGE, user("add", "eve", "--role", "admin"));
+    assertEquals(ExitCodes.USAGE, user("add", "a b"));
+    assertEquals(ExitCodes.OK, user("list"));
+    assertEquals("alice operator\nann viewer\nvera viewer\n", output);
+    assertEquals(ExitCodes.OK, run("alice", alicesToken, "configure", "show"), errors);
+    assertFalse(output.contains(vera.hash()), output);
+
+    assertEquals(ExitCodes.OK, user("remove", "ann"), errors);
+    assertEquals(401, statusOf("ann", token));
+    assertEquals(ExitCodes.NO_SUCH_THING, user("remove", "ann"));
+  }
+
+  private int user(String... args) throws Exception {
+    String[] words =
+        Stream.concat(Stream.of("cluster", "user"), Stream.of(args)).toArray(String[]::new);
+    return run("alice", alicesToken, words);
   }
 
   @Test
-  void rejectsAllLoginsIfUsersFileIsInvalidOrReadableByOthers() throws Exception {
-    assertEquals(200, statusOf("vera", verasToken));
-    String good = Files.readString(users());
-    Files.writeString(users(), good + "eve operator plain:secret\n");
-    assertEquals(401, statusOf("vera", verasToken));
-    Files.writeString(users(), good);
-    assertEquals(200, statusOf("vera", verasToken));
-    Files.setPosixFilePermissions(users(), PosixFilePermissions.fromString("rw-r--r--"));
-    assertEquals(401, statusOf("vera", verasToken), "other users may have read the file");
+  void reportsAndToolsOmitTokenHashes() {
+    console.get().writeTo(cluster.cib.child("configuration"));
+    assertTrue(cluster.text().contains(vera.hash()));
+    assertFalse(new Secrets().without(cluster.cib).contains(vera.hash()));
+    assertFalse(CibWriter.write(CibSchema.withoutExtensions(cluster.cib)).contains(vera.hash()));
+  }
+
+  private String logIn() throws Exception {
+    String cookie =
+        post("/api/v1/login", basic("vera", verasToken), "{}")
+            .headers()
+            .firstValue("Set-Cookie")
+            .orElseThrow();
+    assertTrue(cookie.endsWith("; Secure; HttpOnly; SameSite=Strict"), cookie);
+    return cookie.split(";")[0];
+  }
+
+  private int statusOfSession(String cookie) throws Exception {
+    return send(request("/api/v1/status").header("Cookie", cookie)).statusCode();
+  }
+
+  private int postInSession(String path, String cookie) throws Exception {
+    return send(request(path)
+            .headers("Cookie", cookie, "Content-Type", "application/json")
+            .POST(BodyPublishers.ofString("{}")))
+        .statusCode();
+  }
+
+  @Test
+  void sessionEndsOnLogoutAndWhenUserIsReplaced() throws Exception {
+    String first = logIn();
+    String second = logIn();
+    assertEquals(401, postInSession("/api/v1/login", first), "a session must not extend itself");
+    assertEquals(200, postInSession("/api/v1/logout", first));
+    assertEquals(401, statusOfSession(first));
+    assertEquals(200, statusOfSession(second));
+    setUsers(User.make("vera", UserRole.VIEWER, User.newToken()));
+    assertEquals(401, statusOfSession(second));
+  }
+
+  @Test
+  void sessionsAreLimitedInNumberAndLifetime() {
+    AtomicLong nanos = new AtomicLong();
+    Sessions sessions = new Sessions(nanos::get);
+    String other = sessions.start(alice);
+    String oldest = sessions.start(vera);
+    for (int i = 0; i < Sessions.MAX_PER_USER; i++) {
+      sessions.start(vera);
+    }
+    assertTrue(sessions.userOf(oldest).isEmpty());
+    assertEquals(alice, sessions.userOf(other).orElseThrow());
+    nanos.set(Sessions.LIFETIME.toNanos());
+    assertTrue(sessions.userOf(other).isEmpty());
   }
 
   @Test
@@ -154,7 +222,7 @@ class HttpsAccessTest extends HttpsTest {
   @Test
   void deniesRequestsOutsideRoleOfSenderOrViewer() throws Exception {
     String token = User.newToken();
-    UsersFile.write(users(), List.of(vera, User.make("sam", UserRole.SENDER, token)));
+    setUsers(vera, User.make("sam", UserRole.SENDER, token));
     assertEquals(403, statusOf("sam", token));
     assertEquals(404, post("/api/v1/integrations/none", basic("sam", token), "{}").statusCode());
     assertEquals(
@@ -186,7 +254,13 @@ class HttpsAccessTest extends HttpsTest {
         ExitCodes.NOT_CONNECTED, run("alice", alicesToken, "status", "--trust", other.toString()));
     assertTrue(errors.contains("not trusted"), errors);
     assertEquals(
-        ExitCodes.BAD_INPUT, run("alice", alicesToken, "status", "--trust", users().toString()));
+        ExitCodes.BAD_INPUT,
+        run(
+            "alice",
+            alicesToken,
+            "status",
+            "--trust",
+            Files.writeString(other, "text").toString()));
     assertTrue(errors.contains("no certificate"), errors);
   }
 }

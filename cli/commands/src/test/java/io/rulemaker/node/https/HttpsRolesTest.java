@@ -64,7 +64,7 @@ class HttpsRolesTest extends HttpsTest {
 
   @BeforeEach
   void addSender() throws Exception {
-    UsersFile.write(users(), List.of(alice, vera, User.make("sam", UserRole.SENDER, senderToken)));
+    setUsers(alice, vera, User.make("sam", UserRole.SENDER, senderToken));
     new Integration("alert", Integration.Kind.WEBHOOK, true, Map.of()).putInto(configuration());
   }
 
@@ -109,6 +109,16 @@ class HttpsRolesTest extends HttpsTest {
 
   private Socket connect() throws Exception {
     return trust.getSocketFactory().createSocket(address().getAddress(), address().getPort());
+  }
+
+  @Test
+  void aclsNeverGrantReadAccessToUsers() throws Exception {
+    console.get().writeTo(configuration());
+    String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}";
+    assertTrue(post("/ask", operator, query).body().contains(vera.hash()));
+    enableAcls();
+    String restricted = post("/ask", operator, query).body();
+    assertTrue(restricted.contains("apache") && !restricted.contains(vera.hash()), restricted);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.node.channel.MemberAccess;
@@ -25,8 +26,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -79,13 +83,18 @@ abstract class HttpsTest {
   private static final Worker WORKER =
       new Worker(WorkerKind.REQUESTS, new WorkerLimits(128, 300_000), new NodeTimers(1));
 
-  Path users() {
-    return directory.resolve("users");
+  /** The settings that the server reads; a test may replace them with those of the cluster. */
+  volatile Supplier<ConsoleSettings> console;
+
+  void setUsers(User... users) {
+    Map<String, ConsoleSettings.Account> accounts = new HashMap<>();
+    Arrays.stream(users).forEach(user -> accounts.put(user.name(), user.account()));
+    console = () -> new ConsoleSettings(1, accounts);
   }
 
   @BeforeEach
   void listen() throws IOException {
-    UsersFile.write(users(), List.of(alice, vera));
+    setUsers(alice, vera);
     SecretFile.write(certificate(), Files.readString(sharedDirectory.resolve("https.pem")));
     startService(Timeouts.DEFAULT);
   }
@@ -93,7 +102,8 @@ abstract class HttpsTest {
   void startService(Timeouts timeouts) {
     service =
         new HttpsService(
-            new HttpsSettings(List.of("127.0.0.1:0", "127.0.0.2:0"), certificate(), users()),
+            new HttpsSettings(List.of("127.0.0.1:0", "127.0.0.2:0"), certificate()),
+            () -> console.get(),
             "n1",
             members(),
             WORKER,

@@ -153,6 +153,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   void openApiDocumentMatchesServedRoutes() {
     Router router = new Router(null);
     new HttpsApi("n1", null, null, null, null).addRoutes(router);
+    new Sessions(null).addRoutes(router);
     Set<String> served = new TreeSet<>();
     for (Router.Route route : router.routes()) {
       String role = route.role() == null ? "none" : route.role().text();

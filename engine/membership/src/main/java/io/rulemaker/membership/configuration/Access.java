@@ -4,6 +4,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.status.StatusDocument;
@@ -42,6 +43,7 @@ public final class Access {
       throws CommandDeniedException {
     this.user = command.user();
     this.cib = active.copy();
+    ConsoleSettings.removeFrom(cib.child("configuration"));
     // Drop the operation histories, which are large and not needed for the permission check.
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       state.removeChildren(child -> child.is("lrm"));
@@ -106,6 +108,10 @@ public final class Access {
   public Element authorize(Element requested) throws CommandDeniedException {
     if (acls == null) {
       return requested;
+    }
+    if (requested.child(ConsoleSettings.SECTION) != null) {
+      throw new CommandDeniedException(
+          "only root can change the console and its users while ACLs are enabled");
     }
     Element after = cib.copy();
     after.child("configuration").detach();

@@ -61,12 +61,11 @@ data: %s
 %s# Directories of custom policies (.drl); their contents must be the same on every member.
 policies: []
 log-level: info
-# Web console, metrics and HTTPS API. First run 'rulemaker cluster certificate make' and
-# 'rulemaker cluster user add NAME'.
+# 'rulemaker cluster console enable' starts the web console on all addresses. To restrict this
+# host to one address, or to use another certificate file:
 # http:
-#   listen: 0.0.0.0:7801
+#   listen: 127.0.0.1:7801
 #   certificate: https.pem
-#   users: users
 """
         .formatted(node, cluster, where, data, quorum);
   }

@@ -7,12 +7,15 @@ import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.node.https.HttpsSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The configuration of a node service.
@@ -110,6 +113,23 @@ public record NodeConfig(
         .map(host -> new InetSocketAddress(host, 0).getAddress())
         .filter(Objects::nonNull)
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the names and addresses for which this host's HTTPS certificate should be valid. */
+  public Set<String> certificateNames() {
+    Set<String> names = new LinkedHashSet<>(List.of(node));
+    try {
+      names.add(InetAddress.getLocalHost().getHostName());
+      names.add(InetAddress.getLocalHost().getCanonicalHostName());
+    } catch (UnknownHostException e) {
+      // Clients cannot connect by a name that does not resolve.
+    }
+    Stream.concat(addresses().stream(), http.listen().stream())
+        .map(address -> address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", ""))
+        .filter(host -> !host.equals("0.0.0.0") && !host.equals("::"))
+        .forEach(names::add);
+    names.addAll(List.of("localhost", "127.0.0.1"));
+    return names;
   }
 
   /** Thrown if node.yaml is invalid. The one-line message includes the file name and line. */

@@ -93,7 +93,7 @@ public final class NodeConfigReader {
     }
   }
 
-  record WrittenHttp(List<String> listen, String certificate, String users) {}
+  record WrittenHttp(List<String> listen, String certificate) {}
 
   /** The addresses and settings of the brokers. */
   record WrittenKafka(
@@ -168,7 +168,7 @@ public final class NodeConfigReader {
         written.socketGroup(),
         quorum(written.quorum(), members),
         bus,
-        written.http() == null ? null : http(written.http()),
+        http(written.http() == null ? new WrittenHttp(List.of(), null) : written.http()),
         (int)
             time(
                 "/loss-detection",
@@ -209,14 +209,9 @@ public final class NodeConfigReader {
   }
 
   private HttpsSettings http(WrittenHttp written) throws YamlException {
-    if (written.listen().isEmpty()) {
-      throw yaml.invalid("/http/listen", "is required; specify host:port");
-    }
     MemberAddresses.checkAddresses(yaml, "/http/listen", written.listen());
     return new HttpsSettings(
-        written.listen(),
-        path(or(written.certificate(), HttpsSettings.CERTIFICATE)),
-        path(or(written.users(), HttpsSettings.USERS)));
+        written.listen(), path(or(written.certificate(), HttpsSettings.CERTIFICATE)));
   }
 
   private String name(String pointer, String value) throws YamlException {

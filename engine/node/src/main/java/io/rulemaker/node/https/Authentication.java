@@ -5,22 +5,25 @@ import static org.eclipse.jetty.http.HttpStatus.UNAUTHORIZED_401;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Authenticates users with HTTP Basic authentication, using the token as the password. */
+/** Authenticates users by HTTP Basic authentication with their token, or by a session cookie. */
 final class Authentication {
   private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
   private static final String SCHEME = "Basic ";
   private static final int MAX_HEADER_LENGTH = 512;
 
   private final Users users;
+  private final Sessions sessions;
   private final LoginRateLimiter attempts;
 
-  Authentication(Users users, LoginRateLimiter attempts) {
+  Authentication(Users users, Sessions sessions, LoginRateLimiter attempts) {
     this.users = users;
+    this.sessions = sessions;
     this.attempts = attempts;
   }
 
@@ -30,7 +33,12 @@ final class Authentication {
    */
   User authenticate(Request request) {
     users.reloadIfChanged();
-    String[] credentials = credentials(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+    String header = request.getHeaders().get(HttpHeader.AUTHORIZATION);
+    Optional<User> session = header == null ? sessions.userOf(request) : Optional.empty();
+    return session.filter(users::isCurrent).orElseGet(() -> verify(request, credentials(header)));
+  }
+
+  private User verify(Request request, String[] credentials) {
     String name = credentials[0];
     String token = credentials[1];
     User cached = users.findVerifiedUser(name, token);

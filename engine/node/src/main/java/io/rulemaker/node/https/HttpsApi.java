@@ -45,9 +45,9 @@ record HttpsApi(
   private static final WireFormat WIRE = new WireFormat();
 
   void addRoutes(Router router) {
-    router.get("/", VIEWER, http -> ConsoleFiles.send(http, "index.html"));
+    router.get("/", null, http -> ConsoleFiles.send(http, "index.html"));
     router.get(
-        "/console/{file}", VIEWER, http -> ConsoleFiles.send(http, http.pathParameter("file")));
+        "/console/{file}", null, http -> ConsoleFiles.send(http, http.pathParameter("file")));
     router.get("/health", null, new Health(cache));
     router.get("/metrics", VIEWER, this::metrics);
     router.post("/ask", OPERATOR, this::forwardCommand);

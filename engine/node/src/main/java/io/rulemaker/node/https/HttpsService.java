@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.channel.MemberAccess;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
@@ -39,6 +41,7 @@ public final class HttpsService implements AutoCloseable {
   private static final long RETRY_INTERVAL_MS = 30_000;
 
   private final HttpsSettings settings;
+  private final Supplier<ConsoleSettings> console;
   private final String node;
   private final MemberAccess member;
   private final Analyzer analyzer;
@@ -56,12 +59,14 @@ public final class HttpsService implements AutoCloseable {
    */
   public HttpsService(
       HttpsSettings settings,
+      Supplier<ConsoleSettings> console,
       String node,
       MemberAccess member,
       Analyzer analyzer,
       TaskTimer timers,
       Set<InetAddress> members) {
     this.settings = settings;
+    this.console = console;
     this.node = node;
     this.member = member;
     this.analyzer = analyzer;
@@ -111,7 +116,9 @@ public final class HttpsService implements AutoCloseable {
     threads.setStopTimeout(THREAD_STOP_MS);
     Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
 
-    Router router = new Router(new Authentication(new Users(settings.users()), logins));
+    Sessions sessions = new Sessions(System::nanoTime);
+    Router router = new Router(new Authentication(new Users(console), sessions, logins));
+    sessions.addRoutes(router);
     StateCache cache = new StateCache(member.forUser(null), analyzer);
     new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs).addRoutes(router);
     SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);

@@ -211,7 +211,7 @@ public final class RemoteMember implements LiveConnection {
     if (e instanceof ConnectException) {
       return "cannot be reached: "
           + reason
-          + "; check that the node service is running and that node.yaml has an http: section";
+          + "; check that the node service is running and that the console is enabled";
     }
     return "closed the connection; the request may or may not have succeeded: " + reason;
   }

@@ -161,7 +161,8 @@ final class Router extends Handler.Abstract {
     HttpFields.Mutable headers = response.getHeaders();
     SECURITY_HEADERS.forEach(headers::put);
     headers.put(HttpHeader.CONTENT_TYPE, "application/problem+json");
-    if (status == UNAUTHORIZED_401) {
+    // A challenge would make the browser cover the console's login page with its own prompt.
+    if (status == UNAUTHORIZED_401 && !request.getHeaders().contains("X-Requested-With")) {
       headers.put(HttpHeader.WWW_AUTHENTICATE, "Basic realm=\"rulemaker\", charset=\"UTF-8\"");
     } else if (status == TOO_MANY_REQUESTS_429 || status == SERVICE_UNAVAILABLE_503) {
       headers.put(HttpHeader.RETRY_AFTER, "5");

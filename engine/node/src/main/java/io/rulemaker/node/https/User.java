@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.cib.integration.ConsoleSettings.Account;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -54,17 +55,14 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     return MessageDigest.isEqual(expected, given);
   }
 
-  String line() {
-    return name + " " + role.text() + " " + SCHEME + ":" + iterations + ":" + salt + ":" + hash;
+  /** Returns this user as the configuration stores it. */
+  public Account account() {
+    return new Account(role.text(), SCHEME + ":" + iterations + ":" + salt + ":" + hash);
   }
 
-  /** Parses a line of the users file; returns empty if the line is invalid. */
-  static Optional<User> of(String line) {
-    String[] words = line.strip().split("\\s+");
-    if (words.length != 3 || !words[0].matches(NAME) || UserRole.of(words[1]).isEmpty()) {
-      return Optional.empty();
-    }
-    String[] parts = words[2].split(":");
+  /** Reads a stored account; returns empty if it is invalid. */
+  static Optional<User> of(String name, Account account) {
+    String[] parts = account.tokenHash().split(":");
     if (parts.length != 4 || !parts[0].equals(SCHEME) || !parts[1].matches("\\d{1,7}")) {
       return Optional.empty();
     }
@@ -75,8 +73,8 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
         || decodedLength(parts[3]) != HASH_BITS / 8) {
       return Optional.empty();
     }
-    return Optional.of(
-        new User(words[0], UserRole.of(words[1]).get(), iterations, parts[2], parts[3]));
+    return UserRole.of(account.role())
+        .map(role -> new User(name, role, iterations, parts[2], parts[3]));
   }
 
   /** Returns the decoded length of a Base64 string in bytes, or -1 if it is invalid. */

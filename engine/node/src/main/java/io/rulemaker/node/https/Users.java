@@ -1,19 +1,17 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.transport.Hmac;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The users of the HTTPS server, loaded from the users file. If the file is invalid or readable by
- * others, all logins are rejected.
- */
+/** The users of the HTTPS server, from the cluster's configuration. */
 final class Users {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
 
@@ -22,36 +20,41 @@ final class Users {
    */
   private static final User DUMMY_USER = User.make("nobody", UserRole.VIEWER, User.newToken());
 
-  private final WatchedFile file;
+  private final Supplier<ConsoleSettings> settings;
   private final byte[] key = User.random(32);
+  private Map<String, ConsoleSettings.Account> accounts = Map.of();
   private volatile Snapshot snapshot = new Snapshot(Map.of());
 
-  /**
-   * The contents of the users file, and digests of the tokens that were verified since the file was
-   * loaded.
-   */
+  /** The users, and digests of the tokens that were verified since the users last changed. */
   private record Snapshot(Map<String, User> users, Map<String, byte[]> verified) {
     Snapshot(Map<String, User> users) {
       this(users, new ConcurrentHashMap<>());
     }
   }
 
-  Users(Path file) {
-    this.file = new WatchedFile(file);
-    reloadIfChanged();
+  Users(Supplier<ConsoleSettings> settings) {
+    this.settings = settings;
   }
 
   synchronized void reloadIfChanged() {
-    if (!file.changed()) {
+    Map<String, ConsoleSettings.Account> configured = settings.get().users();
+    if (configured.equals(accounts)) {
       return;
     }
-    try {
-      snapshot = new Snapshot(UsersFile.read(file.path()));
-      LOG.info("Loaded {} HTTPS users from '{}'", snapshot.users().size(), file.path());
-    } catch (IOException e) {
-      snapshot = new Snapshot(Map.of());
-      LOG.error("Cannot load the users file; rejecting all HTTPS logins: {}", e.getMessage());
-    }
+    accounts = configured;
+    Map<String, User> users = new HashMap<>();
+    accounts.forEach(
+        (name, account) ->
+            User.of(name, account)
+                .ifPresentOrElse(
+                    user -> users.put(name, user),
+                    () -> LOG.error("Ignoring the invalid HTTPS user '{}'; remove it", name)));
+    snapshot = new Snapshot(users);
+  }
+
+  /** Returns whether a user still exists, with the same role and token. */
+  boolean isCurrent(User user) {
+    return user.equals(snapshot.users().get(user.name()));
   }
 
   /**

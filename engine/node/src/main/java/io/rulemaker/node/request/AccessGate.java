@@ -2,6 +2,7 @@ package io.rulemaker.node.request;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.membership.Command;
@@ -141,6 +142,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     if (!hasAcls(cib)) {
       return reply;
     }
+    ConsoleSettings.removeFrom(cib.child("configuration"));
     Element part = AccessControl.of(cib, user, userGroups).readable(cib).orElse(null);
     return part == null
         ? denied(

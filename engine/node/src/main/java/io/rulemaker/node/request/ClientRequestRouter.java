@@ -1,5 +1,6 @@
 package io.rulemaker.node.request;
 
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.PeerLink;
@@ -80,7 +81,10 @@ public record ClientRequestRouter(
 
   private Reply history(Command.GetVersions request) {
     try {
-      return new Reply.Versions(store.history(request.version()));
+      List<Reply.StoredVersion> versions = store.history(request.version());
+      // Returning to an earlier version must not restore a revoked token.
+      versions.forEach(version -> ConsoleSettings.removeFrom(version.configuration()));
+      return new Reply.Versions(versions);
     } catch (StoreException e) {
       return new Reply.Refused(Reply.Kind.INVALID, e.getMessage());
     }

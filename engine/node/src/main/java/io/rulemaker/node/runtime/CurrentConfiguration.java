@@ -3,6 +3,7 @@ package io.rulemaker.node.runtime;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
@@ -39,6 +40,7 @@ public final class CurrentConfiguration {
   private Sbd sbd;
   private List<Alert> alerts;
   private List<Integration> integrations;
+  private ConsoleSettings console;
   private Optional<String> witness;
 
   public CurrentConfiguration(String node, Clock clock) {
@@ -54,6 +56,7 @@ public final class CurrentConfiguration {
       sbd = null;
       alerts = null;
       integrations = null;
+      console = null;
       witness = null;
     }
   }
@@ -129,6 +132,13 @@ public final class CurrentConfiguration {
       integrations = Integration.of(cib);
     }
     return integrations;
+  }
+
+  public synchronized ConsoleSettings console() {
+    if (console == null) {
+      console = ConsoleSettings.of(cib == null ? null : cib.child("configuration"));
+    }
+    return console;
   }
 
   /** Returns the scheduler's view of the CIB; null if it is missing or unreadable. */

@@ -1,7 +1,6 @@
 package io.rulemaker.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,16 +58,14 @@ class NodeConfigReaderTest {
 
   @Test
   void enablesHttpsOnlyIfConfigured() throws Exception {
-    assertNull(read(GOOD).http());
+    assertEquals(List.of(), read(GOOD).http().listen());
     HttpsSettings http = read(GOOD + "http:\n  listen: 0.0.0.0:7801\n").http();
     assertEquals(List.of("0.0.0.0:7801"), http.listen());
     assertEquals(directory.resolve("https.pem"), http.certificate());
-    assertEquals(directory.resolve("users"), http.users());
     HttpsSettings other =
-        read(GOOD + "http: {listen: ['a:1', '[::1]:2'], certificate: /c, users: u}\n").http();
+        read(GOOD + "http: {listen: ['a:1', '[::1]:2'], certificate: /c}\n").http();
     assertEquals(List.of("a:1", "[::1]:2"), other.listen());
     assertEquals(Path.of("/c"), other.certificate());
-    assertEquals(directory.resolve("u"), other.users());
   }
 
   @Test
@@ -236,7 +233,6 @@ class NodeConfigReaderTest {
         "policies: [policies]|without-leader: 30s|9|has no effect without 'role: executor'",
         "  two_node: true|  last_man_standing_window: 20s|7|without 'last_man_standing: true'",
         "  two_node: true|  auto_tie_breaker_node: s2|7|without 'auto_tie_breaker: true'",
-        "policies: [policies]|http: {}|9|'listen' is required",
         "policies: [policies]|http: {listen: nowhere}|9|invalid address",
         "policies: [policies]|http: {listen: 'h:70000'}|9|invalid address",
         "policies: [policies]|http: {port: 1}|9|unknown key 'port'",

@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.policy;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySource;
@@ -227,14 +228,14 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Copies the policies and integrations sections from the former configuration if the new
+   * Copies the policies, integrations and console sections from the former configuration if the new
    * configuration omits them. This preserves them when importing crmsh text or a CIB from another
    * program, neither of which can contain these sections.
    *
    * @param former the configuration being replaced
    */
   public static void keep(Element former, Element configuration) {
-    for (String name : List.of(SECTION, Integration.SECTION)) {
+    for (String name : List.of(SECTION, Integration.SECTION, ConsoleSettings.SECTION)) {
       Element section = former == null ? null : former.child(name);
       if (section != null && configuration.child(name) == null) {
         configuration.add(section.copy());

@@ -57,7 +57,7 @@ public final class CibSchema {
           "alerts");
 
   /** The sections that only Rulemaker has. */
-  private static final Set<String> EXTENSIONS = Set.of("policies", "integrations");
+  private static final Set<String> EXTENSIONS = Set.of("policies", "integrations", "console");
 
   /** The attributes of the root element in Pacemaker's schema. */
   private static final Set<String> ROOT_ATTRIBUTES =

@@ -58,16 +58,8 @@ class SafetyWarningsLabTest {
   }
 
   private void enableHttps(String host) throws LabException {
-    lab.script(
-        host,
-        """
-        lab-service stop
-        echo 'http: {listen: "127.0.0.1:9443"}' >> /etc/rulemaker/node.yaml
-        rulemaker cluster certificate make
-        rulemaker cluster user add alice --role viewer
-        lab-service start
-        """);
-    cluster.settle();
+    cluster.command(host, "cluster", "console", "enable", "--port", "9443");
+    cluster.await("the console is enabled", () -> !health(host).equals("000"));
   }
 
   private String health(String host) throws LabException {

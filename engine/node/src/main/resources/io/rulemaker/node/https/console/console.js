@@ -1,11 +1,12 @@
 // The console: holds the state and renders it after each change.
 import {h, render} from './preact.module.js';
-import {subscribe} from './server.js';
+import {post, subscribe} from './server.js';
 import {cluster} from './cluster.js';
 import {Dialog} from './dialogs.js';
 import {Failures} from './failures.js';
 import {incidents, recentTimeline} from './incidents.js';
 import {path} from './links.js';
+import {Login} from './login.js';
 import {Policies} from './policies.js';
 import {Recipes} from './recipes.js';
 import {languages, setLanguage, t} from './messages.js';
@@ -13,6 +14,7 @@ import {languages, setLanguage, t} from './messages.js';
 const state = {
   status: null, // from /api/v1/status
   user: {name: '', role: 'viewer'},
+  loggedOut: false,
   connected: false, // whether the status is current
   silent: false, // whether the server has stopped responding
   error: '', // why the status is unavailable
@@ -49,7 +51,7 @@ function update(change) {
 
 function draw() {
   const before = positions();
-  render(frame(), document.body);
+  render(state.loggedOut ? h(Login) : frame(), document.body);
   animateMoves(before);
   const marker = state.status?.problems[0].kind === 'ok' && state.connected ? '' : '● ';
   document.title = marker + (state.status?.cluster ?? 'Rulemaker');
@@ -77,13 +79,18 @@ function frame() {
         onChange: event => { setLanguage(event.target.value); update({}); },
       }, Object.entries(languages).map(([code, name]) =>
         h('option', {value: code, selected: code === document.documentElement.lang}, name))),
-      h('span', {class: 'user'}, state.user.name)),
+      h('span', {class: 'user'}, state.user.name),
+      h('button', {class: 'button', onClick: logOut}, t('logOut'))),
     (state.silent || state.error) && banner(state),
     h('main', {class: state.connected ? '' : 'stale'},
       status && pages[page]({state, update})),
     status && h(Dialog, {path: location.hash, state, update}),
     state.done && toast(state.done),
   ];
+}
+
+function logOut() {
+  post('/logout', {}).then(() => location.reload(), error => update({done: {text: error.message}}));
 }
 
 /** Reports that the status is unknown, with links to the consoles of the other members. */
@@ -160,5 +167,6 @@ subscribe({
   status: status => update({status, connected: true, silent: false, error: ''}),
   unavailable: error => update({connected: false, silent: false, error}),
   alive: () => state.silent && update({connected: !state.error, silent: false}),
+  loggedOut: () => update({loggedOut: true, status: null}),
   silent: () => update({connected: false, silent: true}),
 });

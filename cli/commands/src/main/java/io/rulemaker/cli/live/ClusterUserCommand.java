@@ -1,0 +1,78 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.ConsoleChanges;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.node.https.User;
+import io.rulemaker.node.https.UserRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Manages the cluster's HTTPS users. */
+@Command(
+    name = "user",
+    description = "Manage the users of the web console and the HTTPS API on all members.")
+public final class ClusterUserCommand extends ClusterChangeCommand {
+  private ClusterUserCommand() {}
+
+  /** A user as shown in command output. */
+  private record Entry(String name, String role) {}
+
+  @Command(
+      name = "add",
+      description =
+          "Add an HTTPS user and print the user's token. The token cannot be shown again.")
+  static void add(
+      @Mixin LiveSession session,
+      @Parameters(paramLabel = "NAME", description = "Name of the new user.") String name,
+      @Option(
+              names = "--role",
+              paramLabel = "ROLE",
+              defaultValue = "viewer",
+              description =
+                  "Role of the user. viewer (default): can view the console, status, explanations"
+                      + " and metrics, but not resource parameters. operator: can do everything"
+                      + " that root can do on the node itself. sender: can only send input to the"
+                      + " cluster through an integration.")
+          String role) {
+    session.output.rejectXml();
+    UserRole granted = UserRole.of(role).orElse(null);
+    if (granted == null) {
+      throw INVALID_ARGUMENT.exception(
+          "Invalid --role '%s': expected viewer, operator or sender.", role);
+    }
+    if (!name.matches(User.NAME)) {
+      throw INVALID_ARGUMENT.exception(
+          "Invalid user name '%s': expected letters, digits, '.', '_' or '-'.", name);
+    }
+    String token = User.newToken();
+    User user = User.make(name, granted, token);
+    session.admin().apply(ConsoleChanges.addUser(name, user.account()), ChangeOptions.DEFAULT);
+    session.output.show(Map.of("name", name, "role", granted.text(), "token", token), token);
+  }
+
+  @Command(name = "list", description = "List the HTTPS users and their roles.")
+  static void list(@Mixin LiveSession session) {
+    session.output.rejectXml();
+    List<Entry> users = new ArrayList<>();
+    session
+        .admin()
+        .configuration()
+        .consoleUsers()
+        .forEach((name, role) -> users.add(new Entry(name, role)));
+    session.output.list(users, user -> user.name() + " " + user.role());
+  }
+
+  @Command(name = "remove", description = "Remove an HTTPS user and end the user's sessions.")
+  static void remove(
+      @Mixin MutatingSession session,
+      @Parameters(paramLabel = "NAME", description = "Name of the user to remove.") String name) {
+    session.apply(ConsoleChanges.removeUser(name));
+  }
+}

@@ -1,0 +1,78 @@
+package io.rulemaker.node.https;
+
+import io.rulemaker.cib.integration.ConsoleSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Collection;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts and stops a node's HTTPS server as the cluster's configuration demands. The classes of the
+ * server are not loaded until the console is enabled.
+ */
+public final class HttpsSwitch implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpsSwitch.class);
+
+  private final HttpsSettings host;
+  private final Supplier<ConsoleSettings> cluster;
+  private final Supplier<? extends Collection<String>> certificateNames;
+  private final Function<HttpsSettings, HttpsService> services;
+
+  private int port = ConsoleSettings.DISABLED;
+  private HttpsService service;
+  private boolean closed;
+
+  public HttpsSwitch(
+      HttpsSettings host,
+      Supplier<ConsoleSettings> cluster,
+      Supplier<? extends Collection<String>> certificateNames,
+      Function<HttpsSettings, HttpsService> services) {
+    this.host = host;
+    this.cluster = cluster;
+    this.certificateNames = certificateNames;
+    this.services = services;
+  }
+
+  /** Applies the current configuration. Blocks while the server starts or stops. */
+  public synchronized void reconcile() {
+    int wanted = cluster.get().port();
+    if (closed || wanted == port) {
+      return;
+    }
+    stop();
+    port = wanted;
+    if (port != ConsoleSettings.DISABLED) {
+      createMissingCertificate();
+      service = services.apply(host.withDefaultPort(port));
+      service.start();
+    }
+  }
+
+  private void createMissingCertificate() {
+    try {
+      if (!Files.exists(host.certificate())) {
+        ServerCertificate.make(host.certificate(), certificateNames.get());
+        LOG.info("Created the self-signed HTTPS certificate '{}'", host.certificate());
+      }
+    } catch (IOException e) {
+      LOG.error("Cannot create the HTTPS certificate: {}", e.getMessage());
+    }
+  }
+
+  private void stop() {
+    if (service != null) {
+      service.close();
+      service = null;
+      LOG.info("Stopped the HTTPS server");
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    stop();
+  }
+}
