@@ -12,6 +12,7 @@ import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.archive.ArchiveReader;
+import io.rulemaker.node.https.Browser;
 import io.rulemaker.node.https.RemoteMember;
 import io.rulemaker.node.https.SecretFile;
 import io.rulemaker.node.https.ServerCertificate;
@@ -32,6 +33,7 @@ import java.util.stream.Collectors;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,6 +132,30 @@ class NodeServiceTest {
       if (node.runs()) {
         node.kill();
       }
+    }
+  }
+
+  /** A frozen process, like a host without power, does not close its connections. */
+  @Test
+  @Tag("long")
+  void consoleFollowsFailoverOfItsOwnNode() throws Exception {
+    assumeTrue(Browser.isInstalled(), "chromium is not installed");
+    await("all three nodes have joined", () -> agreed(nodes));
+    dummy.configure(nodes.get(1), "<rsc_location id='home' rsc='dummy' node='s1' score='100'/>");
+    enableConsole();
+    String token = Files.readString(directory.resolve("token"));
+    String host = "document.querySelector('.node:has(.chip.ok) h2 a')?.innerText";
+    try (Browser browser = new Browser(directory.resolve("profile"))) {
+      browser.open("https://127.0.0.1:" + httpsPort, null);
+      browser.logIn("alice", token);
+      browser.await(host + " === 's1'");
+      nodes.get(0).signal("STOP");
+      browser.await("document.querySelector('.banner')?.innerText.includes('s1 is not respond')");
+      browser.await("document.querySelectorAll('.banner a').length === 2");
+      browser.open("https://127.0.0.2:" + httpsPort, null);
+      browser.logIn("alice", token);
+      await("the resource has moved", () -> dummy.activeNodes().size() == 2);
+      browser.await(host + " === '" + dummy.activeNodes().get(1) + "'");
     }
   }
 

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Controls a headless Chromium through the DevTools protocol. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int TIMEOUT_MS = 20_000;
 
@@ -39,13 +39,13 @@ final class Browser implements AutoCloseable {
   private int lastRequestId;
 
   /** Returns whether Chromium is installed. */
-  static boolean isInstalled() {
+  public static boolean isInstalled() {
     return Stream.of(System.getenv("PATH").split(":"))
         .anyMatch(directory -> Files.isExecutable(Path.of(directory, "chromium")));
   }
 
   /** Starts Chromium with a dedicated profile directory. */
-  Browser(Path profile) throws Exception {
+  public Browser(Path profile) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -108,15 +108,24 @@ final class Browser implements AutoCloseable {
   }
 
   /** Opens a page with the given Authorization header, or without one if it is null. */
-  void open(String url, String authorization) throws Exception {
+  public void open(String url, String authorization) throws Exception {
     Map<String, String> headers =
         authorization == null ? Map.of() : Map.of("Authorization", authorization);
     call("Network.setExtraHTTPHeaders", Map.of("headers", headers));
     call("Page.navigate", Map.of("url", url));
   }
 
+  /** Submits the login page of the console. */
+  public void logIn(String user, String token) throws Exception {
+    await("document.querySelector('.login form')");
+    value(
+        "(f => { f.user.value = '%s'; f.token.value = '%s' })(document.forms[0])"
+            .formatted(user, token));
+    click(".login button", "Log in");
+  }
+
   /** Evaluates a JavaScript expression in the page and returns its value. */
-  JsonNode value(String script) throws Exception {
+  public JsonNode value(String script) throws Exception {
     return call(
             "Runtime.evaluate",
             Map.of("expression", script, "returnByValue", true, "awaitPromise", true))
@@ -125,7 +134,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Waits until a JavaScript expression is true. */
-  void await(String condition) throws Exception {
+  public void await(String condition) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
     while (!value("Boolean(" + condition + ")").asBoolean()) {
       if (System.nanoTime() > deadline) {
@@ -141,7 +150,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Waits for an enabled element that contains the given text, and clicks it. */
-  void click(String selector, String text) throws Exception {
+  public void click(String selector, String text) throws Exception {
     String find =
         "[...document.querySelectorAll(%s)].find(e => !e.disabled && e.innerText.includes(%s))"
             .formatted(JSON.writeValueAsString(selector), JSON.writeValueAsString(text));

@@ -5,10 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
 import java.io.PrintWriter;
@@ -129,25 +137,35 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('.node:not(.away) .chip.ok')?.innerText === 'vip'");
   }
 
-  private void logIn(String token) throws Exception {
-    browser.await("document.querySelector('.login form')");
-    browser.value(
-        "(f => { f.user.value = 'vera'; f.token.value = '%s' })(document.forms[0])"
-            .formatted(token));
-    browser.click(".login button", "Log in");
-  }
-
   @Test
   void logsInAndOut() throws Exception {
     browser.open("https://localhost:" + address().getPort() + "/", null);
-    logIn("wrong");
+    browser.logIn("vera", "wrong");
     browser.await("document.querySelector('.login .bad')?.innerText.includes('invalid token')");
-    logIn(verasToken);
+    browser.logIn("vera", verasToken);
     browser.await("document.querySelector('.node')");
     assertEquals("", browser.value("document.cookie").asText("unreadable"));
     browser.click("header button", "Log out");
     browser.await("document.querySelector('.login')");
     browser.errors.removeIf(error -> error.contains("status of 401"));
+  }
+
+  @Test
+  void showsAgentOutputBesideFailureToOperatorsOnly() throws Exception {
+    TimelineBuilder builder = new TimelineBuilder(1_000);
+    AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
+    builder.take(
+        1_795_000_000_000L,
+        new Event.OperationFinished(
+            new TransitionKey(1, 7, 0, "n1"),
+            "n2",
+            new OperationRequest("db", agent, "start", 0, "n2", Map.of(), Map.of(), 20_000, 0),
+            new OperationResult(1, ExecutionStatus.DONE, "", "password=hunter2\nbad block 7", 20)));
+    cluster.account = new Incidents(builder.build(), List.of());
+    open("alice", alicesToken);
+    browser.await("document.querySelector('.output pre')?.innerText.endsWith('**\\nbad block 7')");
+    String viewed = get("/api/v1/timeline").body();
+    assertTrue(viewed.contains("db: start on n2") && !viewed.contains("bad block"), viewed);
   }
 
   @Test
@@ -159,7 +177,7 @@ class ConsoleTest extends HttpsTest {
     String[] command = {"replay", "--html", page.toString(), scenario};
     assertEquals(0, Main.run(command, console), output.toString());
     browser.open(page.toUri().toString(), basic("alice", alicesToken));
-    browser.await("document.querySelector('.lanes .gap')?.innerText === '2.0 s'");
+    browser.await("document.querySelector('.lanes .gap')?.innerText === '≤ 2.0 s'");
   }
 
   @Test
@@ -204,6 +222,8 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('.outages').innerText.includes('apache')");
     browser.click("header nav a", "Timeline");
     browser.await("document.querySelector('.lanes .fence')");
+    browser.await(
+        "[...document.querySelectorAll('.lane em')].some(e => e.innerText === 'start vip · 1.1 s')");
     browser.await("document.querySelector('.node').innerText.includes('apache')");
     browser.value(
         "(s => { s.value = s.min; s.dispatchEvent(new Event('input', {bubbles: true})) })"

@@ -92,7 +92,10 @@ class HttpsPagesTest extends HttpsTest {
                 BodyHandlers.ofLines());
     try (Stream<String> lines = answer.body()) {
       Iterator<String> data =
-          lines.filter(line -> line.startsWith("data: ")).map(line -> line.substring(6)).iterator();
+          lines
+              .filter(line -> line.startsWith("data: {"))
+              .map(line -> line.substring(6))
+              .iterator();
       assertEquals("{\"name\":\"vera\",\"role\":\"viewer\"}", data.next());
       assertTrue(data.next().contains("\"leader\":\"n1\""));
       cluster.leader = "n2";

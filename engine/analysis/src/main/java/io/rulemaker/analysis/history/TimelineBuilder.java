@@ -8,6 +8,7 @@ import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -36,6 +37,9 @@ import java.util.Set;
  * leaders; the state of services during a gap is recorded as unknown. Not thread-safe.
  */
 public final class TimelineBuilder {
+  private static final int OUTPUT_LINES = 10;
+  private static final int OUTPUT_LINE_LENGTH = 200;
+
   /** The text that follows the node name in the event that announces a new leader. */
   public static final String BECAME_LEADER = " became the leader";
 
@@ -291,8 +295,20 @@ public final class TimelineBuilder {
     services.operation(request, seen, beganMs, endedMs);
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());
-      addEvent(atMs, Kind.FAILURE, service, describeFailure(request, failure));
+      String text = describeFailure(request, failure);
+      extendTo(atMs);
+      events.add(new TimelineEvent(atMs, Kind.FAILURE, service, text, lastLines(result.output())));
     }
+  }
+
+  /** Returns the end of an agent's output, which usually names the cause of a failure. */
+  private static List<String> lastLines(String output) {
+    List<String> lines =
+        Redactor.withoutApparentPasswords(output).lines().filter(line -> !line.isBlank()).toList();
+    return lines.stream()
+        .skip(Math.max(0, lines.size() - OUTPUT_LINES))
+        .map(line -> line.substring(0, Math.min(line.length(), OUTPUT_LINE_LENGTH)))
+        .toList();
   }
 
   private static String describeFailure(OperationRequest request, String failure) {

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.eclipse.jetty.http.HttpStatus.BAD_REQUEST_400;
 import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.SchedulerQueries;
@@ -18,7 +20,6 @@ import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
-import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
@@ -123,10 +124,18 @@ record HttpsApi(
    * Returns the timeline of the incident named in the path, or of the last day if the path names no
    * incident.
    */
-  private Incidents timeline(Exchange http) {
+  private JsonNode timeline(Exchange http) {
     String restricted = http.user().role() == VIEWER ? null : http.user().name();
     Admin admin = new Admin(member.forUser(restricted).connection(), http.user().caller());
-    return admin.history().incidents(http.pathParameter("incident"));
+    JsonNode history =
+        Exchange.JSON.valueToTree(admin.history().incidents(http.pathParameter("incident")));
+    for (JsonNode event : history.at("/timeline/events")) {
+      // Agent output can contain resource parameters, which viewers must not read.
+      if (http.user().role() == VIEWER && event.path("kind").asText().equals("FAILURE")) {
+        ((ObjectNode) event).putArray("details");
+      }
+    }
+    return history;
   }
 
   private void comparePolicies(Exchange http) throws IOException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.status.Progress;
 import io.rulemaker.controller.Recording.Decided;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +32,8 @@ record Notification(
     if (!event.subject().isEmpty()) {
       json.put("subject", event.subject());
     }
-    if (!event.details().isEmpty()) {
+    // The details of a failure are agent output, which must not leave the cluster.
+    if (!event.details().isEmpty() && event.kind() != Timeline.Kind.FAILURE) {
       json.set("details", MAPPER.valueToTree(event.details()));
     }
     return new Notification(position, kind, subject(cluster, event.text()), json, decided);

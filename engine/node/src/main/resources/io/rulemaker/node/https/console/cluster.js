@@ -1,6 +1,7 @@
 // The cluster overview: problems first, then the nodes and their resources.
 import {h} from './preact.module.js';
 import {resilienceText} from './failures.js';
+import {agentOutput} from './incidents.js';
 import {path} from './links.js';
 import {has, t} from './messages.js';
 
@@ -10,7 +11,10 @@ export function cluster({state}) {
   const inactive = status.resources.map(resource => filterResource(resource, isInactive)).filter(Boolean);
   return [
     connected && h('section', {'aria-label': t('problems'), class: 'problems'},
-      status.problems.map(each => problem(each, user)),
+      status.problems.map(each => [
+        problem(each, user),
+        each.kind === 'failed' && user.role === 'operator' && agentOutput(status.failures),
+      ]),
       status.survival?.verdict.answer === 'no' && h('a', {class: 'problem next', href: '#/failures'},
         h('p', {}, h('b', {}, t('atRisk'), ' '), resilienceText(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},

@@ -12,14 +12,26 @@ class Loaded extends Component {
       data => this.setState({data}), error => this.setState({error: error.message}));
   }
 
-  render({draw}, {data, error}) {
+  render({draw, optional}, {data, error}) {
     return data ? draw(data)
-      : h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading'));
+      : !optional && h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading'));
   }
 }
 
 export const recentTimeline = () => h(Loaded, {
   key: 'timeline', from: '/timeline', draw: ({timeline}) => h(Timeline, {timeline}),
+});
+
+/** Shows what the agent printed for each failed action of the status. */
+export const agentOutput = failures => h(Loaded, {
+  key: JSON.stringify(failures), from: '/timeline', optional: true,
+  draw: ({timeline}) => failures.map(({op_key: key, task, node}) => {
+    const resource = key.slice(0, key.lastIndexOf(`_${task}_`));
+    const event = timeline.events.findLast(each => each.kind === 'FAILURE'
+      && each.subject === resource && each.text.includes(`: ${task} on ${node} `));
+    return event?.details.length > 0 && h('details', {class: 'output', open: failures.length <= 3},
+      h('summary', {}, event.text), h('pre', {}, event.details.join('\n')));
+  }),
 });
 
 /** Lists all incidents, or shows the one in the route. */
@@ -51,7 +63,7 @@ const outageSummary = ({outages}) => outages.length === 0
 /** Describes an incident, its outages and a suggested remedy. */
 function incidentReport(incident, user) {
   const longest = Math.max(1, ...incident.outages.map(each => each.durationMs));
-  return h('section', {class: 'data'},
+  return h('section', {class: 'report'},
     h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
     h('ul', {class: 'outages'}, incident.outages.map(({service, from, to, minDurationMs, durationMs: ms}) => h('li', {},
       h('b', {}, service), h('span', {class: 'bar'}, h('i', {class: 'minus', style: {flexGrow: ms / longest}}),

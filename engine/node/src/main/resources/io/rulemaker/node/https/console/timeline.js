@@ -5,6 +5,9 @@ import {t} from './messages.js';
 /** The period shown before and after a selected event. */
 const CONTEXT_MS = 15000;
 
+/** The number of actions shown around the selected time. */
+const MAX_ACTIONS = 30;
+
 /**
  * Renders the `timeline` of /api/v1/timeline.
  * @param timeline.fromMs the start time; near 0 for a simulation, whose times are shown as offsets
@@ -33,6 +36,10 @@ export class Timeline extends Component {
       left: `${100 * (Math.max(fromMs, from) - from) / (to - from)}%`,
       width: `${Math.max(.3, 100 * (Math.min(toMs, to) - Math.max(fromMs, from)) / (to - from))}%`,
     });
+    const percent = ms => 100 * Math.min(1, Math.max(0, (ms - from) / (to - from)));
+    /** Places a label on the side of a bar that has more room. */
+    const beside = ({fromMs, toMs}) => percent(fromMs) > 100 - percent(toMs)
+      ? {right: `${Math.min(65, 100 - percent(fromMs))}%`} : {left: `${Math.min(65, percent(toMs))}%`};
     const visible = (fromMs, toMs) => toMs >= from && fromMs <= to;
     const nodes = [...new Set([...runPeriods, ...actions].map(each => each.node))].sort();
     const services = [...new Set(runPeriods.map(period => period.service))].sort();
@@ -55,11 +62,17 @@ export class Timeline extends Component {
             .map(action => h('span', {class: 'chip busy'}, `${action.task} ${action.resource}`))))),
       h('div', {class: 'lanes'},
         h('i', {class: 'now', style: {left: `calc(var(--label) + (100% - var(--label)) * ${(at - from) / (to - from)})`}}),
-        nodes.map(node => lane(node, actions.filter(action => action.node === node && visible(action.fromMs, action.toMs)).map(action =>
-          h('i', {
-            class: action.failure ? 'bad' : action.task, style: place(action.fromMs, action.toMs),
-            title: `${action.task} ${action.resource} ${action.failure} (${action.toMs - action.fromMs} ms)`,
-          }, `${action.task} ${action.resource}`)))),
+        h('div', {class: 'axis'}, [0, 1, 2].map(i => h('small', {}, time(from + (to - from) * i / 2)))),
+        // One lane per action, because a bar is usually too short for its label.
+        actions.filter(action => visible(action.fromMs, action.toMs))
+          .toSorted((a, b) => Math.abs(a.fromMs - at) - Math.abs(b.fromMs - at)).slice(0, MAX_ACTIONS)
+          .sort((a, b) => a.fromMs - b.fromMs).map(action => {
+            const label = `${action.task} ${action.resource} · ${seconds(action.toMs - action.fromMs)} s`;
+            return lane(action.node, [
+              h('i', {class: action.failure ? 'bad' : action.task, style: place(action.fromMs, action.toMs), title: action.failure}),
+              h('em', {style: beside(action)}, label),
+            ]);
+          }),
         services.map(service => lane(service, [
           ...runPeriods.filter(period => period.service === service && visible(period.fromMs, period.toMs)).map(period =>
             h('i', {class: 'stay', style: place(period.fromMs, period.toMs), title: period.node}, period.node)),
@@ -72,7 +85,9 @@ export class Timeline extends Component {
         h('li', {class: `${each.kind.toLowerCase()}${each.atMs > at ? ' later' : ''}`},
           h('button', {onClick: () => this.setState({at: each.atMs, from: each.atMs - CONTEXT_MS, to: each.atMs + CONTEXT_MS})},
             time(each.atMs)),
-          h('div', {}, each.text, each.details.map(line => h('small', {}, line.replace(/^\* /, ''))))))));
+          h('div', {}, each.text, each.kind === 'FAILURE' && each.details.length > 0
+            ? h('pre', {}, each.details.join('\n'))
+            : each.details.map(line => h('small', {}, line.replace(/^\* /, ''))))))));
   }
 }
 
@@ -84,7 +99,7 @@ function isDown(events, node, at) {
 }
 
 const lane = (name, bars) =>
-  h('div', {class: 'lane', key: name}, h('b', {title: name}, name), h('span', {}, bars));
+  h('div', {class: 'lane'}, h('b', {title: name}, name), h('span', {}, bars));
 
 const seconds = ms => (ms / 1000).toFixed(1);
 
