@@ -49,6 +49,12 @@ public record OperatorChange(String before, String after, String what) {
     Element current = Cibs.configuration(cib);
     Element old = HistoryQueries.configuration(connection, before).copy();
     Element changed = HistoryQueries.configuration(connection, after).copy();
+    if (old.contentEquals(changed)) {
+      throw NOT_FOUND.exception(
+          "Cannot revert version %s (%s): the history does not record what it changed. For the"
+              + " console and its users, use 'rulemaker cluster console' or 'cluster user'.",
+          after, what);
+    }
     Housekeeping.keepOwnedProperties(current, old);
     Housekeeping.keepOwnedProperties(current, changed);
     List<String> conflicts = ChangeReverter.apply(current, old, changed);
