@@ -105,7 +105,9 @@ class AdviceAgreementTest {
   }
 
   private static List<StepAction> isolation() {
-    return List.of(new StepAction.Cut(List.of("n2"), List.of(), false));
+    // Wait for the loser's request, which takes effect after the winner has converged.
+    return List.of(
+        new StepAction.Cut(List.of("n2"), List.of(), false), new StepAction.Wait(20_000));
   }
 
   private List<StepAction> actions(String failure, ReplayedSetup started) {

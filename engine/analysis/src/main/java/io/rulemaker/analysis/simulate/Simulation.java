@@ -16,6 +16,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -203,9 +204,13 @@ public final class Simulation {
     HistoryEffects effects = new HistoryEffects(status, names, this::error);
     ExecutionFailures failures = new ExecutionFailures(request.failingOperations(), this::error);
     Optional<SimulatedEvents> events = SimulatedEvents.of(cib, decision.cluster());
+    TransitionGraph graph = decision.graph();
+    for (SimulationListener listener : listeners) {
+      graph = listener.executable(decision, graph);
+    }
     TransitionRun.Outcome outcome =
         TransitionRun.walk(
-            decision.graph(),
+            graph,
             action -> {
               String line = names.line(action);
               listeners.forEach(listener -> listener.executed(action, line));

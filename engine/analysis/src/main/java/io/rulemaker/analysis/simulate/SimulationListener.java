@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph;
 
 /** Receives the events of a simulation in order. The default methods do nothing. */
 public interface SimulationListener {
@@ -43,4 +44,9 @@ public interface SimulationListener {
 
   /** Called with a user error or notice, as one line for standard error. */
   default void error(String line) {}
+
+  /** Returns the part of a decision's graph that can be executed; by default, all of it. */
+  default TransitionGraph executable(Decision decision, TransitionGraph graph) {
+    return graph;
+  }
 }

@@ -62,7 +62,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
       Set<String> then = after.getOrDefault(name, Set.of());
       boolean nodeLost = before.stream().anyMatch(failure.nodes()::contains);
       boolean lost = nodeLost || failure.failed().contains(name);
-      boolean awaitsFencing = before.stream().anyMatch(simulation.unfenceable()::contains);
+
       boolean interrupted =
           before.stream()
               .allMatch(
@@ -70,10 +70,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
       if (failure.nodes().contains(name)) {
         continue; // The connection to a remote node is expected to stop with that node.
       }
-      if (before.stream().anyMatch(node -> simulation.outlivesFencing(name, node))) {
-        continue;
-      }
-      if (then.isEmpty() || interrupted && awaitsFencing) {
+      if (then.isEmpty()) {
         stops.add(name);
       } else if (interrupted) {
         downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));

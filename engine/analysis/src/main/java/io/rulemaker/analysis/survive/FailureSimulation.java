@@ -14,8 +14,10 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -88,7 +90,11 @@ final class FailureSimulation implements SimulationListener {
     Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
     Map<String, Set<String>> services = Map.of();
     for (int i = 0; i <= MAX_TRANSITIONS && cluster.isPresent(); i++) {
+      Map<String, Set<String>> previous = services;
       services = ServiceLocations.of(cluster.get());
+      if (!unfenceable.isEmpty() && i > 1 && services.equals(previous)) {
+        break; // The cluster would retry the fencing forever.
+      }
       cluster = simulation.advance(cluster.get());
     }
     return services;
@@ -96,7 +102,7 @@ final class FailureSimulation implements SimulationListener {
 
   @Override
   public void decided(Decision decision) {
-    FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());
+
     Map<Integer, List<ActionHead>> inputs = new HashMap<>();
     for (Synapse synapse : decision.graph().synapses()) {
       inputs.put(synapse.action().id(), synapse.inputs());
@@ -105,7 +111,7 @@ final class FailureSimulation implements SimulationListener {
     Map<Integer, Double> ends = new HashMap<>();
     double begun = clock;
     TransitionRun.walk(
-        decision.graph(),
+        executable(decision, decision.graph()),
         action -> {
           double begin = begun;
           for (ActionHead input : inputs.get(action.id())) {
@@ -117,10 +123,30 @@ final class FailureSimulation implements SimulationListener {
           boolean succeeds = !fails(action);
           // The service is down whether or not its stop succeeded.
           if (succeeds || action.is(Task.STOP)) {
-            record(action, begin, end, coverage, decision.cluster());
+            record(action, begin, end, decision.cluster());
           }
           return succeeds;
         });
+  }
+
+  /**
+   * Removes the fencings that cannot succeed, so that the actions which wait for them never run.
+   */
+  @Override
+  public TransitionGraph executable(Decision decision, TransitionGraph graph) {
+    FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());
+    List<Synapse> possible = new ArrayList<>();
+    for (Synapse synapse : graph.synapses()) {
+      GraphAction action = synapse.action();
+      if (action.isFencing()
+          && !"on".equals(action.meta().get("stonith_action"))
+          && coverage.isUnfenceable(decision.cluster().nodes.named(action.node()))) {
+        unfenceable.add(action.node());
+      } else {
+        possible.add(synapse);
+      }
+    }
+    return unfenceable.isEmpty() ? graph : new TransitionGraph(graph.options(), possible);
   }
 
   private boolean fails(GraphAction action) {
@@ -133,8 +159,7 @@ final class FailureSimulation implements SimulationListener {
     return InstanceIds.stripInstanceNumber(action.primitive().id());
   }
 
-  private void record(
-      GraphAction action, double begin, double end, FenceDeviceCoverage coverage, Cluster cluster) {
+  private void record(GraphAction action, double begin, double end, Cluster cluster) {
     if (action.is(Task.STONITH)) {
       Node node = cluster.nodes.named(action.node());
       if ("on".equals(action.meta().get("stonith_action"))) {
@@ -145,9 +170,6 @@ final class FailureSimulation implements SimulationListener {
       } else if (node != null) {
         // Fencing a guest is only a pseudo-action: the guest went down with its host.
         fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);
-        if (action.isFencing() && coverage.isUnfenceable(node)) {
-          unfenceable.add(node.name);
-        }
       }
     } else if (action.isResourceOperation() && action.primitive() != null) {
       String name = service(action);
@@ -184,8 +206,9 @@ final class FailureSimulation implements SimulationListener {
     clock += durations.fencingSeconds();
   }
 
+  /** Returns the nodes whose fencing was requested, even if it cannot succeed. */
   Set<String> fenced() {
-    return fenced.keySet();
+    return FailureCase.union(fenced.keySet(), unfenceable);
   }
 
   /** Returns the nodes that ran actions other than stops. */
@@ -196,14 +219,6 @@ final class FailureSimulation implements SimulationListener {
   /** Returns the nodes that had to be fenced but that no device can fence. */
   Set<String> unfenceable() {
     return unfenceable;
-  }
-
-  /** Returns whether a service stays on a live node because that node's fencing cannot succeed. */
-  boolean outlivesFencing(String service, String node) {
-    return unfenceable.contains(node)
-        && !failure.nodes().contains(node)
-        && !failure.failed().contains(service)
-        && !stoppedOn.contains(service + "@" + node);
   }
 
   /** Returns whether a service was stopped on a node, or the node was fenced. */

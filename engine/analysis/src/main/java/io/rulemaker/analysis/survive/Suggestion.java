@@ -8,7 +8,6 @@ import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -80,12 +79,7 @@ public final class Suggestion {
   }
 
   private List<Step> find() {
-    FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
-    // The simulation assumes that every fencing succeeds.
-    if (isReached(unchanged)
-        || unchanged.fenced().stream()
-            .map(cluster.nodes::named)
-            .anyMatch(coverage::isUnfenceable)) {
+    if (isReached(unchanged)) {
       return List.of();
     }
     List<Node> nodes = node == null ? cluster.nodes.stream().toList() : List.of(node);
