@@ -62,6 +62,7 @@ class ArchitectureTest {
           "RunningAgents",
           "SbdGuard",
           "StartedFiles",
+          "UnitOverride",
           "WatchdogStateFile",
           // These classes write logs and diagnostics, for which fsync would delay configuration
           // writes.
