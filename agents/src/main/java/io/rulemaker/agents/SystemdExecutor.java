@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,46 +41,73 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
           ProcessOutcomeMapper.notInstalled("invalid unit name '" + unit(request) + "'"));
       return;
     }
+    long timeoutMs = request.timeoutMs();
     switch (request.type()) {
-      case START -> override(request, true, () -> change(request, whenDone));
+      case START -> override(request, true, timeoutMs, leftMs -> change(request, leftMs, whenDone));
       // While the unit is ordered before the node service, its stop would wait for that of the
       // node service, which may in turn be waiting for this stop.
-      case STOP -> override(request, false, () -> change(request, whenDone));
-      case RELOAD -> change(request, whenDone);
-      case MONITOR ->
-          monitor(request, request.timeoutMs(), result -> adopt(request, result, whenDone));
+      case STOP -> override(request, false, timeoutMs, leftMs -> change(request, leftMs, whenDone));
+      case RELOAD -> change(request, timeoutMs, whenDone);
+      case MONITOR -> monitor(request, timeoutMs, whenDone);
       default -> whenDone.accept(ProcessOutcomeMapper.unsupported("systemd units", request));
     }
   }
 
   /** Overrides a monitored unit that was already running when the cluster found it. */
   private void adopt(
-      OperationRequest request, OperationResult result, Consumer<OperationResult> whenDone) {
+      OperationRequest request,
+      OperationResult result,
+      long leftMs,
+      Consumer<OperationResult> whenDone) {
     if (request.recurring() && result.exitCode() == ExitCode.OK) {
-      override(request, true, () -> whenDone.accept(result));
+      override(request, true, leftMs, unused -> whenDone.accept(result));
     } else {
       whenDone.accept(result);
     }
   }
 
-  /** Installs or removes the {@link UnitOverride}. A failure does not fail the operation. */
-  private void override(OperationRequest request, boolean install, Runnable next) {
+  /**
+   * Installs or removes the {@link UnitOverride}, and passes the remaining time to {@code next}. A
+   * failure does not fail the operation, so the reload may use only half of the time.
+   */
+  private void override(OperationRequest request, boolean install, long leftMs, LongConsumer next) {
     UnitOverride override = new UnitOverride(settings.systemd().runtimeUnits(), unit(request));
     try {
       if (install ? override.install() : override.remove()) {
-        run(List.of("daemon-reload"), request.timeoutMs(), reloaded -> next.run());
+        run(
+            List.of("daemon-reload"),
+            Math.max(1, leftMs / 2),
+            outcome -> {
+              if (!outcome.succeeded()) {
+                reloadFailed(override, outcome);
+              }
+              next.accept(Math.max(1, leftMs - outcome.elapsedMs()));
+            });
         return;
       }
     } catch (IOException e) {
       LOG.warn("Cannot update the drop-in of unit '{}': {}", unit(request), e.toString());
     }
-    next.run();
+    next.accept(leftMs);
   }
 
-  private void change(OperationRequest request, Consumer<OperationResult> whenDone) {
+  /** Deletes a drop-in that systemd has not loaded, so that the next monitor installs it again. */
+  private static void reloadFailed(UnitOverride override, ProcessOutcome outcome) {
+    LOG.warn(
+        "Cannot reload systemd after updating the drop-in of unit '{}': {}",
+        override.unit(),
+        outcome.ending() == ProcessOutcome.Ending.TIMED_OUT ? "timed out" : firstLine(outcome));
+    try {
+      override.remove();
+    } catch (IOException e) {
+      LOG.warn("Cannot delete the drop-in of unit '{}': {}", override.unit(), e.toString());
+    }
+  }
+
+  private void change(OperationRequest request, long leftMs, Consumer<OperationResult> whenDone) {
     run(
         List.of(request.task(), unit(request)),
-        request.timeoutMs(),
+        leftMs,
         outcome -> whenDone.accept(startStopResult(request, outcome)));
   }
 
@@ -108,7 +136,7 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
           if (isChangingState(outcome) && remainingMs > 0) {
             timers.after(POLL_MS, () -> monitor(request, remainingMs, whenDone));
           } else {
-            whenDone.accept(monitorResult(request, outcome));
+            adopt(request, monitorResult(request, outcome), leftMs - outcome.elapsedMs(), whenDone);
           }
         });
   }

@@ -178,6 +178,19 @@ class AgentExecutorTest {
     }
   }
 
+  /** An existing drop-in is not installed again, so systemd would never load it. */
+  @Test
+  void deletesDropInThatSystemdFailedToLoad() throws IOException {
+    Path unit = Files.writeString(directory.resolve("nginx.service"), "inactive");
+    try (AgentFixture agents =
+        AgentFixture.ofTest(Map.of("UNITS", directory.toString(), "RELOAD_RC", "1"))) {
+      assertEquals(0, agents.run("systemd:nginx", "start", Map.of()).exitCode());
+
+      assertEquals("active", Files.readString(unit).strip());
+      assertFalse(Files.exists(directory.resolve("nginx.service.d/zz-rulemaker.conf")));
+    }
+  }
+
   @Test
   void doesNotReportUnitAsStoppedWhileItIsDeactivating() throws IOException {
     Path unit = Files.writeString(directory.resolve("nginx.service"), "deactivating failed");
