@@ -20,6 +20,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationMerger;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.XmlPatch;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.leader.replication.Housekeeping;
 import io.rulemaker.rules.PolicySource;
@@ -28,8 +29,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Changes that apply a whole document of XML or crmsh statements to the configuration. */
+/**
+ * Changes that apply a whole document of XML or crmsh statements to the configuration. None of them
+ * changes the console section; see {@link ConsoleChanges}.
+ */
 public final class DocumentChanges {
+  private static final String CONSOLE_HINT =
+      "Use 'rulemaker cluster console' and 'rulemaker cluster user' instead.";
+
   private DocumentChanges() {}
 
   /** Produces a complete {@code configuration} element. */
@@ -39,32 +46,38 @@ public final class DocumentChanges {
 
   /** Adds new objects and replaces those with the same ID. */
   public static Change load(ConfigurationFiles files) {
-    return context ->
-        context.edit(
-            (edit, state) -> {
-              files.addTo(edit.result());
-              PolicyChanges.check(context, Cibs.with(state.cib(), edit.result()), files.policies());
-              return "Loaded " + files.name();
-            });
+    return fromSources(
+        files.sources(),
+        context ->
+            context.edit(
+                (edit, state) -> {
+                  files.addTo(edit.result());
+                  PolicyChanges.check(
+                      context, Cibs.with(state.cib(), edit.result()), files.policies());
+                  return "Loaded " + files.name();
+                }));
   }
 
   /**
    * Makes the configuration and the active policies match the files in one change, and reports the
    * plan first. Keeps the entries that the cluster maintains, and what files cannot declare: shadow
-   * policies and integrations.
+   * policies, integrations and the console section.
    */
   public static Change sync(ConfigurationFiles files) {
-    return context -> {
-      context.showPlan();
-      replaceWith(
-              "Synchronized the configuration with " + files.name(),
-              state -> {
-                Element declared = declared(files, Cibs.configuration(state.cib()));
-                PolicyChanges.check(context, Cibs.with(state.cib(), declared), files.policies());
-                return declared;
-              })
-          .run(context);
-    };
+    return fromSources(
+        files.sources(),
+        context -> {
+          context.showPlan();
+          replaceWith(
+                  "Synchronized the configuration with " + files.name(),
+                  state -> {
+                    Element declared = declared(files, Cibs.configuration(state.cib()));
+                    PolicyChanges.check(
+                        context, Cibs.with(state.cib(), declared), files.policies());
+                    return declared;
+                  })
+              .run(context);
+        });
   }
 
   /** Returns the configuration that files declare, or the current one if it is equivalent. */
@@ -86,12 +99,15 @@ public final class DocumentChanges {
   /** Merges XML into existing objects. Attributes that the XML omits keep their values. */
   public static Change merge(ConfigurationSource source) {
     Element xml = source.requireXml("--merge", INVALID_ARGUMENT);
-    Element given = xml.is("cib") ? source.configuration() : xml;
-    return Change.edit(
-        (edit, state) -> {
-          ConfigurationMerger.overlayOnto(edit.result(), given);
-          return "Merged " + source.name();
-        });
+    Element given = xml.is("cib") || xml.is("configuration") ? source.configuration() : xml;
+    return fromSources(
+        List.of(source),
+        Change.edit(
+            (edit, state) -> {
+              ConfigurationMerger.overlayOnto(edit.result(), given);
+              requireSameConsole(source, state, edit.result());
+              return "Merged " + source.name();
+            }));
   }
 
   /**
@@ -103,7 +119,8 @@ public final class DocumentChanges {
    */
   public static Change replace(ConfigurationSource source, boolean rejectOutdated) {
     Element xml = source.configuration();
-    return replaceWith(
+    return replaceFrom(
+        source,
         "Replaced the configuration with " + source.name(),
         state -> {
           if (rejectOutdated) {
@@ -154,7 +171,8 @@ public final class DocumentChanges {
     }
     Element before = base.configuration();
     Element after = source.configuration();
-    return replaceWith(
+    return replaceFrom(
+        source,
         "Applied the differences between " + base.name() + " and " + source.name(),
         state -> {
           Element configuration = Cibs.configuration(state.cib());
@@ -186,6 +204,7 @@ public final class DocumentChanges {
                 patch.source(), current);
           }
           patch.apply(edit.result());
+          requireSameConsole(source, state, edit.result());
           return "Applied the patch " + source.name();
         });
   }
@@ -198,7 +217,8 @@ public final class DocumentChanges {
    * @param xml whether the copy is XML rather than crmsh statements
    */
   public static Change saveEdited(Element original, ConfigurationSource edited, boolean xml) {
-    return replaceWith(
+    return replaceFrom(
+        edited,
         "Edited the configuration",
         state -> {
           requireUnchanged(original, state.cib());
@@ -239,7 +259,7 @@ public final class DocumentChanges {
     }
   }
 
-  /** Deletes all configuration objects except the nodes. */
+  /** Deletes all configuration objects except the nodes and the console section. */
   public static Change erase() {
     return replaceWith(
         "Erased the configuration",
@@ -252,9 +272,37 @@ public final class DocumentChanges {
         });
   }
 
+  /** Runs a change after a warning for each source whose console section is ignored. */
+  private static Change fromSources(List<ConfigurationSource> sources, Change change) {
+    return context -> {
+      for (ConfigurationSource source : sources) {
+        if (source.hasConsoleSection()) {
+          context.warn("Ignored the console section in " + source.name() + ". " + CONSOLE_HINT);
+        }
+      }
+      change.run(context);
+    };
+  }
+
+  /** Fails if a patch or a fragment has changed an element of the console section. */
+  private static void requireSameConsole(
+      ConfigurationSource source, Reply.State state, Element result) {
+    if (!ConsoleSettings.of(result)
+        .equals(ConsoleSettings.of(state.cib().child("configuration")))) {
+      throw INVALID_INPUT.exception(
+          "Invalid input '%s': it cannot change the console section. %s",
+          source.name(), CONSOLE_HINT);
+    }
+  }
+
+  private static Change replaceFrom(
+      ConfigurationSource source, String description, Replacement replacement) {
+    return fromSources(List.of(source), replaceWith(description, replacement));
+  }
+
   /**
-   * Replaces the configuration. Removing all resources requires the force option, because it stops
-   * every service.
+   * Replaces the configuration, except the console section. Removing all resources requires the
+   * force option, because it stops every service.
    */
   static Change replaceWith(String description, Replacement replacement) {
     return context ->
@@ -262,6 +310,7 @@ public final class DocumentChanges {
             (edit, state) -> {
               long resources = countResources(edit.result());
               overwrite(edit, replacement.create(state));
+              ConsoleSettings.keep(state.cib().child("configuration"), edit.result());
               if (resources > 0
                   && countResources(edit.result()) == 0
                   && !context.options().force()

@@ -15,6 +15,7 @@ import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
@@ -161,7 +162,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       name = "save",
       description =
           "Save the configuration to a file (- for standard output). Writes crmsh statements, or"
-              + " the whole CIB including the status.")
+              + " the whole CIB including the status. Omits the console settings and users.")
   static void save(
       @Mixin LiveSession session,
       @Parameters(
@@ -180,7 +181,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               + " configure show ID'.",
           form);
     }
-    Element cib = session.admin().state().cib();
+    Element cib = session.admin().state().cib().copy();
+    ConsoleSettings.removeFrom(cib.child("configuration"));
     String text =
         form.equals("xml") ? CibWriter.write(cib) : new CrmshPrinter(Cibs.configuration(cib)).all();
     if (file.equals("-")) {
@@ -221,9 +223,11 @@ public final class ConfigureCommand extends ClusterChangeCommand {
     }
     ConfigurationView view = session.admin().configuration().select(List.of());
     List<Element> objects = selected.stream().map(view::find).toList();
+    Element editable = Cibs.configuration(view.cib());
+    ConsoleSettings.removeFrom(editable);
     String text =
         xml
-            ? CibWriter.write(Cibs.configuration(view.cib()))
+            ? CibWriter.write(editable)
             : String.join("\n", new ConfigurationView(view.cib(), selected).statements()) + "\n";
     String suffix = xml ? ".xml" : ".crmsh";
     ConfigurationSource edited =

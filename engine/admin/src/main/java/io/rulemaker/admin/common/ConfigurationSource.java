@@ -9,6 +9,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,11 +77,25 @@ public record ConfigurationSource(String name, String text) {
 
   /**
    * Returns the XML as a configuration. A section or top-level object is wrapped in one, and a
-   * complete CIB is first upgraded to the latest schema.
+   * complete CIB is first upgraded to the latest schema. The console section is omitted, because an
+   * old copy of it would restore revoked tokens.
    *
    * @return a new {@code <configuration>} element; null if the text is not XML
    */
   public Element configuration() {
+    Element configuration = completeConfiguration();
+    ConsoleSettings.removeFrom(configuration);
+    return configuration;
+  }
+
+  /** Returns whether the XML has a console section, which {@link #configuration} omits. */
+  public boolean hasConsoleSection() {
+    Element root = xml();
+    Element configuration = root != null && root.is("cib") ? root.child("configuration") : root;
+    return configuration != null && configuration.child(ConsoleSettings.SECTION) != null;
+  }
+
+  private Element completeConfiguration() {
     Element root = xml();
     if (root == null) {
       return null;

@@ -2,6 +2,7 @@ package io.rulemaker.admin.common;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -13,8 +14,8 @@ public final class ConfigurationText {
   private ConfigurationText() {}
 
   /**
-   * Returns a configuration as crmsh statements, followed by its policies and its integrations.
-   * Integration secrets are redacted.
+   * Returns a configuration as crmsh statements, followed by its policies, its integrations and its
+   * console settings. Integration secrets are redacted, and token hashes are omitted.
    */
   public static String of(Element configuration) {
     Element cib = asCib(configuration);
@@ -27,6 +28,7 @@ public final class ConfigurationText {
           .forEach((name, value) -> text.append(" " + name + "=" + Secrets.shown(name, value)));
       text.append('\n');
     }
+    appendConsole(text, ConsoleSettings.of(configuration));
     return text.toString();
   }
 
@@ -51,6 +53,16 @@ public final class ConfigurationText {
       text.append(kind).append(policy.file()).append('\n');
       policy.text().lines().forEach(line -> text.append(line).append('\n'));
     }
+  }
+
+  private static void appendConsole(StringBuilder text, ConsoleSettings console) {
+    if (console.port() != ConsoleSettings.DISABLED) {
+      text.append("console port=" + console.port() + "\n");
+    }
+    console
+        .users()
+        .forEach(
+            (name, user) -> text.append("console user " + name + " role=" + user.role() + "\n"));
   }
 
   private static Element asCib(Element configuration) {

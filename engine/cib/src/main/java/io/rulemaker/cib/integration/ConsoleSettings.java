@@ -70,6 +70,16 @@ public record ConsoleSettings(int port, Map<String, Account> users) {
                 .addPair("console-token-" + name, TOKEN_HASH, account.tokenHash()));
   }
 
+  /** Replaces the section of a configuration with that of the current one, at the same position. */
+  public static void keep(Element current, Element configuration) {
+    removeFrom(configuration);
+    Element section = current == null ? null : current.child(SECTION);
+    if (section != null) {
+      int position = Math.min(current.children().indexOf(section), configuration.children().size());
+      configuration.insert(position, section.copy());
+    }
+  }
+
   /** Removes the section from a configuration, which may be null. */
   public static void removeFrom(Element configuration) {
     if (configuration != null) {

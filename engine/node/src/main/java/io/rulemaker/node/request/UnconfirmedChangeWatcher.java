@@ -2,6 +2,7 @@ package io.rulemaker.node.request;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ChangeReverter;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
@@ -103,6 +104,8 @@ public final class UnconfirmedChangeWatcher {
       ChangeReverter.apply(configuration, before, after);
     }
     ConfiguredPolicies.dropOmitted(cib.child("configuration"), configuration);
+    // A rollback must not restore a revoked token.
+    ConsoleSettings.keep(cib.child("configuration"), configuration);
     Command command =
         configuration.contentEquals(cib.child("configuration"))
             ? new Command.ConfirmChange() // The change has already been reverted.

@@ -6,6 +6,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
@@ -145,6 +146,10 @@ record LiveStore(Admin admin, String tool) implements CibStore {
     if (Stream.of("remote-tls-port", "remote-clear-port")
         .anyMatch(port -> after.has(port) && !before.has(port))) {
       throw unsupported("Remote access to the CIB");
+    }
+    if (after.child("configuration") != null
+        && after.child("configuration").child(ConsoleSettings.SECTION) != null) {
+      throw unsupported("Changing the console section");
     }
     // A configuration that already violates the schema must remain repairable.
     if (after.child("configuration") == null || (!conforms(after) && conforms(before))) {

@@ -66,6 +66,19 @@ class LiveCibTest implements LiveCluster {
   }
 
   @Test
+  void neverChangesTheConsoleSection() {
+    String stale = "<console><user id='u' name='mallory' role='operator'/></console>";
+    String cib = run(0, "cibadmin", "-Q").replace("</configuration>", stale + "</configuration>");
+    cluster.cib.child("configuration").add(new Element("console")).add("user", "alice");
+
+    run(3, "cibadmin", "-R", "-X", cib);
+    run(0, "cibadmin", "--erase", "--force");
+
+    assertTrue(contains("alice"));
+    assertFalse(contains("mallory"));
+  }
+
+  @Test
   void rejectsAReplacementThatWouldDiscardANewerChange() {
     String edited = run(0, "cibadmin", "-Q").replace("10.0.0.1", "10.0.0.2");
     run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
