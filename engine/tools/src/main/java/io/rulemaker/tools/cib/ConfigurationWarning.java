@@ -12,13 +12,15 @@ import java.util.stream.Stream;
 record ConfigurationWarning(Element element, String reason) {
   /**
    * Returns the warnings for a CIB that has not been upgraded, and for the cluster read from it.
+   *
+   * @param hasStatus whether the input had a status section; without one, node states are unknown
    */
-  static List<ConfigurationWarning> find(Element cib, Cluster cluster) {
+  static List<ConfigurationWarning> find(Element cib, Cluster cluster, boolean hasStatus) {
     return Stream.of(
             warn(
                 cib,
                 "the node will be fenced",
-                each -> each.is("node") && isToBeFenced(cluster, each)),
+                each -> hasStatus && each.is("node") && isToBeFenced(cluster, each)),
             warn(
                 cib,
                 "remove-after-stop is deprecated",

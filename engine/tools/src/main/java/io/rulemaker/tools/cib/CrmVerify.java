@@ -89,6 +89,7 @@ public final class CrmVerify extends Tool {
     if (copy != null) {
       CibXml.write(cib, copy, call.process());
     }
+    boolean hasStatus = cib.child("status") != null;
     cib.getOrCreateChild("status");
     Optional<String> violation = CibSchema.violation(cib);
     if (violation.isPresent()) {
@@ -98,12 +99,13 @@ public final class CrmVerify extends Tool {
     if (!CibSchema.isEnabled(cib)) {
       call.process().printError(CibSchema.DISABLED + "\n");
     }
-    return check(CibXml.withoutComments(cib));
+    return check(CibXml.withoutComments(cib), hasStatus);
   }
 
-  private ExitStatus check(Element cib) {
+  private ExitStatus check(Element cib, boolean hasStatus) {
     List<Problem> problems = ConfigurationVerifier.verify(Cibs.upgraded(cib));
-    List<ConfigurationWarning> warnings = ConfigurationWarning.find(cib, Cibs.observe(cib));
+    List<ConfigurationWarning> warnings =
+        ConfigurationWarning.find(cib, Cibs.observe(cib), hasStatus);
     // crmsh passes -VV and displays every line as an error, so advice needs -VVV.
     problems.forEach(problem -> print(isError(problem) ? 1 : 3, describe(problem)));
     warnings.forEach(warning -> print(2, warning.toString()));
