@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.report.Timeline;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -84,6 +85,33 @@ class ReplayCommandTest {
     assertTrue(replay.get("passed").asBoolean());
     assertEquals(page.toString(), replay.get("html").asText());
     assertTrue(Files.readString(page).contains("one node"));
+  }
+
+  @Test
+  void showsNoDowntimeForServicesOfAResumedCluster() throws IOException {
+    String status =
+        """
+        <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" \
+        expected="member"><lrm id="1"><lrm_resources>\
+        <lrm_resource id="db" class="ocf" provider="heartbeat" type="Dummy">\
+        <lrm_rsc_op id="db_last_0" operation="start" call-id="2" rc-code="0" op-status="0" \
+        interval="0" transition-key="1:1:0:e" transition-magic="0:0;1:1:0:e" \
+        op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/>\
+        </lrm_resource></lrm_resources></lrm></node_state></status>""";
+    String scenario = SCENARIO.replace("NODE", "n1").replace("<status/>", status);
+    Path file = Files.writeString(directory.resolve("s.yaml"), scenario);
+    Path page = directory.resolve("replay.html");
+    String[] args = {"replay", "--html", page.toString(), file.toString()};
+    int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
+    assertEquals(ExitCodes.OK, exitCode, err.toString());
+
+    String data = Files.readString(page).split("id=\"timeline\">", 2)[1];
+    JsonNode timeline = new ObjectMapper().readTree(data).get("timeline");
+    assertEquals("[]", timeline.get("unknownPeriods").toString());
+    JsonNode periods = timeline.get("runPeriods");
+    assertEquals(1, periods.size(), periods.toString());
+    assertEquals(0, periods.get(0).get("fromMs").asLong());
+    assertEquals(Timeline.ONGOING, periods.get(0).get("toMs").asLong());
   }
 
   @Test

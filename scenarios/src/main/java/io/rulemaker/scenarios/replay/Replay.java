@@ -183,7 +183,8 @@ public final class Replay {
       listener.happened(
           0, "resuming from the recorded status with " + String.join(", ", nodes) + " online");
       recorded.transferTo(actualState());
-      listener.resumes(recorded.services());
+      listener.resumes(recorded.places());
+      watcher.resumes(nodes);
       cluster.resume(nodes, cib);
     } else {
       nodes = scenario.nodes().isEmpty() ? List.copyOf(configuredNodes()) : scenario.nodes();

@@ -29,8 +29,8 @@ public interface ReplayListener {
   default void onMessage(long timeMs, Message message) {}
 
   /**
-   * Called when the cluster resumes from a recorded state. {@code places} maps each service to the
-   * nodes on which it runs.
+   * Called when the cluster resumes from a recorded state. {@code places} maps each service, or
+   * each instance of a unique clone, to the nodes on which it runs.
    */
   default void resumes(Map<String, Set<String>> places) {}
 

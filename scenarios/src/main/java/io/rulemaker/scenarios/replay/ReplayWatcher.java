@@ -47,6 +47,11 @@ final class ReplayWatcher implements Watcher {
     this.timeMs = timeMs;
   }
 
+  /** Marks nodes as members from the start, because a join would put their services in doubt. */
+  void resumes(List<String> nodes) {
+    connected.addAll(nodes);
+  }
+
   int decisions() {
     return decisions;
   }

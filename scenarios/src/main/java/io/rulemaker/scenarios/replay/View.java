@@ -57,9 +57,9 @@ final class View {
     return cluster;
   }
 
-  /** Returns the nodes on which each service runs according to the cluster status. */
-  Map<String, Set<String>> services() {
-    return ServiceLocations.of(cluster);
+  /** Returns the nodes of each running service, or of each instance of a unique clone. */
+  Map<String, Set<String>> places() {
+    return ServiceLocations.ofInstances(cluster);
   }
 
   /** Returns the nodes on which a primitive or its instances run according to the status. */

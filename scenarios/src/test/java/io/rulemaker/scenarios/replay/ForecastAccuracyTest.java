@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
@@ -167,7 +168,9 @@ class ForecastAccuracyTest {
         });
     cluster.settle();
     cib = cluster.cib().set("execution-date", Long.toString(START_MS / 1000));
-    places = new View(cluster.virtual().scheduler(cib), cib, START_MS / 1000).services();
+    places =
+        ServiceLocations.of(
+            new View(cluster.virtual().scheduler(cib), cib, START_MS / 1000).cluster());
   }
 
   private void check(FailureForecast forecast) throws Exception {
@@ -180,7 +183,7 @@ class ForecastAccuracyTest {
     Observed observed = simulate(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();
     Map<String, Long> downtimeMs = new TreeMap<>();
-    for (String service : observed.before.keySet()) {
+    for (String service : observed.before) {
       long ms = observed.downtimeMs(service);
       if (ms < 0) {
         stopped.add(service);
@@ -301,7 +304,7 @@ class ForecastAccuracyTest {
   /** Records the effects of a failure. */
   private final class Observed implements ReplayListener {
     private final TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
-    private Map<String, Set<String>> before = Map.of();
+    private final Set<String> before = new TreeSet<>();
     private List<ResourceLocation> after = List.of();
     private ReplayResult result;
 
@@ -315,8 +318,8 @@ class ForecastAccuracyTest {
 
     @Override
     public void resumes(Map<String, Set<String>> places) {
-      before = places;
       builder.runs(0, places);
+      builder.build().runPeriods().forEach(period -> before.add(period.service()));
     }
 
     @Override
@@ -326,16 +329,7 @@ class ForecastAccuracyTest {
           && end.result().exitCode() == 7) {
         detectedMs.putIfAbsent(end.request().resource(), timeMs);
       }
-      if (message instanceof Event.MembershipChanged change && change.lost().isEmpty()) {
-        // The nodes only resume. Without their histories, their services would be unknown.
-        List<Element> histories = StatusDocument.statesOf(cib);
-        builder.take(
-            timeMs,
-            new Event.MembershipChanged(
-                change.leader(), change.joined(), List.of(), List.of(), true, histories));
-      } else {
-        builder.take(timeMs, message);
-      }
+      builder.take(timeMs, message);
     }
 
     @Override

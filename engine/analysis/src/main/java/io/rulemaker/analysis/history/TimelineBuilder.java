@@ -202,15 +202,17 @@ public final class TimelineBuilder {
 
   /**
    * Records that exactly the given services are running at {@code atMs}. {@code places} maps each
-   * service to its nodes.
+   * service, or each instance of a unique clone, to its nodes.
    */
   public void runs(long atMs, Map<String, Set<String>> places) {
     extendTo(atMs);
     states.activeOn(null).forEach(instance -> states.set(instance, atMs, State.STOPPED));
     places.forEach(
-        (service, nodes) ->
-            nodes.forEach(
-                node -> states.set(new Instance(service, service, node), atMs, State.RUNNING)));
+        (resource, nodes) -> {
+          String service = resource.replaceFirst(":\\d+(?= |$)", ""); // A role may follow the ID.
+          nodes.forEach(
+              node -> states.set(new Instance(service, resource, node), atMs, State.RUNNING));
+        });
   }
 
   private void take(long atMs, Event event) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Finds the nodes on which services run. Services are identified by their configured names. */
 public final class ServiceLocations {
@@ -19,12 +20,22 @@ public final class ServiceLocations {
    * NAME (promoted)}. Fence devices and the implicit resources of bundles are excluded.
    */
   public static Map<String, Set<String>> of(Cluster cluster) {
+    return locate(cluster, primitive -> InstanceIds.stripInstanceNumber(primitive.id));
+  }
+
+  /** Like {@link #of}, but lists each instance of a unique clone under its own ID. */
+  public static Map<String, Set<String>> ofInstances(Cluster cluster) {
+    return locate(cluster, Primitive::historyId);
+  }
+
+  private static Map<String, Set<String>> locate(
+      Cluster cluster, Function<Primitive, String> naming) {
     Map<String, Set<String>> places = new TreeMap<>();
     for (Primitive primitive : cluster.primitives()) {
       if (!isService(primitive) || primitive.hasFailed()) {
         continue;
       }
-      String name = InstanceIds.stripInstanceNumber(primitive.id);
+      String name = naming.apply(primitive);
       for (Node node : primitive.seen.activeOn) {
         if (!node.online()) {
           continue; // The node is lost but not yet fenced.
