@@ -41,6 +41,13 @@ public record ResilienceSummary(
     forecasts = Require.all(forecasts, "forecasts");
   }
 
+  /** Returns the summary of a state that could not be analyzed. */
+  public static ResilienceSummary unknown(Element cib, RuntimeFacts facts, String reason) {
+    String version = CibVersion.of(cib).configuration();
+    return new ResilienceSummary(
+        version, basisOf(cib), SurvivalVerdict.unknown(reason), facts, 0, 0, List.of(), List.of());
+  }
+
   /**
    * Returns a digest of what invalidates a summary at once: the configuration version, the
    * membership, standby, fail counts and tickets.
@@ -50,6 +57,9 @@ public record ResilienceSummary(
     for (Element state : cib.childrenOf("status", "node_state")) {
       String node = state.get("uname") + " ";
       facts.add(node + state.get("join"));
+      if ("down".equals(state.get("expected"))) {
+        continue; // Its attributes affect no decision, so no analysis would follow a change.
+      }
       for (Element pair : state.descendants("nvpair")) {
         String name = pair.get("name", "");
         if (name.equals("standby") || name.startsWith("fail-count-")) {

@@ -19,8 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Computes the member's decisions, saves their inputs, and analyzes the saved inputs in the
- * background.
+ * Computes the member's decisions, saves their inputs, and analyzes the cluster in the background.
  */
 public final class Decisions implements AutoCloseable {
   private static final long PRELOAD_INTERVAL_MS = 5_000;
@@ -33,6 +32,7 @@ public final class Decisions implements AutoCloseable {
   private final PolicyWatcher policies;
   private final DecisionRunner runner;
   private final InputSeries inputs;
+  private final SurvivalRunner survival;
   private final Worker requests;
   private final Worker background;
   private final Reasons reasons;
@@ -62,15 +62,10 @@ public final class Decisions implements AutoCloseable {
         new Worker(WorkerKind.BACKGROUND, WorkerLimits.withTimeout(BACKGROUND_TIMEOUT_MS), timers);
     this.reasons = new Reasons(requests, this::userPolicies);
     ShadowRunner shadow = new ShadowRunner(background, this::userPolicies, loop::offer);
-    SurvivalRunner survival =
-        new SurvivalRunner(background, timers, timings, loop, this::userPolicies, loop::offer);
-    this.inputs =
-        new InputSeries(
-            config.data().resolve("pengine"),
-            (input, file) -> {
-              shadow.onSaved(input, file);
-              survival.onSaved(input);
-            });
+    this.survival =
+        new SurvivalRunner(
+            background::submit, timers, timings, loop, this::userPolicies, loop::offer);
+    this.inputs = new InputSeries(config.data().resolve("pengine"), shadow::onSaved);
   }
 
   /**
@@ -109,6 +104,7 @@ public final class Decisions implements AutoCloseable {
       compilations.after(0, () -> check(request));
     } else if (output instanceof MemberOutput.SaveInput input) {
       inputs.save(input);
+      survival.onDecided(input);
       if (!current.integrations().isEmpty()) {
         reasons.addInput(input.decision(), input.cib());
       }

@@ -10,17 +10,19 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
-import io.rulemaker.node.worker.Worker;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recomputes which failures the cluster can survive whenever the result may have changed. It works
- * from scheduler inputs, so it runs only on the leader. Thread-safe.
+ * Recomputes which failures the cluster can survive after each decision, because whatever causes a
+ * decision may also change the result. It runs only on the leader. Thread-safe.
  */
 public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
@@ -28,18 +30,19 @@ public final class SurvivalRunner {
   /** How long the configuration and membership must be unchanged before the analysis starts. */
   private static final long DEBOUNCE_MS = 3_000;
 
-  private final Worker worker;
+  private final Function<ResilienceAnalysis, CompletableFuture<ResilienceSummary>> worker;
   private final TaskTimer timers;
   private final Supplier<RuntimeFacts> runtimeFacts;
   private final MemberClient member;
   private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> results;
 
-  /** The fingerprint of the most recent input that triggered an analysis. */
-  private String lastFingerprint = "";
-
+  /** The basis of the latest decision's input. */
   private String lastBasis = "";
-  private String analyzedFingerprint = "";
+
+  /** The basis of the state that was last analyzed; empty if a decision has been made since. */
+  private String analyzedBasis = "";
+
   private Element pendingInput;
   private int changes;
   private boolean busy;
@@ -49,7 +52,7 @@ public final class SurvivalRunner {
    * has been measured.
    */
   public SurvivalRunner(
-      Worker worker,
+      Function<ResilienceAnalysis, CompletableFuture<ResilienceSummary>> worker,
       TaskTimer timers,
       Supplier<RuntimeFacts> runtimeFacts,
       MemberClient member,
@@ -63,40 +66,25 @@ public final class SurvivalRunner {
     this.results = results;
   }
 
-  /**
-   * Schedules an analysis of a saved scheduler input if the configuration, membership or transient
-   * attributes have changed.
-   */
-  public synchronized void onSaved(MemberOutput.SaveInput input) {
-    String basis = ResilienceSummary.basisOf(input.cib());
-    String now = fingerprint(input.cib());
-    if (now.equals(lastFingerprint)) {
-      return;
-    }
+  /** Schedules an analysis. Returns at once, so that it can be called on the member loop. */
+  public void onDecided(MemberOutput.SaveInput input) {
+    timers.after(0, () -> schedule(input.cib()));
+  }
+
+  private synchronized void schedule(Element input) {
+    String basis = ResilienceSummary.basisOf(input);
     // An attribute that changes constantly must not postpone the analysis forever.
     if (pendingInput == null || !basis.equals(lastBasis)) {
       postpone();
     }
-    lastFingerprint = now;
     lastBasis = basis;
-    pendingInput = input.cib();
+    analyzedBasis = "";
+    pendingInput = input;
   }
 
   private void postpone() {
     int change = ++changes;
     timers.after(DEBOUNCE_MS, () -> begin(change));
-  }
-
-  /** Returns a fingerprint of the configuration version, quorum, membership and attributes. */
-  private static String fingerprint(Element cib) {
-    StringBuilder text = new StringBuilder(ResilienceSummary.basisOf(cib) + cib.get("have-quorum"));
-    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      text.append(state.get("uname")).append(state.get("crmd")).append(state.get("in_ccm"));
-      text.append(state.get("expected"));
-      Element attributes = state.getOrCreateChild("transient_attributes");
-      attributes.walk(each -> text.append(each.get("name")).append(each.get("value")));
-    }
-    return text.toString();
   }
 
   private synchronized void begin(int change) {
@@ -106,45 +94,50 @@ public final class SurvivalRunner {
     busy = true;
     Element input = pendingInput;
     pendingInput = null;
-    member.ask(new Command.Query(), reply -> analyze(input, reply));
+    // The reply arrives on the member loop, which must not be delayed.
+    member.ask(new Command.Query(), reply -> timers.after(0, () -> analyze(input, reply)));
   }
 
   /**
-   * Analyzes the current state. A transition changes that state without producing another input, so
-   * the state is examined again until the cluster is idle.
+   * Analyzes the current state. A transition changes that state without another decision, so the
+   * state is examined again until the cluster is idle.
    */
   private synchronized void analyze(Element input, Reply reply) {
-    if (!(reply instanceof Reply.State state)) {
-      busy = false;
+    if (!(reply instanceof Reply.State state) || !state.node().equals(state.leader())) {
+      finish();
       return;
     }
     if (!state.settled() && pendingInput == null) {
       pendingInput = input;
-      postpone();
     }
-    Element cib = state.cib().copy().set("execution-date", input.get("execution-date"));
-    String fingerprint = fingerprint(cib);
-    if (!state.settled() && fingerprint.equals(analyzedFingerprint)) {
-      busy = false;
+    String basis = ResilienceSummary.basisOf(state.cib());
+    if (!state.settled() && basis.equals(analyzedBasis)) {
+      finish();
       return;
     }
-    analyzedFingerprint = fingerprint;
+    analyzedBasis = basis;
+    Element cib = state.cib().set("execution-date", input.get("execution-date"));
     RuntimeFacts facts = runtimeFacts.get().with(Reply.Fencing.averageMs(state.fencings()));
     worker
-        .submit(new ResilienceAnalysis(cib, activePolicies.get(), facts))
-        .whenComplete(this::finish);
+        .apply(new ResilienceAnalysis(cib, activePolicies.get(), facts))
+        .whenComplete(
+            (summary, failure) -> {
+              ResilienceSummary result = failure == null ? summary : failed(cib, facts, failure);
+              results.accept(new MemberInput.SurvivalFound(result));
+              finish();
+            });
   }
 
-  private synchronized void finish(ResilienceSummary summary, Throwable failure) {
+  private static ResilienceSummary failed(Element cib, RuntimeFacts facts, Throwable failure) {
+    String reason = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    LOG.warn(
+        "Cannot analyze the fault tolerance of the cluster; retrying after the next decision: {}",
+        reason);
+    return ResilienceSummary.unknown(cib, facts, "the analysis failed: " + reason);
+  }
+
+  private synchronized void finish() {
     busy = false;
-    if (failure == null) {
-      results.accept(new MemberInput.SurvivalFound(summary));
-    } else {
-      LOG.warn(
-          "Cannot analyze the fault tolerance of the cluster; retrying after the next"
-              + " change: {}",
-          failure.getMessage());
-    }
     if (pendingInput != null) {
       postpone();
     }

@@ -158,7 +158,7 @@ public final class Metrics {
             "single_loss_exceptions",
             "Number of single failures that would cause an outage or a split brain.");
     ResilienceSummary survival = Survival.summary(state);
-    if (survival != null) {
+    if (survival != null && survival.simulatedFailures() > 0) {
       outages.value(survival.unsurvivedFailures());
     }
   }

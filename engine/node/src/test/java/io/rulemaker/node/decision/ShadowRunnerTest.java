@@ -109,15 +109,27 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
           new Thread(work).start();
           return () -> {};
         };
+    Element cib = CibReader.parse(RUNNING, "test");
     SurvivalRunner runner =
         new SurvivalRunner(
-            WORKER,
+            WORKER::submit,
             immediately,
             () -> RuntimeFacts.UNKNOWN,
-            (command, answer) -> answer.accept(new Reply.Done("")),
+            (command, answer) ->
+                answer.accept(
+                    new Reply.State(
+                        "n1",
+                        "n1",
+                        1,
+                        true,
+                        List.of("n1", "n2"),
+                        true,
+                        cib.copy(),
+                        List.of(),
+                        List.of())),
             () -> active,
             answers::add);
-    runner.onSaved(new MemberOutput.SaveInput(1, "pe-input", -1, CibReader.parse(RUNNING, "test")));
+    runner.onDecided(new MemberOutput.SaveInput(1, "pe-input", -1, cib.copy()));
     MemberInput.SurvivalFound reported =
         (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
     ResilienceSummary summary = (ResilienceSummary) reported.survival();

@@ -1,0 +1,150 @@
+package io.rulemaker.node.decision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.admin.analysis.ResilienceAnalysis;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.report.SurvivalVerdict;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests when the survival verdict is recomputed, with manual timers and a scripted analysis. */
+class SurvivalRunnerTest {
+  private static final SurvivalVerdict YES = SurvivalVerdict.yes("");
+  private static final SurvivalVerdict NO = SurvivalVerdict.no("web is not running");
+
+  private static final String CIB =
+      """
+          <cib epoch="5" have-quorum="1" execution-date="1795000000"><configuration/><status>
+            <node_state id="1" uname="n1" join="member" expected="member"/>
+            <node_state id="2" uname="n2" join="down" expected="down"/>
+          </status></cib>
+          """;
+
+  private final Queue<Runnable> timers = new ArrayDeque<>();
+  private final List<ResilienceSummary> published = new ArrayList<>();
+  private Element cib;
+  private String leader = "n1";
+  private boolean settled = true;
+  private boolean onMemberLoop;
+  private int analysesOnMemberLoop;
+
+  /** The result of the next analysis; null if it fails. */
+  private SurvivalVerdict next = YES;
+
+  private final SurvivalRunner runner =
+      new SurvivalRunner(
+          this::analyze,
+          (delayMs, task) -> {
+            timers.add(task);
+            return () -> timers.remove(task);
+          },
+          () -> RuntimeFacts.UNKNOWN,
+          (command, callback) -> {
+            onMemberLoop = true;
+            callback.accept(
+                new Reply.State(
+                    "n1", leader, 1, true, List.of(), settled, cib.copy(), List.of(), List.of()));
+            onMemberLoop = false;
+          },
+          List::of,
+          found ->
+              published.add((ResilienceSummary) ((MemberInput.SurvivalFound) found).survival()));
+
+  @BeforeEach
+  void readCib() throws CibException {
+    cib = CibReader.parse(CIB, "test");
+  }
+
+  private CompletableFuture<ResilienceSummary> analyze(ResilienceAnalysis analysis) {
+    analysesOnMemberLoop += onMemberLoop ? 1 : 0;
+    if (next == null) {
+      return CompletableFuture.failedFuture(new IllegalStateException("out of memory"));
+    }
+    String basis = ResilienceSummary.basisOf(analysis.cib());
+    return CompletableFuture.completedFuture(
+        new ResilienceSummary("0.5", basis, next, analysis.facts(), 1, 0, List.of(), List.of()));
+  }
+
+  private void decide() {
+    runner.onDecided(new MemberOutput.SaveInput(1, "pe-input", 0, cib.copy()));
+    runTimers();
+  }
+
+  /** Runs a limited number of timers, because the runner polls while the cluster is busy. */
+  private void runTimers() {
+    for (int i = 0; i < 20 && !timers.isEmpty(); i++) {
+      timers.remove().run();
+    }
+  }
+
+  private SurvivalVerdict verdict() {
+    return published.get(published.size() - 1).asOf(cib, true).verdict();
+  }
+
+  @Test
+  void recomputesAfterADecisionThatOnlyTheDateOrAPolicyCaused() {
+    decide();
+    assertEquals(YES, verdict());
+    next = NO;
+    decide();
+    assertEquals(NO, verdict());
+  }
+
+  @Test
+  void analyzesOnceDuringATransitionAndOnceAfterIt() {
+    settled = false;
+    decide();
+    settled = true;
+    next = NO;
+    runTimers();
+    assertEquals(List.of(YES, NO), published.stream().map(ResilienceSummary::verdict).toList());
+    assertEquals(0, timers.size());
+  }
+
+  @Test
+  void publishesWhyAnAnalysisFailed() {
+    decide();
+    next = null;
+    cib.set("epoch", "6");
+    decide();
+    assertEquals(SurvivalVerdict.unknown("the analysis failed: out of memory"), verdict());
+  }
+
+  @Test
+  void keepsTheVerdictWhenANodeThatIsDownEntersStandby() {
+    decide();
+    StatusDocument.setTransientAttribute(
+        StatusDocument.stateOf(cib, "n2").orElseThrow(), "standby", "on");
+    assertEquals(YES, verdict());
+  }
+
+  @Test
+  void doesNoWorkOnTheMemberLoop() {
+    decide();
+    assertEquals(YES, verdict());
+    assertEquals(0, analysesOnMemberLoop);
+  }
+
+  @Test
+  void stopsPollingWhenAnotherNodeLeads() {
+    settled = false;
+    decide();
+    leader = "n2";
+    runTimers();
+    assertEquals(0, timers.size());
+  }
+}
