@@ -55,6 +55,7 @@ class ArchitectureTest {
           "DurableFile",
           "ArchiveWriter",
           "OutputFile",
+          "KeyFiles", // It opens only an empty lock file directly.
 
           // These classes write to devices, pipes, or files in /run that must not survive a reboot.
           "AgentTools",

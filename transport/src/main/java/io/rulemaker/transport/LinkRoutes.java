@@ -63,6 +63,8 @@ final class LinkRoutes extends RouteBuilder {
       listener.viewed(seen.view());
     } else if (arrival instanceof Arrival.Outranked outranked) {
       listener.outranked(outranked.why());
+    } else if (arrival instanceof Arrival.Removed) {
+      listener.removed();
     } else if (arrival instanceof Arrival.Links state) {
       listener.linked(state.links());
     } else if (arrival instanceof Arrival.Bytes bytes) {

@@ -11,7 +11,7 @@ import java.util.Map;
  * @param cluster the name of the cluster; messages from other clusters are ignored
  * @param addresses the listen addresses of this member, {@code host:port}, one for each link
  * @param peers the addresses of the members, by name; may include this member
- * @param key the key file that all members share; see {@link ClusterKey}
+ * @param key the file with this node's private key
  * @param lossDetectionMs how long a member may be unresponsive before it is considered failed
  */
 public record LinkSettings(

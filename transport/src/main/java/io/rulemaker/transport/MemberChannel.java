@@ -23,6 +23,9 @@ public interface MemberChannel extends AutoCloseable {
     /** The bus rejected this leader's message, so this member is no longer the leader. */
     record Outranked(String why) implements Arrival {}
 
+    /** A member reported that this node was removed from the cluster. */
+    record Removed() implements Arrival {}
+
     /** The state of the links to the connected members changed. */
     record Links(List<PeerLink> links) implements Arrival {
       public Links {

@@ -3,21 +3,22 @@ package io.rulemaker.transport;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
+import java.security.Principal;
+import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 
 /** Creates TLS 1.3 contexts for hosts that verify each other without certificate authorities. */
 public final class PeerTls {
-  private static final char[] PASSWORD = "rulemaker".toCharArray();
+  private static final String PROTOCOL = "TLSv1.3";
 
   private PeerTls() {}
 
@@ -47,36 +48,77 @@ public final class PeerTls {
     }
   }
 
+  /** Presents one key. Unlike a key store, it is cheap enough to create for each connection. */
+  private record OwnKey(PrivateKey key, List<X509Certificate> chain) implements X509KeyManager {
+    private static final String ALIAS = "own";
+
+    @Override
+    public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+      return List.of(types).contains(key.getAlgorithm()) ? ALIAS : null;
+    }
+
+    @Override
+    public String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+      return type.equals(key.getAlgorithm()) ? ALIAS : null;
+    }
+
+    @Override
+    public String[] getClientAliases(String type, Principal[] issuers) {
+      return new String[] {ALIAS};
+    }
+
+    @Override
+    public String[] getServerAliases(String type, Principal[] issuers) {
+      return new String[] {ALIAS};
+    }
+
+    @Override
+    public X509Certificate[] getCertificateChain(String alias) {
+      return chain.toArray(X509Certificate[]::new);
+    }
+
+    @Override
+    public PrivateKey getPrivateKey(String alias) {
+      return key;
+    }
+  }
+
   /** Returns a context for connections on which this side presents no certificate. */
-  public static SSLContext context(Check peers) throws GeneralSecurityException {
+  public static SSLContext context(Check peers) {
     return context((KeyManager[]) null, peers);
   }
 
   /** Returns a context for connections on which this side authenticates with the given key. */
-  public static SSLContext context(Key key, Certificate[] chain, Check peers)
-      throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setKeyEntry("own", key, PASSWORD, chain);
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(store, PASSWORD);
-    return context(keys.getKeyManagers(), peers);
+  public static SSLContext context(PrivateKey key, List<X509Certificate> chain, Check peers) {
+    return context(new KeyManager[] {new OwnKey(key, chain)}, peers);
   }
 
-  /** Performs the server side of a handshake, in which the client must present a certificate. */
-  public static SSLSocket accept(SSLContext context, Socket raw) throws IOException {
+  /** Returns the server side of a connection on which the client must present a certificate. */
+  public static SSLSocket serverSide(SSLContext context, Socket raw) throws IOException {
     SSLSocket socket =
         (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true);
     socket.setUseClientMode(false);
     socket.setNeedClientAuth(true);
-    socket.startHandshake();
+    socket.setEnabledProtocols(new String[] {PROTOCOL});
     return socket;
   }
 
-  private static SSLContext context(KeyManager[] keys, Check peers)
-      throws GeneralSecurityException {
-    SSLContext context = SSLContext.getInstance("TLSv1.3");
-    context.init(keys, new TrustManager[] {new Trust(peers)}, null);
-    return context;
+  /**
+   * Performs the handshake and returns the peer's certificates. A resumed session bypasses the
+   * {@link Check}, so a server must check them again.
+   */
+  public static X509Certificate[] handshake(SSLSocket socket) throws IOException {
+    socket.startHandshake();
+    return Stream.of(socket.getSession().getPeerCertificates()).toArray(X509Certificate[]::new);
+  }
+
+  private static SSLContext context(KeyManager[] keys, Check peers) {
+    try {
+      SSLContext context = SSLContext.getInstance(PROTOCOL);
+      context.init(keys, new TrustManager[] {new Trust(peers)}, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java runtime lacks TLS 1.3", e);
+    }
   }
 }

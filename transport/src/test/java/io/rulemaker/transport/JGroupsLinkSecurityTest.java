@@ -38,15 +38,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Verifies that a host without the cluster key cannot join or send messages, and that garbage input
+ * Verifies that a host without an enrolled key cannot join or send messages, and that garbage input
  * does no harm.
  */
 class JGroupsLinkSecurityTest {
-  private static final Path KEY = PeerGroup.newKey();
-
   @TempDir Path dir;
 
-  private final PeerGroup group = new PeerGroup(KEY);
+  private final TestKeys keys = TestKeys.temporary();
+  private final Path key = keys.of("a");
+  private final PeerGroup group = new PeerGroup(keys);
 
   @AfterEach
   void tearDown() {
@@ -57,7 +57,7 @@ class JGroupsLinkSecurityTest {
   void rejectsPeerWithDifferentKey() throws Exception {
     List<Peer> peers = group.start("a", "b");
     int marked = peers.get(0).mark();
-    Peer c = group.startWith(PeerGroup.newKey(), "c");
+    Peer c = group.startWith(new TestKeys(dir).of("c"), "c");
     c.awaitView(0, "c");
     c.sendCommand("burst 100");
     c.await(0, line -> line.equals("GOT c burst 99"), "its own messages");
@@ -69,6 +69,17 @@ class JGroupsLinkSecurityTest {
     assertTrue(
         c.since(0).stream().noneMatch(line -> line.text().matches("VIEW .*,.*|GOT [ab] .*")),
         () -> "c is connected to the others: " + c.since(0));
+  }
+
+  @Test
+  void disconnectsRemovedMemberAndTellsItWhy() throws Exception {
+    List<Peer> peers = group.start("a", "b", "c");
+    int marked = peers.get(1).mark();
+
+    keys.remove("a", "c");
+
+    peers.get(2).await(0, "REMOVED"::equals, "its removal");
+    peers.get(1).await(marked, line -> line.matches("VIEW [ab],[ab]"), "a view without c");
   }
 
   /** Returns a TLS context that trusts any peer and presents no key. */
@@ -133,7 +144,7 @@ class JGroupsLinkSecurityTest {
             e.getMessage().isEmpty()); // The server closed the connection, which is acceptable.
       }
     }
-    SSLContext memberContext = ClusterKey.read(KEY).tls();
+    SSLContext memberContext = keys.identity("d").key().tls(chain -> {});
     for (int i = 0; i < 30; i++) {
       try (SSLSocket socket = encrypted(memberContext, "a")) {
         sendGarbageAsMember(socket, random);
@@ -198,13 +209,13 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void reportsWhyMissingMemberIsNotConnected() throws Exception {
-    Peer a = group.startWith(KEY, "a");
+    Peer a = group.startWith(key, "a");
     a.await(
         0, line -> line.startsWith("LINK b 0: connection refused"), "the reason why b is missing");
-    group.startWith(PeerGroup.newKey(), "b");
+    group.startWith(new TestKeys(dir).of("b"), "b");
     a.await(
         0,
-        line -> line.startsWith("LINK b 0: its certificate belongs to another"),
+        line -> line.startsWith("LINK b 0: its key belongs to another"),
         "the key mismatch of b");
   }
 
@@ -216,7 +227,7 @@ class JGroupsLinkSecurityTest {
         "address of node 'a' resolves to '127.0.1.1:5405', which other hosts cannot"
             + " reach; specify its IP address, or remove 'a' from the '127.0.1.1' line in"
             + " /etc/hosts",
-        openError(new LinkSettings("a", "test", members.get("a"), members, KEY, 1_000)));
+        openError(new LinkSettings("a", "test", members.get("a"), members, key, 1_000)));
   }
 
   private static byte[] randomBytes(Random random, int count) {
@@ -278,7 +289,7 @@ class JGroupsLinkSecurityTest {
           "cannot listen on '"
               + address
               + "': the address is in use, or does not belong to this host",
-          openError(settings(address, KEY)));
+          openError(settings(address, key)));
     }
   }
 
@@ -287,7 +298,7 @@ class JGroupsLinkSecurityTest {
     assertEquals(
         "cannot listen on '192.0.2.1:5405': the address is in use, or does not belong"
             + " to this host",
-        openError(settings("192.0.2.1:5405", KEY)));
+        openError(settings("192.0.2.1:5405", key)));
   }
 
   @Test
@@ -295,7 +306,7 @@ class JGroupsLinkSecurityTest {
     String good = Loopback.free(1, 1).get(0).get(0);
     List<String> addresses = List.of("192.0.2.1:5405", good);
     LinkSettings settings =
-        new LinkSettings("a", "test", addresses, Map.of("a", addresses), KEY, 1_000);
+        new LinkSettings("a", "test", addresses, Map.of("a", addresses), key, 1_000);
     List<String> seen = new CopyOnWriteArrayList<>();
     ClusterLink.Listener listener =
         new ClusterLink.Listener() {
@@ -318,28 +329,27 @@ class JGroupsLinkSecurityTest {
     assertEquals(
         "cannot listen on '192.0.2.1:5405, 198.51.100.1:5405': the address is in use,"
             + " or does not belong to this host",
-        openError(new LinkSettings("a", "test", bad, Map.of(), KEY, 1_000)));
+        openError(new LinkSettings("a", "test", bad, Map.of(), key, 1_000)));
   }
 
   @Test
   void rejectsMalformedAddress() {
     assertEquals(
         "invalid address of this node: 'web1'; expected host:port",
-        openError(settings("web1", KEY)));
+        openError(settings("web1", key)));
     assertEquals(
         "invalid address of node 'b': 'b:x'; expected host:port",
         openError(
             new LinkSettings(
-                "a", "test", List.of("127.0.0.1:5405"), Map.of("b", List.of("b:x")), KEY, 1_000)));
+                "a", "test", List.of("127.0.0.1:5405"), Map.of("b", List.of("b:x")), key, 1_000)));
   }
 
   @Test
   void rejectsKeyFileReadableByOthers() throws Exception {
-    Path open = dir.resolve("open");
-    ClusterKey.generate(open);
+    Path open = key;
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r-----"));
     assertEquals(
-        "cluster key '" + open + "' is accessible to other users; run: chmod 600 " + open,
+        "node key '" + open + "' is accessible to other users; run: chmod 600 " + open,
         openError(settings("127.0.0.1:5405", open)));
   }
 
@@ -347,28 +357,19 @@ class JGroupsLinkSecurityTest {
   void rejectsMissingOrMalformedKeyFile() throws Exception {
     Path missing = dir.resolve("missing");
     assertEquals(
-        "cluster key '" + missing + "' cannot be read: no such file; copy it from another member",
+        "node key '" + missing + "' does not exist; run 'rulemaker cluster keys create'",
         openError(settings("127.0.0.1:5405", missing)));
     Path garbage = Files.writeString(dir.resolve("garbage"), "secret");
     Files.setPosixFilePermissions(garbage, PosixFilePermissions.fromString("rw-------"));
     assertTrue(
         openError(settings("127.0.0.1:5405", garbage))
-            .startsWith("cluster key '" + garbage + "' cannot be read: "));
+            .startsWith("node key '" + garbage + "' is corrupt; "));
   }
 
   @Test
-  void neverOverwritesExistingKeyFile() throws Exception {
-    Path key = dir.resolve("key");
-    ClusterKey.generate(key);
-    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
-    byte[] before = Files.readAllBytes(key);
-    assertEquals(
-        "cluster key '" + key + "' already exists; remove it to generate a new one",
-        assertThrows(LinkException.class, () -> ClusterKey.generate(key)).getMessage());
-    assertEquals(before.length, Files.readAllBytes(key).length);
-    try (var left = Files.list(dir)) {
-      assertEquals(List.of(key), left.toList());
-    }
+  void rejectsKeyOfAnotherNode() {
+    String error = openError(settings("127.0.0.1:5405", keys.of("b")));
+    assertTrue(error.contains("belongs to 'b', not 'a'"), error);
   }
 
   @Test
@@ -376,6 +377,6 @@ class JGroupsLinkSecurityTest {
     assertEquals(
         "loss-detection of 100 ms is below the minimum of 300 ms: a busy host"
             + " would be declared lost",
-        openError(new LinkSettings("a", "test", List.of("127.0.0.1:5405"), Map.of(), KEY, 100)));
+        openError(new LinkSettings("a", "test", List.of("127.0.0.1:5405"), Map.of(), key, 100)));
   }
 }

@@ -41,7 +41,7 @@ abstract class JGroupsLinkTests {
    * @param links the number of addresses per member
    */
   JGroupsLinkTests(int links) {
-    group = new PeerGroup(PeerGroup.newKey(), links, Set.of("c"));
+    group = new PeerGroup(TestKeys.temporary(), links, Set.of("c"));
   }
 
   @BeforeAll

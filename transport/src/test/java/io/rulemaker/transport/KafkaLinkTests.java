@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ abstract class KafkaLinkTests {
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();
 
-  private final Path key = PeerGroup.newKey();
+  private final TestKeys keys = TestKeys.temporary();
 
   /** Starts the broker if necessary, and returns its address. */
   abstract String address() throws Exception;
@@ -52,7 +51,7 @@ abstract class KafkaLinkTests {
   @BeforeAll
   void setUp() throws Exception {
     for (String name : List.of("a", "b", "c")) {
-      peers.put(name, peer(name, key));
+      peers.put(name, peer(name, keys.of(name)));
     }
     awaitFullView(marks(0));
   }
@@ -193,7 +192,8 @@ abstract class KafkaLinkTests {
   void updatesViewWhenMemberCrashesLeavesOrRestarts() throws Exception {
     Map<String, Integer> marks = marks();
     peer("c").close();
-    peers.put("c", peer("c", key)); // Restart at once; the others must still see the crash.
+    peers.put(
+        "c", peer("c", keys.of("c"))); // Restart at once; the others must still see the crash.
     marks.put("c", 0);
     peer("a").awaitView(marks.get("a"), "a", "b");
     awaitFullView(marks);
@@ -201,7 +201,7 @@ abstract class KafkaLinkTests {
     peer("c").sendCommand("close");
     peer("a").awaitView(mark, "a", "b");
     marks = marks();
-    peers.put("c", peer("c", key));
+    peers.put("c", peer("c", keys.of("c")));
     marks.put("c", 0);
     awaitFullView(marks);
   }
@@ -231,7 +231,7 @@ abstract class KafkaLinkTests {
   @Order(7)
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
-    try (Peer outsider = peer("d", PeerGroup.newKey())) {
+    try (Peer outsider = peer("d", TestKeys.temporary().of("d"))) {
       outsider.awaitView(0, "d"); // The outsider sees no other member.
       outsider.sendCommand("send a obey");
       peer("a").sendCommand("send b heard");
@@ -242,9 +242,7 @@ abstract class KafkaLinkTests {
   }
 
   private Peer executor(String name) throws Exception {
-    Path own = Files.createTempDirectory("key").resolve("key");
-    ClusterKey.read(key).issue(name, own);
-    Map<String, String> settings = Map.of("key", own.toString(), "role", "executor");
+    Map<String, String> settings = Map.of("key", keys.of(name).toString(), "role", "executor");
     return new PeerProcess(name, "kafka:" + address(), LOSS_DETECTION_MS, settings);
   }
 

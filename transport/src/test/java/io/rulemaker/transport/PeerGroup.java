@@ -1,8 +1,6 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -13,14 +11,14 @@ import java.util.Set;
 
 /** Runs members a, b and c on free ports of this host. */
 final class PeerGroup implements AutoCloseable {
-  private final Path key;
+  private final TestKeys keys;
   private final Set<String> processes;
   private final Map<String, String> members = new LinkedHashMap<>();
   private final List<Peer> running = new ArrayList<>();
 
   /** Creates a group whose members have one address each, and run in this process. */
-  PeerGroup(Path key) {
-    this(key, 1, Set.of());
+  PeerGroup(TestKeys keys) {
+    this(keys, 1, Set.of());
   }
 
   /**
@@ -28,26 +26,12 @@ final class PeerGroup implements AutoCloseable {
    *
    * @param processes the members that run in their own processes
    */
-  PeerGroup(Path key, int links, Set<String> processes) {
+  PeerGroup(TestKeys keys, int links, Set<String> processes) {
     this.processes = processes;
-    this.key = key;
+    this.keys = keys;
     Iterator<List<String>> addresses = Loopback.free(3, links).iterator();
     for (String name : List.of("a", "b", "c")) {
       members.put(name, String.join(",", addresses.next()));
-    }
-  }
-
-  /** Generates a key in a directory that is deleted when the JVM exits. */
-  static Path newKey() {
-    try {
-      Path dir = Files.createTempDirectory("key");
-      dir.toFile().deleteOnExit();
-      Path key = dir.resolve("key");
-      ClusterKey.generate(key);
-      key.toFile().deleteOnExit();
-      return key;
-    } catch (IOException | LinkException e) {
-      throw new IllegalStateException(e);
     }
   }
 
@@ -70,7 +54,7 @@ final class PeerGroup implements AutoCloseable {
   List<Peer> start(String... names) throws IOException, InterruptedException {
     List<Peer> started = new ArrayList<>();
     for (String name : names) {
-      started.add(startWith(key, name));
+      started.add(startWith(keys.of(name), name));
     }
     for (Peer peer : started) {
       peer.await(

@@ -128,6 +128,11 @@ final class PeerMain implements ClusterLink.Listener {
   }
 
   @Override
+  public void removed() {
+    print("REMOVED");
+  }
+
+  @Override
   public void outranked(String why) {
     print("OUTRANKED " + why);
   }

@@ -3,6 +3,7 @@ package io.rulemaker.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -16,6 +17,11 @@ import io.rulemaker.node.archive.ArchiveWriter;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
+import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
+import io.rulemaker.transport.identity.NodeKey;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -114,7 +120,7 @@ class ClusterCommandTest {
     String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(archive, json("backup", archive, "--json").get("file").asText());
     assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
-    assertEquals(3, json("destroy", "--yes", "--json").get("removed").size());
+    assertEquals(4, json("destroy", "--yes", "--json").get("removed").size());
   }
 
   @Test
@@ -156,7 +162,70 @@ class ClusterCommandTest {
     assertEquals(first.members(), second.members());
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(second.key())));
-    assertTrue(Arrays.equals(Files.readAllBytes(first.key()), Files.readAllBytes(second.key())));
+    assertNotEquals(key("s1").encoded(), key("s2").encoded());
+  }
+
+  private PublicNodeKey key(String host) throws IOException {
+    return NodeKey.read(config(host).resolveSibling(KeyFiles.KEY)).publicKey();
+  }
+
+  /** Returns the keys that a host accepts. */
+  private List<PublicNodeKey> accepted(String host) throws IOException {
+    KeyList list = KeyFiles.readList(config(host).resolveSibling(KeyFiles.LIST));
+    return list.stream().filter(EnrolledKey::isValid).map(EnrolledKey::key).toList();
+  }
+
+  @Test
+  void copiedFilesAdmitNoHostUntilAMemberEnrollsIt() throws Exception {
+    String from = "--from=" + config("s1").getParent();
+    run("x", "join", from, "--role=executor", "--node=ghost", "--address=10.0.0.9:7800");
+    String ghost = key("x").toString();
+    assertTrue(out.toString().contains("cluster keys enroll --executor " + ghost), out::toString);
+    assertEquals(List.of(key("s1")), accepted("s1"));
+
+    assertEquals(ExitCodes.USAGE, run("s1", "keys", "enroll", ghost), "not a member");
+    assertEquals(ExitCodes.USAGE, run("s1", "keys", "enroll", "ghost"));
+    assertEquals(ExitCodes.OK, run("s1", "keys", "enroll", "--executor", ghost), err::toString);
+    assertEquals(List.of(key("x"), key("s1")), accepted("s1"));
+
+    assertEquals(ExitCodes.DENIED, run("x", "keys", "revoke", "--force", "s1"));
+    assertEquals(ExitCodes.USAGE, run("s1", "keys", "revoke", "s1"));
+    assertEquals(ExitCodes.OK, run("s1", "keys", "revoke", "ghost"), err::toString);
+    assertEquals(List.of(key("s1")), accepted("s1"));
+  }
+
+  @Test
+  void rotateNamesTheNodesThatHaveNotReplacedTheirKeys() {
+    assertEquals(ExitCodes.TIMEOUT, run("s1", "keys", "rotate", "--timeout=1s"));
+    assertTrue(err.toString().contains("[s1]"), err::toString);
+    run("s1", "keys", "list");
+    assertTrue(out.toString().startsWith("s1 member rotating "), out::toString);
+  }
+
+  @Test
+  void createReplacesOnlyALostKey() throws IOException {
+    PublicNodeKey lost = key("s1");
+    assertEquals(ExitCodes.EXISTS, run("s1", "keys", "create"));
+    Files.delete(config("s1").resolveSibling(KeyFiles.KEY));
+
+    assertEquals(ExitCodes.OK, run("s1", "keys", "create"), err::toString);
+
+    assertEquals(lost.cluster(), key("s1").cluster());
+    assertEquals(List.of(key("s1")), accepted("s1"));
+  }
+
+  @Test
+  void restoreGivesAnotherMemberItsOwnHttpsCertificate() throws Exception {
+    String archive = directory.resolve("backup.tar.gz").toString();
+    run("s1", "certificate", "make");
+    String original = json("certificate", "show", "--json").get("sha256").asText();
+    run("s1", "backup", archive);
+    for (String node : List.of("s1", "s2")) {
+      run("s1", "destroy", "--yes");
+      assertEquals(ExitCodes.OK, run("s1", "restore", archive, "--node", node), err::toString);
+      String restored = json("certificate", "show", "--json").get("sha256").asText();
+      assertEquals(node.equals("s1"), restored.equals(original), node);
+    }
   }
 
   @Test
@@ -176,7 +245,10 @@ class ClusterCommandTest {
     String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(ExitCodes.OK, run("s1", "backup", archive), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("s1"));
-    byte[] key = Files.readAllBytes(first.key());
+    PublicNodeKey key = key("s1");
+    List<String> archived = new ArrayList<>();
+    ArchiveReader.read(Path.of(archive), (name, size, changedMs, content) -> archived.add(name));
+    assertFalse(archived.contains("files" + first.key()), "the private key stays on its host");
     String[] restore = {archive, "--node", "s2"};
     assertEquals(ExitCodes.EXISTS, run("s1", "restore", restore), "this host is a member");
 
@@ -186,7 +258,8 @@ class ClusterCommandTest {
     NodeConfig restored = NodeConfigReader.read(config("s1"));
     assertEquals("s2", restored.node());
     assertEquals(first.members(), restored.members());
-    assertTrue(Arrays.equals(key, Files.readAllBytes(restored.key())));
+    assertEquals(List.of(key, key("s1")), accepted("s1"));
+    assertTrue(out.toString().contains("cluster keys enroll " + key("s1")), out::toString);
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(restored.key())));
     try (Stream<Path> files = Files.list(data().resolve("cib"))) {
@@ -276,8 +349,8 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.OK, run("s2", "join", member), () -> err.toString());
     NodeConfig second = NodeConfigReader.read(config("s2"));
     assertEquals("s2", second.node());
-    Path key = config("s1").resolveSibling("cluster.key");
-    assertTrue(Arrays.equals(Files.readAllBytes(key), Files.readAllBytes(second.key())));
+    assertEquals(List.of(key("s1"), key("s2")), accepted("s1"));
+    assertEquals(accepted("s1"), accepted("s2"));
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(second.key())));
     assertEquals(ExitCodes.DENIED, run("s3", "join", member), "the code was used");
@@ -299,8 +372,8 @@ class ClusterCommandTest {
   }
 
   @Test
-  void joinLeavesNoNodeYamlWhenKeyIsMissing() throws Exception {
-    Files.delete(NodeConfigReader.read(config("s1")).key());
+  void joinLeavesNoNodeYamlWhenKeyListIsMissing() throws Exception {
+    Files.delete(config("s1").resolveSibling(KeyFiles.LIST));
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", "--from", invitation, "--node", "s2"));
     assertFalse(Files.exists(config("s2")));

@@ -6,8 +6,10 @@ import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReport;
@@ -16,7 +18,9 @@ import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.transport.CamelClusterLink;
+import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.witness.WitnessLink;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +40,11 @@ final class NodeNetwork implements ClusterLink.Listener {
   private final MemberLoop loop;
   private final CurrentConfiguration current;
   private final Consumer<ClusterView> viewListener;
+  private final Runnable removalListener;
+  private final TaskTimer timers;
+  private final KeyRevocation revocation;
   private volatile Set<String> members;
+  private volatile List<String> connected = List.of();
   private volatile List<PeerLink> hostLinks = List.of();
 
   /**
@@ -49,10 +57,14 @@ final class NodeNetwork implements ClusterLink.Listener {
       CurrentConfiguration current,
       TaskTimer timers,
       HostReport.Source report,
-      Consumer<ClusterView> viewListener) {
+      Consumer<ClusterView> viewListener,
+      Runnable removalListener) {
     this.loop = loop;
     this.current = current;
     this.viewListener = viewListener;
+    this.removalListener = removalListener;
+    this.timers = timers;
+    this.revocation = new KeyRevocation(new KeyFiles(config.key()));
     this.members = config.members().keySet();
     this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
     this.witness =
@@ -82,6 +94,23 @@ final class NodeNetwork implements ClusterLink.Listener {
   void setMembers(Members updated) {
     members = updated.names();
     link.know(updated.addresses());
+    revokeKeysOfRemoved(updated);
+  }
+
+  /** Revokes the keys of the former members that a list no longer contains. */
+  void revokeKeysOfRemoved(Members newest) {
+    revocation.setMembers(newest);
+    timers.after(0, revocation::revokeRemoved);
+  }
+
+  /** Revokes expired keys; call once per {@link KeyRevocation#CHECK_INTERVAL_MS} on a member. */
+  void checkKeys() {
+    loop.ask(
+        new Command.Query(),
+        reply -> {
+          boolean quorate = reply instanceof Reply.State state && state.quorate();
+          timers.after(0, () -> revocation.check(quorate, connected, Instant.now()));
+        });
   }
 
   void setFailureTimeout(FailureTimeout timeout) {
@@ -111,6 +140,7 @@ final class NodeNetwork implements ClusterLink.Listener {
 
   @Override
   public void viewed(ClusterView view) {
+    connected = view.members();
     viewListener.accept(view);
     loop.offer(new MemberInput.ViewChanged(view));
   }
@@ -119,6 +149,11 @@ final class NodeNetwork implements ClusterLink.Listener {
   public void linked(List<PeerLink> links) {
     EventLogger.linksChanged(hostLinks, links);
     hostLinks = links;
+  }
+
+  @Override
+  public void removed() {
+    loop.later(removalListener);
   }
 
   @Override

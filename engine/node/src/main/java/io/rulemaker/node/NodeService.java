@@ -134,7 +134,9 @@ public final class NodeService {
     this.disk = new DiskWriter(store, loop::offer);
     this.decisions = new Decisions(config, loop, timers, current, this::timings);
     HostReport.Source report = new HostReport.Source(file, config, store, loop);
-    this.network = new NodeNetwork(config, loop, current, timers, report, this::onView);
+    this.network =
+        new NodeNetwork(config, loop, current, timers, report, this::onView, this::onRemoved);
+    stored.ifPresent(network::revokeKeysOfRemoved);
     this.integrations =
         new Integrations(
             config.cluster(),
@@ -275,6 +277,7 @@ public final class NodeService {
     if (!config.role().isExecutor()) {
       decisions.start();
       timers.every(WITNESS_CHECK_INTERVAL_MS, network::maintainWitnessConnection);
+      timers.every(KeyRevocation.CHECK_INTERVAL_MS, network::checkKeys);
       UnconfirmedChangeWatcher unconfirmed =
           new UnconfirmedChangeWatcher(
               config.node(), clocks.wall(), current::unconfirmed, store, loop);
@@ -351,6 +354,10 @@ public final class NodeService {
       EventLogger.LOG.info("{}", status);
     }
     manager.status(status);
+  }
+
+  private void onRemoved() {
+    onLeave(new MemberOutput.Leave(worker.isIdle(), "this node is no longer a member"));
   }
 
   private void setLeader(boolean leader) {

@@ -3,8 +3,8 @@ package io.rulemaker.harness.bench;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.fixtures.LocalBroker;
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
@@ -36,18 +36,19 @@ final class BrokerFleet implements ExecutorFleet {
     this.count = count;
     this.lost = lost;
     this.directory = Files.createTempDirectory("rulemaker-bench-broker");
-    ClusterKey.generate(key());
+    KeyFiles.createCluster(keys(), List.of(ExecutorBench.LEADER), ExecutorFleet.names(0, count));
     this.broker = new LocalBroker(directory, classPath);
-    this.network = new BenchNetwork(name -> channel(name, broker.address(), key(), false));
+    this.network = new BenchNetwork(name -> channel(name, broker.address(), keys(), false));
   }
 
-  static MemberChannel channel(String name, String broker, Path key, boolean executor) {
+  static MemberChannel channel(String name, String broker, Path keys, boolean executor) {
+    Path key = KeyFiles.in(keys, name).key();
     return new KafkaChannel(
         new KafkaSettings(name, "bench", broker, Map.of(), 1, key, LEASE_MS, executor));
   }
 
-  private Path key() {
-    return directory.resolve("cluster.key");
+  private Path keys() {
+    return directory.resolve("keys");
   }
 
   @Override
@@ -71,11 +72,13 @@ final class BrokerFleet implements ExecutorFleet {
     return BenchProcess.start(
         List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g", "-Xss256k"),
         BrokerFleet.class,
-        List.of(broker.address(), key().toString(), String.valueOf(from), String.valueOf(to)),
+        List.of(broker.address(), keys().toString(), String.valueOf(from), String.valueOf(to)),
         directory.resolve("executors-" + from + ".log"));
   }
 
-  /** Runs executors. Arguments: broker address, key file, first index, and exclusive end index. */
+  /**
+   * Runs executors. Arguments: broker address, key directory, first index, and exclusive end index.
+   */
   public static void main(String[] args) throws InterruptedException, IOException, LinkException {
     BenchNetwork network = new BenchNetwork(name -> channel(name, args[0], Path.of(args[1]), true));
     for (String name : ExecutorFleet.names(Integer.parseInt(args[2]), Integer.parseInt(args[3]))) {

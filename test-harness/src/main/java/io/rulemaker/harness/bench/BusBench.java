@@ -8,7 +8,7 @@ import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.identity.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,13 +62,13 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
     List<Process> children = new ArrayList<>();
     Path directory = Files.createTempDirectory("rulemaker-bench-bus");
     try {
-      Path key = directory.resolve("cluster.key");
-      ClusterKey.generate(key);
+      Path keys = directory.resolve("keys");
+      KeyFiles.createCluster(keys, members.keySet(), List.of());
       for (String name : OTHERS) {
-        children.add(startMember(bus, key, name, members));
+        children.add(startMember(bus, keys, name, members));
         TimeUnit.SECONDS.sleep(3); // Stagger the starts so that the first member leads.
       }
-      try (BenchNetwork self = BusMember.open(bus, key, SELF, members)) {
+      try (BenchNetwork self = BusMember.open(bus, keys, SELF, members)) {
         awaitConverged(self);
         send(self, events / 10, 1); // Warm up the JIT compiler.
         printRow(title, self, 1);
@@ -80,11 +80,11 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
     }
   }
 
-  private static Process startMember(String bus, Path key, String name, Map<String, String> members)
-      throws IOException {
-    List<String> arguments = new ArrayList<>(List.of(bus, key.toString(), name));
+  private static Process startMember(
+      String bus, Path keys, String name, Map<String, String> members) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(bus, keys.toString(), name));
     members.forEach((member, address) -> arguments.add(member + "=" + address));
-    Path log = key.resolveSibling(name + ".log");
+    Path log = keys.resolveSibling(name + ".log");
     return BenchProcess.start(
         List.of("-XX:+UseSerialGC", "-Xmx512m"), BusMember.class, arguments, log);
   }

@@ -8,6 +8,7 @@ import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class BusMember {
 
   /**
    * Runs a member until standard input is closed. The arguments are the broker address or {@code
-   * jgroups}, the cluster key file, the member's name, and then {@code name=host:port} for each
+   * jgroups}, the key directory, the member's name, and then {@code name=host:port} for each
    * member.
    */
   public static void main(String[] args) throws IOException, InterruptedException, LinkException {
@@ -45,9 +46,9 @@ final class BusMember {
   }
 
   /** Starts a member in this process. */
-  static BenchNetwork open(String bus, Path key, String name, Map<String, String> members)
+  static BenchNetwork open(String bus, Path keys, String name, Map<String, String> members)
       throws InterruptedException, LinkException {
-    BenchNetwork network = new BenchNetwork(each -> channel(bus, key, each, members));
+    BenchNetwork network = new BenchNetwork(each -> channel(bus, keys, each, members));
     int leaseMs =
         bus.equals("jgroups") ? JGROUPS_LEASE_MS : KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
     QuorumCounter.Settings votes =
@@ -63,12 +64,18 @@ final class BusMember {
   }
 
   private static MemberChannel channel(
-      String bus, Path key, String name, Map<String, String> members) {
+      String bus, Path keys, String name, Map<String, String> members) {
     Map<String, List<String>> peers = new HashMap<>();
     members.forEach((member, address) -> peers.put(member, List.of(address)));
     return bus.equals("jgroups")
         ? new JGroupsChannel(
-            new LinkSettings(name, "bench", peers.get(name), peers, key, JGROUPS_LEASE_MS))
-        : BrokerFleet.channel(name, bus, key, false);
+            new LinkSettings(
+                name,
+                "bench",
+                peers.get(name),
+                peers,
+                KeyFiles.in(keys, name).key(),
+                JGROUPS_LEASE_MS))
+        : BrokerFleet.channel(name, bus, keys, false);
   }
 }

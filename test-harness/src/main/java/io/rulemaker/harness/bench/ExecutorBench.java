@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * @param out receives the result lines
  */
 public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<String> out) {
-  private static final String LEADER = "v1";
+  static final String LEADER = "v1";
   private static final long POLL_INTERVAL_MS = 250;
 
   /**

@@ -3,7 +3,6 @@ package io.rulemaker.transport.jgroups;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.HandshakeLimiter;
-import io.rulemaker.transport.PeerTls;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -13,28 +12,32 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server socket that accepts only connections authenticated with the cluster key. Handshakes run
- * in parallel, so that a client that connects and sends nothing does not delay other clients.
+ * A server socket that accepts only connections from enrolled nodes. Handshakes run in parallel, so
+ * that a client that connects and sends nothing does not delay other clients.
  */
 final class GuardedServerSocket extends ServerSocket {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedServerSocket.class);
 
   private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
-  private final SSLContext context;
+  private final Handshake handshake;
   private final HandshakeLimiter handshakes;
   private final BlockingQueue<Socket> authenticated = new LinkedBlockingQueue<>();
 
   private final AtomicLong lastWarningNs = new AtomicLong(System.nanoTime() - WARNING_INTERVAL_NS);
 
-  GuardedServerSocket(SSLContext context, HandshakeLimiter handshakes) throws IOException {
-    this.context = context;
+  /** Authenticates the client of a connection, and returns the encrypted socket. */
+  interface Handshake {
+    Socket perform(Socket raw) throws IOException;
+  }
+
+  GuardedServerSocket(Handshake handshake, HandshakeLimiter handshakes) throws IOException {
+    this.handshake = handshake;
     this.handshakes = handshakes;
   }
 
@@ -51,7 +54,7 @@ final class GuardedServerSocket extends ServerSocket {
 
   private void authenticate(Socket raw, HandshakeLimiter.Slot slot) {
     try (slot) {
-      authenticated.add(PeerTls.accept(context, raw));
+      authenticated.add(handshake.perform(raw));
       if (isClosed()) {
         closeAll();
       }
@@ -74,8 +77,8 @@ final class GuardedServerSocket extends ServerSocket {
     long last = lastWarningNs.get();
     if (now - last >= WARNING_INTERVAL_NS && lastWarningNs.compareAndSet(last, now)) {
       LOG.warn(
-          "Rejected a connection from '{}': it did not authenticate with the cluster key"
-              + " ({}). If that host is a member, copy the key file to it.",
+          "Rejected a connection from '{}': {}. If that host belongs to the cluster, see"
+              + " 'rulemaker cluster keys enroll'",
           raw.getInetAddress().getHostAddress(),
           cause.getMessage());
     }

@@ -3,21 +3,24 @@ package io.rulemaker.transport.jgroups;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.PeerLink;
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.identity.Bytes;
+import io.rulemaker.transport.identity.KeyExchange;
+import io.rulemaker.transport.identity.MessageAuthenticator;
+import io.rulemaker.transport.identity.NodeIdentity;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -46,13 +49,23 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   private static final long POLL_INTERVAL_MS = 2_000;
 
+  /** The first byte of a frame with a length-prefixed authentication tag and a message. */
+  private static final byte MESSAGE = 0;
+
+  /** The first byte of a frame with an announcement of the {@link KeyExchange}. */
+  private static final byte KEYS = 1;
+
+  private static final String PURPOSE = "jgroups";
+  private static final int MAX_REPORTED_SENDERS = 1_000;
+
   private final LinkSettings settings;
   private final LinkDirectory directory = new LinkDirectory();
   private final LinkFailures failures = new LinkFailures();
   private List<InetSocketAddress> addresses = List.of();
   private volatile JChannel channel;
   private volatile int lossDetectionMs;
-  private SenderAuthentication authentication;
+  private MessageAuthenticator authenticator;
+  private KeyExchange keys;
   private TlsSockets sockets;
 
   /** The addresses of the members, by name. */
@@ -91,9 +104,10 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       peers.add(theirs.get(0));
       theirs.forEach(address -> hosts.add(address.getAddress()));
     }
-    ClusterKey key = ClusterKey.read(settings.key());
-    authentication = new SenderAuthentication(key, settings.node(), settings.peers().keySet());
-    sockets = new TlsSockets(key.tls(), hosts);
+    NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
+    authenticator = new MessageAuthenticator(identity);
+    keys = new KeyExchange(identity, authenticator);
+    sockets = new TlsSockets(identity, hosts);
     this.arrivalListener = arrivalListener;
     try {
       channel =
@@ -106,6 +120,10 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       TimeScheduler timer = channel.getProtocolStack().getTransport().getTimer();
       timer.scheduleWithFixedDelay(
           this::reportLinks, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      keys.start(
+          this::announce,
+          sockets::closeRevoked,
+          () -> arrivalListener.accept(new Arrival.Removed()));
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw joinFailure(e);
@@ -141,7 +159,6 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       }
     }
     peers = Map.copyOf(others);
-    authentication.setMembers(peers.keySet());
     sockets.setMemberHosts(hosts);
     TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
     discovery.setInitialHosts(initialHosts);
@@ -229,6 +246,9 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   @Override
   public void viewAccepted(View view) {
     for (ViewTracker.Members seen : tracker.next(view.getMembers())) {
+      if (!members.addresses().keySet().containsAll(seen.addresses().keySet())) {
+        keys.requestAnnouncement();
+      }
       members = seen;
       LOG.info("JGroups membership changed; connected nodes: {}", seen.view().members());
       arrivalListener.accept(new Arrival.View(seen.view()));
@@ -238,15 +258,34 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   @Override
   public void receive(Message message) {
     String sender = NodeAddress.name(message.getSrc());
-    int offset = message.getOffset();
-    byte[] signed = Arrays.copyOfRange(message.getArray(), offset, offset + message.getLength());
-    Optional<byte[]> body = authentication.verify(sender, signed);
-    if (body.isPresent()) {
-      arrivalListener.accept(new Arrival.Bytes(sender, body.get()));
-    } else if (forgedSenders.add(sender)) {
+    try {
+      ByteBuffer frame =
+          ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength());
+      if (frame.get() == KEYS) {
+        keys.receive(sender, Bytes.rest(frame));
+      } else {
+        receive(sender, Bytes.readWithLength(frame), Bytes.rest(frame));
+      }
+    } catch (BufferUnderflowException e) {
+      reject(sender);
+    }
+  }
+
+  /** Checks the sender of a message, because TLS only proves that some node has sent it. */
+  private void receive(String sender, byte[] tag, byte[] body) {
+    if (authenticator.isAuthentic(sender, PURPOSE, body, tag)) {
+      arrivalListener.accept(new Arrival.Bytes(sender, body));
+    } else {
+      reject(sender);
+    }
+  }
+
+  private void reject(String sender) {
+    keys.requestAnnouncement(); // The sender may have missed a renewal.
+    if (forgedSenders.size() < MAX_REPORTED_SENDERS && forgedSenders.add(sender)) {
       LOG.warn(
-          "Dropping messages that claim to come from '{}' but fail sender authentication:"
-              + " a node is using another node's key",
+          "Dropping messages that claim to come from '{}' but are not authenticated with its"
+              + " current key",
           sender);
     }
   }
@@ -265,8 +304,22 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       arrivalListener.accept(new Arrival.Bytes(name, body));
       return;
     }
+    authenticator
+        .tag(name, PURPOSE, body)
+        .map(tag -> Bytes.concat(new byte[] {MESSAGE}, Bytes.withLength(tag), body))
+        .ifPresent(frame -> sendFrame(name, address, frame));
+  }
+
+  private void announce(byte[] announcement) {
+    byte[] frame = Bytes.concat(new byte[] {KEYS}, announcement);
+    Map<String, Address> others = new HashMap<>(members.addresses());
+    others.remove(settings.node());
+    others.forEach((name, address) -> sendFrame(name, address, frame));
+  }
+
+  private void sendFrame(String name, Address address, byte[] frame) {
     try {
-      channel.send(new BytesMessage(address, authentication.sign(name, body)));
+      channel.send(new BytesMessage(address, frame));
     } catch (Exception e) { // JGroups declares the generic Exception; delivery is best effort.
       LOG.warn("Dropped a message that could not be sent to node '{}': {}", name, e.getMessage());
     }
@@ -277,6 +330,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     if (channel == null) {
       return;
     }
+    keys.close();
     // Sending the leave message blocks if the buffers of a frozen peer are full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
     leaving.await(lossDetectionMs + LEAVE_TIMEOUT_MS);

@@ -48,7 +48,7 @@ final class LinkFailures {
         return "no response: the host is down, or blocked by a firewall";
       }
       if (cause instanceof GeneralSecurityException) {
-        return "its certificate belongs to another cluster: rejoin one of the two hosts";
+        return cause.getMessage() + "; see 'rulemaker cluster keys'";
       }
     }
     if (thrown instanceof SSLException && !(thrown.getCause() instanceof IOException)) {

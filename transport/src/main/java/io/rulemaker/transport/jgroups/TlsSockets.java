@@ -1,18 +1,39 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.transport.HandshakeLimiter;
+import io.rulemaker.transport.PeerTls;
+import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.NodeIdentity;
+import io.rulemaker.transport.identity.NodeKey;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jgroups.util.DefaultSocketFactory;
 
-/** Creates the transport's sockets, on which both ends authenticate with the cluster key. */
+/** Creates the transport's sockets, on which both ends authenticate with their enrolled keys. */
 final class TlsSockets extends DefaultSocketFactory {
+  /**
+   * The application protocol (ALPN) with which a member tells a client that it was removed. The
+   * client also offers the IDs of its keys, because the member answers before it sees a
+   * certificate.
+   */
+  private static final String REMOVED = "rulemaker-removed";
+
   /** The TLS handshake timeout in ms, which is sufficient for a LAN. */
   private static final int HANDSHAKE_TIMEOUT_MS = 2_000;
 
@@ -20,13 +41,13 @@ final class TlsSockets extends DefaultSocketFactory {
   private static final int OUTGOING_TIMEOUT_MS =
       JGroupsStack.CONNECT_TIMEOUT_MS + HANDSHAKE_TIMEOUT_MS;
 
-  private final SSLContext context;
+  private final NodeIdentity identity;
   private final HandshakeLimiter handshakes;
+  private final Map<Socket, EnrolledKey> peers = new ConcurrentHashMap<>();
 
   /** Creates a factory that reserves handshake slots for the member hosts. */
-  TlsSockets(SSLContext context, Set<InetAddress> members) {
-    super(context);
-    this.context = context;
+  TlsSockets(NodeIdentity identity, Set<InetAddress> members) {
+    this.identity = identity;
     this.handshakes = new HandshakeLimiter(members, HANDSHAKE_TIMEOUT_MS);
   }
 
@@ -41,12 +62,71 @@ final class TlsSockets extends DefaultSocketFactory {
    */
   @Override
   public Socket createSocket(String service) throws IOException {
+    NodeKey key = identity.key();
+    AtomicReference<EnrolledKey> peer = new AtomicReference<>();
+    // A new context has no session to resume, so the peer is always checked.
+    SSLContext context = key.tls(chain -> peer.set(identity.admit(chain)));
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
+    SSLParameters parameters = socket.getSSLParameters();
+    Stream<String> ids =
+        key.chain().stream().flatMap(it -> PublicNodeKey.of(it).stream()).map(TlsSockets::id);
+    parameters.setApplicationProtocols(
+        Stream.concat(Stream.of(REMOVED), ids).toArray(String[]::new));
+    socket.setSSLParameters(parameters);
     ScheduledFuture<?> limit =
-        HandshakeLimiter.after(
-            OUTGOING_TIMEOUT_MS, () -> new Thread(() -> close(socket), "link-closing").start());
-    socket.addHandshakeCompletedListener(event -> limit.cancel(false));
+        HandshakeLimiter.after(OUTGOING_TIMEOUT_MS, () -> closeLater(socket));
+    socket.addHandshakeCompletedListener(
+        event -> {
+          limit.cancel(false);
+          peers.put(socket, peer.get());
+          if (REMOVED.equals(socket.getApplicationProtocol()) && peer.get().isMember()) {
+            identity.markRemoved();
+          }
+        });
     return socket;
+  }
+
+  private static String id(PublicNodeKey key) {
+    return Long.toHexString(key.id());
+  }
+
+  /** Performs the handshake of an incoming connection; throws unless the peer is enrolled. */
+  private SSLSocket accept(Socket raw) throws IOException {
+    SSLSocket socket = PeerTls.serverSide(identity.key().tls(identity::admit), raw);
+    socket.setHandshakeApplicationProtocolSelector(
+        (ignored, offered) -> offered.contains(REMOVED) && namesRemovedKey(offered) ? REMOVED : "");
+    try {
+      peers.put(raw, identity.admit(PeerTls.handshake(socket)));
+    } catch (CertificateException e) {
+      throw new SSLException(e.getMessage(), e);
+    }
+    return socket;
+  }
+
+  private boolean namesRemovedKey(List<String> ids) {
+    return identity.list().stream()
+        .anyMatch(it -> it.state() == EnrolledKey.State.REMOVED && ids.contains(id(it.key())));
+  }
+
+  /** Closes the connections of the nodes whose keys have been revoked. */
+  void closeRevoked() {
+    peers.keySet().removeIf(Socket::isClosed);
+    peers.forEach(
+        (socket, peer) ->
+            identity
+                .list()
+                .successorOf(peer)
+                .ifPresentOrElse(
+                    current -> peers.replace(socket, current),
+                    () -> {
+                      peers.remove(socket);
+                      closeLater(socket);
+                    }));
+  }
+
+  /** Closes a socket on another thread, because closing blocks if the peer is frozen. */
+  private void closeLater(Socket socket) {
+    DaemonThread.begin(() -> close(socket), "link-closing");
   }
 
   @Override
@@ -56,6 +136,6 @@ final class TlsSockets extends DefaultSocketFactory {
 
   @Override
   public ServerSocket createServerSocket(String service) throws IOException {
-    return new GuardedServerSocket(context, handshakes);
+    return new GuardedServerSocket(this::accept, handshakes);
   }
 }

@@ -3,20 +3,16 @@ package io.rulemaker.transport.kafka;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.rulemaker.transport.Hmac;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import io.rulemaker.transport.kafka.RecordCipher.Label;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -25,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Encodes and decodes encrypted Kafka records, whose headers name the sender and receiver in clear
- * text. Ignores records that were not encrypted by a node of the cluster, are addressed to another
+ * text. Ignores records that were not written by a node of the cluster, are addressed to another
  * node or to an earlier instance of this node, or were already read.
  */
 final class EncryptedRecordCodec {
@@ -34,7 +30,8 @@ final class EncryptedRecordCodec {
   private static final String EXECUTOR_PRESENCE = "attendance";
   private static final String MESSAGE = "message";
   private static final String ACTION = "order";
-  private static final String FORMAT = "2";
+  private static final String KEYS = "keys-of";
+  private static final String FORMAT = "3";
 
   private final KafkaSettings settings;
   private final String instance;
@@ -55,9 +52,6 @@ final class EncryptedRecordCodec {
   private final Map<String, Long> startOffsets = new HashMap<>();
 
   private volatile int partitions = 1;
-
-  /** The connected executors; used only on members. */
-  private volatile Set<String> executors = Set.of();
 
   EncryptedRecordCodec(KafkaSettings settings, String instance, RecordCipher cipher) {
     this.settings = settings;
@@ -80,10 +74,6 @@ final class EncryptedRecordCodec {
     startOffsets.merge(topic, offset, Math::min);
   }
 
-  void setExecutors(Set<String> names) {
-    this.executors = Set.copyOf(names);
-  }
-
   /** Returns a node's partition, which it may share with other nodes. */
   int partition(String node) {
     return Math.floorMod(node.hashCode(), partitions);
@@ -91,33 +81,49 @@ final class EncryptedRecordCodec {
 
   /** Creates a heartbeat record for the presence topic. */
   ProducerRecord<byte[], byte[]> presence(Presence presence) {
-    return record(settings.presenceTopic(), PRESENCE, presence);
+    Label label = nextLabel(PRESENCE, "", "");
+    return record(settings.presenceTopic(), 0, label, cipher.sign(label, bytes(presence)));
   }
 
   /** Creates a heartbeat record for the executors' topic. */
   ProducerRecord<byte[], byte[]> executorPresence(Presence presence) {
-    return record(settings.executorsTopic(), EXECUTOR_PRESENCE, presence);
+    Label label = nextLabel(EXECUTOR_PRESENCE, "", "");
+    return record(
+        settings.executorsTopic(), 0, label, cipher.tagForMembers(label, bytes(presence)));
   }
 
-  private ProducerRecord<byte[], byte[]> record(String topic, String kind, Presence presence) {
+  private byte[] bytes(Presence presence) {
     try {
-      return record(topic, 0, kind, "", "", json.writeValueAsBytes(presence));
+      return json.writeValueAsBytes(presence);
     } catch (IOException e) {
       throw new IllegalStateException("cannot serialize record: " + presence, e);
     }
   }
 
+  /** Creates a record for a key announcement, which is already signed. */
+  ProducerRecord<byte[], byte[]> announcement(byte[] signed) {
+    String topic = settings.executor() ? settings.executorsTopic() : settings.presenceTopic();
+    ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, 0, node, signed);
+    put(record, KEYS, settings.node());
+    return record;
+  }
+
+  /** Returns the node that claims to have written a key announcement; empty for other records. */
+  static Optional<String> announcer(ConsumerRecord<byte[], byte[]> record) {
+    return Optional.of(header(record, KEYS)).filter(it -> !it.isEmpty() && record.value() != null);
+  }
+
   /**
-   * Creates a message record. Call from one thread, so that sequence numbers increase in send
-   * order.
+   * Creates a message record; empty if the receiver's key is revoked. Call from one thread, so that
+   * sequence numbers increase in send order.
    */
-  ProducerRecord<byte[], byte[]> message(String to, String toInstance, byte[] body) {
-    return record(settings.messagesTopic(), partition(to), MESSAGE, to, toInstance, body);
+  Optional<ProducerRecord<byte[], byte[]>> message(String to, String toInstance, byte[] body) {
+    return encrypted(settings.messagesTopic(), nextLabel(MESSAGE, to, toInstance), body);
   }
 
   /** Creates a message record for the leader to write in a transaction. */
-  ProducerRecord<byte[], byte[]> action(String to, String toInstance, byte[] body) {
-    return record(settings.actionsTopic(), partition(to), ACTION, to, toInstance, body);
+  Optional<ProducerRecord<byte[], byte[]>> action(String to, String toInstance, byte[] body) {
+    return encrypted(settings.actionsTopic(), nextLabel(ACTION, to, toInstance), body);
   }
 
   /** Creates an empty record whose commit confirms that this member is still the leader. */
@@ -126,76 +132,39 @@ final class EncryptedRecordCodec {
         settings.actionsTopic(), partition(settings.node()), null, new byte[0]);
   }
 
+  private Label nextLabel(String kind, String to, String toInstance) {
+    return new Label(kind, settings.node(), instance, to, toInstance, cipher.nextNumber());
+  }
+
+  private Optional<ProducerRecord<byte[], byte[]>> encrypted(
+      String topic, Label label, byte[] body) {
+    return cipher
+        .encrypt(label, body)
+        .map(value -> record(topic, partition(label.to()), label, value));
+  }
+
   private ProducerRecord<byte[], byte[]> record(
-      String topic, int partition, String kind, String to, String toInstance, byte[] body) {
-    Label label = new Label(kind, settings.node(), instance, to, toInstance, cipher.nextNumber());
-    boolean memberPresence = kind.equals(PRESENCE);
-    String secretName = memberPresence ? RecordCipher.ALL : secretFor(to);
-    byte[] encrypted =
-        cipher.encrypt(secretName, label, memberPresence ? withMemberMac(label, body) : body);
-    ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, partition, node, encrypted);
+      String topic, int partition, Label label, byte[] value) {
+    ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, partition, node, value);
     put(record, "format", FORMAT);
-    put(record, "by", secretName);
     put(record, "from", label.from());
     put(record, "from-instance", label.fromInstance());
-    put(record, "to", to);
-    put(record, "to-instance", toInstance);
+    put(record, "to", label.to());
+    put(record, "to-instance", label.toInstance());
     put(record, "number", String.valueOf(label.number()));
     return record;
   }
 
-  private String secretFor(String receiver) {
-    if (settings.executor()) {
-      return settings.node();
-    }
-    return executors.contains(receiver) ? receiver : RecordCipher.MEMBERS;
-  }
-
-  /**
-   * Appends a MAC that proves a member wrote the record. Encryption alone does not prove this,
-   * because executors also know the secret that encrypts heartbeats.
-   */
-  private byte[] withMemberMac(Label label, byte[] body) {
-    byte[] mac = cipher.memberMac(label, body);
-    return ByteBuffer.allocate(body.length + mac.length).put(body).put(mac).array();
-  }
-
-  /**
-   * Verifies and removes the member MAC; returns empty if it is invalid. Executors lack the
-   * members' secret and skip the verification.
-   */
-  private Optional<byte[]> withoutMemberMac(Label label, byte[] signed) {
-    if (signed.length < Hmac.BYTES) {
+  /** Returns the body of a record; empty unless the sender in its label wrote it. */
+  private Optional<byte[]> authenticate(Label label, byte[] value) {
+    if (value == null || !label.isWellFormed()) {
       return Optional.empty();
     }
-    byte[] body = Arrays.copyOf(signed, signed.length - Hmac.BYTES);
-    boolean valid =
-        settings.executor() || MessageDigest.isEqual(withMemberMac(label, body), signed);
-    return valid ? Optional.of(body) : Optional.empty();
-  }
-
-  /**
-   * Decrypts a record. Returns empty if decryption fails, or if the record uses a secret that is
-   * not allowed for its sender and receiver.
-   */
-  private Optional<byte[]> decryptRecord(ConsumerRecord<byte[], byte[]> record, Label label) {
-    String secretName = header(record, "by");
-    if (label.kind().equals(PRESENCE)) {
-      return secretName.equals(RecordCipher.ALL)
-          ? cipher
-              .decrypt(secretName, label, record.value())
-              .flatMap(all -> withoutMemberMac(label, all))
-          : Optional.empty();
-    }
-    // An executor's secret proves only that the executor or a member wrote the record, so it can
-    // vouch for another sender only to that executor itself.
-    boolean allowed =
-        secretName.equals(RecordCipher.MEMBERS)
-            || secretName.equals(label.from())
-            || (settings.executor() && secretName.equals(settings.node()));
-    return allowed && !secretName.equals(RecordCipher.ALL)
-        ? cipher.decrypt(secretName, label, record.value())
-        : Optional.empty();
+    return switch (label.kind()) {
+      case PRESENCE -> cipher.verify(label, value);
+      case EXECUTOR_PRESENCE -> cipher.verifyTag(label, value);
+      default -> cipher.decrypt(label, value);
+    };
   }
 
   private static void put(ProducerRecord<byte[], byte[]> record, String name, String value) {
@@ -277,16 +246,13 @@ final class EncryptedRecordCodec {
           FORMAT);
       return Optional.empty();
     }
-    Optional<byte[]> body =
-        record.value() == null ? Optional.empty() : decryptRecord(record, label);
+    Optional<byte[]> body = authenticate(label, record.value());
     if (body.isEmpty()) {
       warnings.warn(
-          "Ignoring a record from '{}' in topic '{}' that was not encrypted with key '{}';"
-              + " copy cluster.key from one member to all others, or restrict write access to the"
-              + " topic",
+          "Ignoring a record from '{}' in topic '{}' that is not authenticated with an enrolled key;"
+              + " see 'rulemaker cluster keys list', or restrict write access to the topic",
           printable(label.from()),
-          record.topic(),
-          settings.key());
+          record.topic());
       return Optional.empty();
     }
     List<String> sender = List.of(label.kind(), label.from(), label.fromInstance());

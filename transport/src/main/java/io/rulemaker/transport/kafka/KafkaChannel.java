@@ -3,20 +3,22 @@ package io.rulemaker.transport.kafka;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.ClusterView;
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.identity.KeyExchange;
+import io.rulemaker.transport.identity.MessageAuthenticator;
+import io.rulemaker.transport.identity.NodeIdentity;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -47,6 +49,11 @@ public final class KafkaChannel implements MemberChannel {
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
   private Consumer<Arrival> arrivalListener;
   private EncryptedRecordCodec records;
+  private KeyExchange keys;
+
+  /** The key announcement that this channel's thread must write next; null if there is none. */
+  private final AtomicReference<byte[]> announcement = new AtomicReference<>();
+
   private KafkaConsumer<byte[], byte[]> consumer;
   private PresencePolling polling;
   private PresencePublisher presencePublisher;
@@ -79,10 +86,13 @@ public final class KafkaChannel implements MemberChannel {
   @Override
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
     this.arrivalListener = arrivalListener;
-    RecordCipher cipher =
-        new RecordCipher(
-            RecordCipher.secretsOf(ClusterKey.read(settings.key())), settings.cluster());
-    records = new EncryptedRecordCodec(settings, instance, cipher);
+    NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
+    keys = new KeyExchange(identity, new MessageAuthenticator(identity));
+    records =
+        new EncryptedRecordCodec(
+            settings, instance, new RecordCipher(identity, settings.cluster()));
+    // The first signature check is slow. After joining, it would delay this node's heartbeats.
+    keys.receive(settings.node(), keys.announcement());
     try {
       connect();
     } catch (RetriableBrokerException e) {
@@ -92,6 +102,7 @@ public final class KafkaChannel implements MemberChannel {
       throw e;
     }
     thread.start();
+    keys.start(announcement::set, () -> {}, () -> arrivalListener.accept(new Arrival.Removed()));
   }
 
   private void connect() throws LinkException, RetriableBrokerException {
@@ -130,6 +141,7 @@ public final class KafkaChannel implements MemberChannel {
       disconnect();
       throw e;
     }
+    presencePublisher.announce(keys.announcement());
     openedNs = System.nanoTime();
     lastReceivedNs = openedNs;
     backoffMs = 0;
@@ -195,6 +207,7 @@ public final class KafkaChannel implements MemberChannel {
         applySettings();
         read();
         long now = System.nanoTime();
+        Optional.ofNullable(announcement.getAndSet(null)).ifPresent(presencePublisher::announce);
         presencePublisher.heartbeatIfDue(now);
         checkView(now);
         if (presencePublisher.isRejected()) {
@@ -260,16 +273,31 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   private void read(ConsumerRecord<byte[], byte[]> record) {
-    if (record.topic().equals(settings.messagesTopic())) {
+    Optional<String> announcer = EncryptedRecordCodec.announcer(record);
+    if (announcer.isPresent()) {
+      keys.receive(announcer.get(), record.value());
+    } else if (record.topic().equals(settings.messagesTopic())) {
       records.message(record).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.actionsTopic())) {
       records.action(record).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.presenceTopic())) {
       presencePublisher.setReadOffset(record.offset());
-      records.presence(record).ifPresent(presence -> onMemberPresence(presence, record));
+      checked(records.presence(record)).ifPresent(presence -> onMemberPresence(presence, record));
     } else {
-      records.executorPresence(record).ifPresent(presence -> onExecutorPresence(presence, record));
+      checked(records.executorPresence(record))
+          .ifPresent(presence -> onExecutorPresence(presence, record));
     }
+  }
+
+  /**
+   * Announces this node's keys to a node that is joining. A member also answers a rejected
+   * heartbeat, because its sender may have outdated keys or may have been removed.
+   */
+  private Optional<Presence> checked(Optional<Presence> heartbeat) {
+    if (heartbeat.map(presence -> presence.rank() < 0).orElse(!settings.executor())) {
+      keys.requestAnnouncement();
+    }
+    return heartbeat;
   }
 
   private void onMemberPresence(Presence presence, ConsumerRecord<?, ?> record) {
@@ -352,10 +380,6 @@ public final class KafkaChannel implements MemberChannel {
   private void publishView(List<String> members, boolean cutOff) {
     Map<String, String> current = new HashMap<>();
     members.forEach(member -> current.put(member, instanceOf(member)));
-    Set<String> executorNames = new HashSet<>(members);
-    executorNames.removeIf(
-        name -> name.equals(settings.node()) || presenceTracker.instance(name) != null);
-    records.setExecutors(executorNames);
     instances = Map.copyOf(current);
     if (members.equals(view.members()) && cutOff == view.cutOff()) {
       return;
@@ -429,6 +453,9 @@ public final class KafkaChannel implements MemberChannel {
   @Override
   public void close() {
     closing = true;
+    if (keys != null) {
+      keys.close();
+    }
     thread.await(settings.lossDetectionMs());
     closeSender();
     if (presencePublisher != null) {

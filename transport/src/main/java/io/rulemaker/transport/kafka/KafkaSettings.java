@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  * @param brokers the bootstrap servers, {@code host:port,…}
  * @param client additional Kafka client properties, such as those for TLS and SASL
  * @param replication the replication factor of newly created topics
- * @param key the key file that all members share; see {@link io.rulemaker.transport.ClusterKey}
+ * @param key the file with this node's private key
  * @param lossDetectionMs how long a member may be unresponsive before it is considered failed
  * @param executor whether this node is an executor, which has no vote
  */

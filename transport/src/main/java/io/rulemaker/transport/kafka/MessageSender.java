@@ -247,9 +247,11 @@ final class MessageSender implements AutoCloseable {
         .forEach(
             (to, instance) -> {
               if (leads) {
-                leaderProducer.send(records.action(to, instance, write.body()));
+                records.action(to, instance, write.body()).ifPresent(leaderProducer::send);
               } else {
-                plainProducer.send(records.message(to, instance, write.body()), this::onCompletion);
+                records
+                    .message(to, instance, write.body())
+                    .ifPresent(record -> plainProducer.send(record, this::onCompletion));
               }
             });
   }

@@ -131,6 +131,21 @@ final class PresencePublisher implements AutoCloseable {
     }
   }
 
+  /** Writes a key announcement. It does not count as a heartbeat. */
+  void announce(byte[] announcement) {
+    try {
+      producer.send(
+          records.announcement(announcement),
+          (metadata, failure) -> {
+            if (failure != null) {
+              logWriteFailure(failure);
+            }
+          });
+    } catch (KafkaException e) {
+      logWriteFailure(e);
+    }
+  }
+
   private void write(ProducerRecord<byte[], byte[]> record, boolean joins) {
     try {
       producer.send(

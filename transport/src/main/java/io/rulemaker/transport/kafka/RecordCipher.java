@@ -1,10 +1,14 @@
 package io.rulemaker.transport.kafka;
 
-import com.fasterxml.jackson.databind.util.LRUMap;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.controller.Members;
 import io.rulemaker.transport.Hmac;
+import io.rulemaker.transport.identity.Bytes;
+import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.MessageAuthenticator;
+import io.rulemaker.transport.identity.NodeIdentity;
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,30 +17,22 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts and authenticates records with the cluster key (AES-256-GCM), because brokers may be
- * shared and write access to a topic must not imply membership. The {@link Label}, which is in
- * clear text in the record's headers, is authenticated too.
+ * Protects records, because brokers may be shared and write access to a topic must not imply
+ * membership. A message is encrypted with the secret of its sender and receiver (AES-256-GCM). A
+ * heartbeat has several readers and no confidential content, so it is only authenticated. The
+ * {@link Label}, which is in clear text in the record's headers, is authenticated too.
  *
- * <p>Each instance of a node derives its own key from the cluster key and numbers its records, so
- * that no nonce is used twice with one key. Records from or to an executor are encrypted with a
- * secret that only the members and that executor have.
+ * <p>Each instance of a node derives its own key from a secret and numbers its records, so that no
+ * nonce is used twice with one key.
  */
 final class RecordCipher {
-  private static final String PURPOSE = "rulemaker messages through brokers";
   private static final int TAG_BITS = 128;
   private static final int NONCE_BYTES = 12;
-  private static final int MAX_KNOWN_SENDERS = 4_096;
 
-  /** Identifies the secret that all members share. */
-  static final String MEMBERS = "";
-
-  /** Identifies the secret that all nodes share, including executors. */
-  static final String ALL = "*";
-
-  private final Secrets secrets;
+  private final NodeIdentity identity;
+  private final MessageAuthenticator authenticator;
   private final String cluster;
   private final AtomicLong lastNumber = new AtomicLong();
-  private final LRUMap<String, byte[]> keys = new LRUMap<>(16, MAX_KNOWN_SENDERS);
 
   /**
    * The unencrypted, authenticated part of a record.
@@ -48,43 +44,20 @@ final class RecordCipher {
    */
   record Label(
       String kind, String from, String fromInstance, String to, String toInstance, long number) {
-    private byte[] bytes(String cluster) {
+    private String text(String cluster) {
       // No name contains this separator, so field boundaries are unambiguous.
       return String.join(
-              "\n", cluster, kind, from, fromInstance, to, toInstance, String.valueOf(number))
-          .getBytes(StandardCharsets.UTF_8);
+          "\n", cluster, kind, from, fromInstance, to, toInstance, String.valueOf(number));
     }
 
-    private boolean isWellFormed() {
+    boolean isWellFormed() {
       return (kind + from + fromInstance + to + toInstance).indexOf('\n') < 0;
     }
   }
 
-  /** The secrets from which keys are derived. */
-  @FunctionalInterface
-  interface Secrets {
-    /**
-     * Returns the secret with the given name: {@link #MEMBERS}, {@link #ALL} or an executor's name.
-     * Throws if this node does not have that secret.
-     */
-    byte[] of(String secretName) throws GeneralSecurityException;
-  }
-
-  static Secrets secretsOf(ClusterKey key) {
-    return secretName -> {
-      if (secretName.equals(MEMBERS) && !key.isMemberKey()) {
-        throw new GeneralSecurityException("an executor does not have the members' secret");
-      }
-      return switch (secretName) {
-        case MEMBERS -> key.memberSecret(PURPOSE);
-        case ALL -> key.commonSecret(PURPOSE);
-        default -> key.executorSecret(secretName, PURPOSE);
-      };
-    };
-  }
-
-  RecordCipher(Secrets secrets, String cluster) {
-    this.secrets = secrets;
+  RecordCipher(NodeIdentity identity, String cluster) {
+    this.identity = identity;
+    this.authenticator = new MessageAuthenticator(identity);
     this.cluster = cluster;
   }
 
@@ -93,56 +66,84 @@ final class RecordCipher {
     return lastNumber.incrementAndGet();
   }
 
-  /** Encrypts a record of this node. Its label must have a number from {@link #nextNumber}. */
-  byte[] encrypt(String secretName, Label label, byte[] plain) {
+  /** Encrypts a message; empty if the receiver has no valid key. */
+  Optional<byte[]> encrypt(Label label, byte[] plain) {
+    MessageAuthenticator.Secret secret = authenticator.secretTo(label.to()).orElse(null);
+    if (secret == null) {
+      return Optional.empty();
+    }
     try {
-      return cipher(Cipher.ENCRYPT_MODE, secretName, label).doFinal(plain);
+      byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, secret.key(), label).doFinal(plain);
+      return Optional.of(Bytes.concat(secret.header().array(), encrypted));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot encrypt a record", e);
     }
   }
 
-  /** Decrypts a record; empty if it was not encrypted with the given secret and label. */
-  Optional<byte[]> decrypt(String secretName, Label label, byte[] bytes) {
-    // For input that is shorter than the tag, some JDKs throw an unchecked exception.
-    if (!label.isWellFormed() || bytes.length < TAG_BITS / Byte.SIZE) {
+  /** Decrypts a message; empty unless the sender in its label has encrypted it for this node. */
+  Optional<byte[]> decrypt(Label label, byte[] value) {
+    ByteBuffer in = ByteBuffer.wrap(value);
+    SecretKeySpec secret = authenticator.secretFrom(label.from(), in).orElse(null);
+    if (secret == null || in.remaining() < TAG_BITS / Byte.SIZE) {
       return Optional.empty();
     }
     try {
-      return Optional.of(cipher(Cipher.DECRYPT_MODE, secretName, label).doFinal(bytes));
+      return Optional.of(cipher(Cipher.DECRYPT_MODE, secret, label).doFinal(Bytes.rest(in)));
     } catch (GeneralSecurityException e) {
       return Optional.empty(); // The key is wrong or the record was tampered with.
     }
   }
 
-  /**
-   * Computes a MAC with the members' secret. It proves that a member wrote a record that is
-   * encrypted with the secret shared by all nodes.
-   */
-  byte[] memberMac(Label label, byte[] plain) {
-    try {
-      return Hmac.sha256(key(MEMBERS, label.fromInstance()), label.bytes(cluster), plain);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("cannot authenticate a record", e);
-    }
-  }
-
-  private Cipher cipher(int mode, String secretName, Label label) throws GeneralSecurityException {
+  private Cipher cipher(int mode, SecretKeySpec secret, Label label)
+      throws GeneralSecurityException {
+    byte[] key = Hmac.sha256(secret.getEncoded(), Bytes.utf8("aes\n" + label.fromInstance()));
     byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putInt(0).putLong(label.number()).array();
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    SecretKeySpec key = new SecretKeySpec(key(secretName, label.fromInstance()), "AES");
-    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
-    cipher.updateAAD(label.bytes(cluster));
+    cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
+    cipher.updateAAD(Bytes.utf8(label.text(cluster)));
     return cipher;
   }
 
-  private byte[] key(String secretName, String instance) throws GeneralSecurityException {
-    String name = secretName + "\n" + instance;
-    byte[] key = keys.get(name);
-    if (key == null) {
-      key = Hmac.sha256(secrets.of(secretName), instance.getBytes(StandardCharsets.UTF_8));
-      keys.put(name, key);
+  /** Signs a member's heartbeat, which all nodes read. */
+  byte[] sign(Label label, byte[] body) {
+    return authenticator.sign(label.text(cluster), body);
+  }
+
+  /** Returns the body of a heartbeat; empty unless the member in its label has signed it. */
+  Optional<byte[]> verify(Label label, byte[] value) {
+    return identity.isMember(label.from())
+        ? authenticator.verify(label.from(), label.text(cluster), value)
+        : Optional.empty();
+  }
+
+  /**
+   * Appends a tag for each member to a heartbeat that only members read. Verifying the signatures
+   * of hundreds of executors would be too expensive for them.
+   */
+  byte[] tagForMembers(Label label, byte[] body) {
+    ByteArrayOutputStream value = new ByteArrayOutputStream();
+    value.writeBytes(Bytes.withLength(body));
+    identity.list().stream()
+        .filter(EnrolledKey::isMember)
+        .flatMap(member -> authenticator.tag(member.node(), label.text(cluster), body).stream())
+        .forEach(tag -> value.writeBytes(Bytes.withLength(tag)));
+    return value.toByteArray();
+  }
+
+  /** Returns the body of a heartbeat; empty unless its sender has tagged it for this member. */
+  Optional<byte[]> verifyTag(Label label, byte[] value) {
+    ByteBuffer in = ByteBuffer.wrap(value);
+    try {
+      byte[] body = Bytes.readWithLength(in);
+      for (int i = 0; i < Members.RANK_LIMIT && in.hasRemaining(); i++) {
+        byte[] tag = Bytes.readWithLength(in);
+        if (authenticator.isAuthentic(label.from(), label.text(cluster), body, tag)) {
+          return Optional.of(body);
+        }
+      }
+      return Optional.empty();
+    } catch (BufferUnderflowException e) {
+      return Optional.empty();
     }
-    return key;
   }
 }

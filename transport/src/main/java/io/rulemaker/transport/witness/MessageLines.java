@@ -10,8 +10,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 
-/** Sends and receives newline-delimited messages, each an envelope in {@link WireFormat}. */
+/**
+ * Sends and receives newline-delimited messages, each an envelope in {@link WireFormat}. Any other
+ * line is a keepalive, which may carry an entry of the sender's key list.
+ */
 final class MessageLines {
   private static final int LIMIT_BYTES = 1 << 14;
 
@@ -22,7 +26,7 @@ final class MessageLines {
   private final KeepaliveListener keepaliveListener;
 
   interface KeepaliveListener {
-    void onKeepalive(MessageLines connection) throws IOException;
+    void onKeepalive(MessageLines connection, String keyEntry) throws IOException;
   }
 
   /** Wraps a connected socket; the name identifies this side as the sender. */
@@ -34,8 +38,9 @@ final class MessageLines {
     this.out = new BufferedOutputStream(socket.getOutputStream());
   }
 
-  /** Sends a keepalive: an empty line. */
-  void sendKeepalive() throws IOException {
+  /** Sends a keepalive with an entry of the key list, or with the empty string. */
+  void sendKeepalive(String keyEntry) throws IOException {
+    out.write(keyEntry.getBytes(StandardCharsets.UTF_8));
     out.write('\n');
     out.flush();
   }
@@ -52,8 +57,8 @@ final class MessageLines {
    */
   <T extends WitnessMessage> T next(Class<T> kind) throws IOException {
     for (byte[] line = line(); line != null; line = line()) {
-      if (line.length == 0) {
-        keepaliveListener.onKeepalive(this);
+      if (line.length == 0 || line[0] != '{') {
+        keepaliveListener.onKeepalive(this, new String(line, StandardCharsets.UTF_8));
         continue;
       }
       try {
@@ -68,7 +73,8 @@ final class MessageLines {
     return null;
   }
 
-  private byte[] line() throws IOException {
+  /** Waits for the next line. Returns null if the connection was closed. */
+  byte[] line() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     for (int next = in.read(); next >= 0; next = in.read()) {
       if (next == '\n') {

@@ -60,8 +60,6 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   public WitnessAddress lookUp(int timeoutMs) throws IOException {
     try (SSLSocket socket = connect(PeerTls.context(this::check), timeoutMs)) {
       return new WitnessAddress(host, port, fingerprint(peerCertificate(socket)));
-    } catch (GeneralSecurityException e) {
-      throw new IOException("cannot initialize TLS: " + e.getMessage(), e);
     }
   }
 
@@ -81,7 +79,8 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     }
   }
 
-  static X509Certificate peerCertificate(SSLSocket socket) throws SSLPeerUnverifiedException {
+  private static X509Certificate peerCertificate(SSLSocket socket)
+      throws SSLPeerUnverifiedException {
     return (X509Certificate) socket.getSession().getPeerCertificates()[0];
   }
 

@@ -1,14 +1,20 @@
 package io.rulemaker.transport.witness;
 
 import io.rulemaker.common.DaemonThread;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.HandshakeLimiter;
+import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
+import io.rulemaker.transport.identity.NodeKey;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +36,7 @@ public final class WitnessLink implements AutoCloseable {
   private static final long RETRY_DELAY_MS = 500;
   private static final long CLOSE_TIMEOUT_MS = 500;
 
-  private final Path keyFile;
+  private final KeyFiles keyFiles;
   private final String node;
   private volatile long responseTimeoutMs;
   private final Consumer<WitnessVoteResponse> responses;
@@ -38,7 +44,8 @@ public final class WitnessLink implements AutoCloseable {
   private final BlockingQueue<QueuedRequest> pendingRequests =
       new ArrayBlockingQueue<>(MAX_QUEUE_SIZE);
   private DaemonThread writer;
-  private ClusterKey key;
+  private NodeKey key;
+  private KeyList list;
   private Connection connection;
   private long lastFailureMs = -RETRY_DELAY_MS;
   private volatile PeerLink state;
@@ -52,6 +59,7 @@ public final class WitnessLink implements AutoCloseable {
     private final String address;
     private final SSLSocket socket;
     private final MessageLines lines;
+    private final Set<EnrolledKey> shared = new HashSet<>();
     private volatile boolean closed;
 
     /** When the oldest unanswered request was sent, in ms; 0 if there is none. */
@@ -59,16 +67,45 @@ public final class WitnessLink implements AutoCloseable {
 
     Connection(String address) throws IOException {
       this.address = address;
+      readKeys();
+      WitnessAddress witness = WitnessAddress.parse(address);
+      this.socket = witness.connect(key.tls(witness::check), CONNECT_TIMEOUT_MS);
+      this.lines = new MessageLines(node, socket, (on, entry) -> oldestPendingRequestMs = 0);
       try {
-        key = key == null ? ClusterKey.read(keyFile) : key;
-        WitnessAddress witness = WitnessAddress.parse(address);
-        this.socket = witness.connect(key.tls(witness::check), CONNECT_TIMEOUT_MS);
-      } catch (LinkException e) {
-        throw new IOException(e.getMessage(), e);
+        awaitAdmission();
+      } catch (IOException e) {
+        abort();
+        throw e instanceof SocketTimeoutException ? e : notEnrolled(e);
       }
-
-      this.lines = new MessageLines(node, socket, on -> oldestPendingRequestMs = 0);
       DaemonThread.begin(this::read, "witness-responses");
+    }
+
+    /**
+     * Waits for a first response, because a TLS 1.3 server rejects a client after the handshake.
+     */
+    private void awaitAdmission() throws IOException {
+      socket.setSoTimeout(CONNECT_TIMEOUT_MS);
+      lines.sendKeepalive("");
+      if (lines.line() == null) {
+        throw new EOFException();
+      }
+      socket.setSoTimeout(0);
+    }
+
+    private IOException notEnrolled(IOException cause) {
+      return new IOException(
+          "it rejects this node; on the witness, run: rulemaker witness enroll " + key.publicKey(),
+          cause);
+    }
+
+    /** Sends the keys of the members that the witness may not know yet. */
+    void shareKeys() throws IOException {
+      for (EnrolledKey entry : list.entries().values()) {
+        if (entry.isMember() && shared.add(entry)) {
+          lines.sendKeepalive(entry.toString());
+        }
+      }
+      shared.retainAll(list.entries().values());
     }
 
     /** Sends a vote request, or a keepalive if {@code vote} is null. */
@@ -77,7 +114,7 @@ public final class WitnessLink implements AutoCloseable {
         oldestPendingRequestMs = nowMs();
       }
       if (vote == null) {
-        lines.sendKeepalive();
+        lines.sendKeepalive("");
       } else {
         lines.send(vote);
       }
@@ -114,7 +151,7 @@ public final class WitnessLink implements AutoCloseable {
   /** Creates a link that connects on first use, and reconnects if a response times out. */
   public WitnessLink(
       Path keyFile, String node, long responseTimeoutMs, Consumer<WitnessVoteResponse> responses) {
-    this.keyFile = keyFile;
+    this.keyFiles = new KeyFiles(keyFile);
     this.node = node;
     this.responseTimeoutMs = responseTimeoutMs;
     this.responses = responses;
@@ -166,12 +203,28 @@ public final class WitnessLink implements AutoCloseable {
   private void send(QueuedRequest request) {
     try {
       if (connect(request.address())) {
+        if (request.vote() == null) {
+          readKeys();
+        }
+        connection.shareKeys();
         connection.ask(request.vote());
       }
     } catch (IOException | IllegalArgumentException e) {
       String reason =
           e instanceof IOException failure ? WitnessAddress.obstacle(failure) : e.getMessage();
       onFailure(request.address(), reason);
+    }
+  }
+
+  /** Reads the key files. If they become unreadable, the link continues with the known keys. */
+  private void readKeys() throws IOException {
+    try {
+      key = NodeKey.read(keyFiles.key());
+      list = keyFiles.readList();
+    } catch (IOException e) {
+      if (list == null) {
+        throw e;
+      }
     }
   }
 

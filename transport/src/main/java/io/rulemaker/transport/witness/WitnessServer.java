@@ -1,21 +1,22 @@
 package io.rulemaker.transport.witness;
 
 import io.rulemaker.common.DaemonThread;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.membership.voter.Witness;
 import io.rulemaker.transport.AcceptLoop;
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
+import io.rulemaker.transport.identity.EnrolledKey;
+import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -28,17 +29,17 @@ import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The witness service, which holds one vote for each cluster that uses it. A cluster is identified
- * by its certificate, whose private key only its members have, so clusters need not be registered.
- */
+/** The witness service, which holds one vote for each enrolled cluster. */
 public final class WitnessServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessServer.class);
 
   private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
-  /** The maximum number of connections, each of which has its own thread. */
-  private static final int MAX_CONNECTIONS = 1_000;
+  /** The maximum number of connections, each of which has a thread and about 100 KB of buffers. */
+  private static final int MAX_CONNECTIONS = 192;
+
+  /** The maximum number of connections of one cluster. A further one replaces the oldest. */
+  static final int MAX_CONNECTIONS_PER_CLUSTER = 8;
 
   /** The idle timeout after which a connection is closed, in ms. */
   private static final int IDLE_TIMEOUT_MS = 60_000;
@@ -46,6 +47,8 @@ public final class WitnessServer implements AutoCloseable {
   private final SSLContext context;
   private final ServerSocket serverSocket;
   private final BallotFiles files;
+  private final EnrolledClusters clusters;
+  private final Map<String, Deque<Socket>> connections = new HashMap<>();
 
   private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
   private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
@@ -56,14 +59,12 @@ public final class WitnessServer implements AutoCloseable {
    * Binds a server that presents the witness's own key. Exceptions have one-line messages suitable
    * for the operator.
    */
-  public WitnessServer(InetSocketAddress listen, ClusterKey key, BallotFiles files)
+  public WitnessServer(
+      InetSocketAddress listen, NodeKey key, EnrolledClusters clusters, BallotFiles files)
       throws IOException {
     this.files = files;
-    try {
-      this.context = key.tls(WitnessServer::requireMember);
-    } catch (LinkException e) {
-      throw new IOException(e.getMessage(), e);
-    }
+    this.clusters = clusters;
+    this.context = key.tls(clusters::admit);
     this.serverSocket = new ServerSocket();
     try {
       serverSocket.setReuseAddress(true);
@@ -102,24 +103,60 @@ public final class WitnessServer implements AutoCloseable {
   private void serve(Socket raw, HandshakeLimiter.Slot slot) {
     open.add(raw);
     try (slot;
-        SSLSocket socket = PeerTls.accept(context, raw)) {
-      socket.setTcpNoDelay(true);
+        SSLSocket socket = PeerTls.serverSide(context, raw)) {
+      Session session = new Session(clusters.admit(PeerTls.handshake(socket)));
       slot.close();
-
+      register(session.cluster(), raw);
+      socket.setTcpNoDelay(true);
       socket.setSoTimeout(IDLE_TIMEOUT_MS);
-      String cluster = WitnessAddress.fingerprint(WitnessAddress.peerCertificate(socket));
-      MessageLines lines = new MessageLines("witness", socket, MessageLines::sendKeepalive);
-      WitnessVoteRequest request;
-      while ((request = lines.next(WitnessVoteRequest.class)) != null) {
-        lines.send(respond(cluster, request));
-      }
-    } catch (IOException | UncheckedIOException e) {
+      session.serve(socket);
+    } catch (IOException | UncheckedIOException | CertificateException e) {
       LOG.debug(
           "Lost the connection from member host {}: {}", raw.getInetAddress(), e.getMessage());
     } finally {
       HandshakeLimiter.close(raw);
       open.remove(raw);
       permits.release();
+    }
+  }
+
+  private synchronized void register(String cluster, Socket raw) {
+    Deque<Socket> sockets = connections.computeIfAbsent(cluster, id -> new ArrayDeque<>());
+    sockets.removeIf(Socket::isClosed);
+    if (sockets.size() == MAX_CONNECTIONS_PER_CLUSTER) {
+      HandshakeLimiter.close(sockets.remove());
+    }
+    sockets.add(raw);
+  }
+
+  /** The connection of a member, which ends when the member's key is revoked. */
+  private final class Session {
+    private EnrolledKey member;
+
+    Session(EnrolledKey member) {
+      this.member = member;
+    }
+
+    String cluster() {
+      return member.key().cluster();
+    }
+
+    void serve(Socket socket) throws IOException {
+      MessageLines lines = new MessageLines("witness", socket, this::onKeepalive);
+      WitnessVoteRequest request;
+      while ((request = lines.next(WitnessVoteRequest.class)) != null) {
+        member = clusters.confirm(member);
+        if (!request.node().equals(member.node())) {
+          throw new IOException("'" + member.node() + "' requested the vote for another node");
+        }
+        lines.send(respond(cluster(), request));
+      }
+    }
+
+    private void onKeepalive(MessageLines lines, String keyEntry) throws IOException {
+      member = clusters.confirm(member);
+      clusters.learn(member, keyEntry);
+      lines.sendKeepalive("");
     }
   }
 
@@ -153,16 +190,5 @@ public final class WitnessServer implements AutoCloseable {
   public void close() throws IOException {
     serverSocket.close();
     open.forEach(HandshakeLimiter::close);
-  }
-
-  /**
-   * Rejects executors, whose chains have more than one certificate. Accepting any single
-   * certificate is safe, because the certificate identifies a cluster and gives access only to that
-   * cluster's vote.
-   */
-  private static void requireMember(X509Certificate[] chain) throws CertificateException {
-    if (chain.length != 1) {
-      throw new CertificateException("executors have no vote and cannot use a witness");
-    }
   }
 }

@@ -2,8 +2,9 @@ package io.rulemaker.transport.jgroups;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.Loopback;
+import io.rulemaker.transport.TestKeys;
+import io.rulemaker.transport.identity.NodeIdentity;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLContext;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
@@ -140,9 +140,7 @@ class AdaptiveMergeTest {
   }
 
   private void start() throws Exception {
-    Path file = dir.resolve("key");
-    ClusterKey.generate(file);
-    SSLContext key = ClusterKey.read(file).tls();
+    NodeIdentity key = new TestKeys(dir).identity("a");
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (List<String> text : Loopback.free(3, 1)) {
       addresses.addAll(Addresses.parse("address", text));

@@ -3,8 +3,9 @@ package io.rulemaker.transport.jgroups;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.Loopback;
+import io.rulemaker.transport.TestKeys;
+import io.rulemaker.transport.identity.NodeIdentity;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLContext;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
@@ -57,7 +57,7 @@ class LossyLinksTest {
     final InetSocketAddress address;
     final JChannel channel;
 
-    Node(int number, List<List<InetSocketAddress>> addresses, SSLContext key, long seed)
+    Node(int number, List<List<InetSocketAddress>> addresses, NodeIdentity key, long seed)
         throws Exception {
       random = new Random(seed * 31 + number);
       LinkDirectory directory = new LinkDirectory();
@@ -132,9 +132,7 @@ class LossyLinksTest {
   }
 
   private void start(long seed) throws Exception {
-    Path file = dir.resolve("key");
-    ClusterKey.generate(file);
-    SSLContext key = ClusterKey.read(file).tls();
+    NodeIdentity key = new TestKeys(dir).identity("a");
     List<List<InetSocketAddress>> addresses = new ArrayList<>();
     for (List<String> texts : Loopback.free(NODES, 2)) {
       addresses.add(Addresses.parse("address", texts));

@@ -3,7 +3,8 @@ package io.rulemaker.transport.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.TestKeys;
+import io.rulemaker.transport.identity.KeyFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,7 @@ class KafkaPermissionsTest {
 
   @BeforeAll
   static void setUp(@TempDir Path dir) throws Exception {
-    key = dir.resolve("key");
-    ClusterKey.generate(key);
+    key = new TestKeys(dir).of("a");
     broker = SecureBroker.shared();
   }
 
@@ -122,7 +122,7 @@ class KafkaPermissionsTest {
             broker.sasl(),
             SecureBroker.as("x", "secret"),
             1,
-            key,
+            KeyFiles.in(key.getParent().getParent(), "x").key(),
             WatchedMember.DEFAULT_FAILURE_TIMEOUT_MS,
             true);
     try (WatchedMember member = new WatchedMember(executor)) {

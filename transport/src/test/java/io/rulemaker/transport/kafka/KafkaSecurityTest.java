@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.port.ClusterLink.LinkException;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.TestKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -27,8 +27,7 @@ class KafkaSecurityTest {
 
   @BeforeAll
   static void setUp(@TempDir Path dir) throws Exception {
-    key = dir.resolve("key");
-    ClusterKey.generate(key);
+    key = new TestKeys(dir).of("a");
     broker = SecureBroker.shared();
   }
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.fixtures.BrokerSettings;
 import io.rulemaker.fixtures.LocalBroker;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -146,8 +146,7 @@ class KafkaTopicsTest {
 
   @Test
   void recoversAutomaticallyOnceTopicIsFixed(@TempDir Path dir) throws Exception {
-    Path key = dir.resolve("key");
-    ClusterKey.generate(key);
+    Path key = new TestKeys(dir).of("a");
     new KafkaTopics(settings("repaired", 1), TIMEOUT_MS).ensureTopics();
     alter("rulemaker.repaired.messages", "cleanup.policy", "compact");
     try (WatchedMember member =
@@ -161,8 +160,7 @@ class KafkaTopicsTest {
 
   @Test
   void warnsIfReplicationFactorIsLowerThanConfigured(@TempDir Path dir) throws Exception {
-    Path key = dir.resolve("key");
-    ClusterKey.generate(key);
+    Path key = new TestKeys(dir).of("a");
     new KafkaTopics(settings("copies", 1), TIMEOUT_MS).ensureTopics();
     try (WatchedMember member =
         new WatchedMember("a", "copies", broker.address(), Map.of(), key, 3)) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.transport.TestKeys;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ class MessageSenderTest {
     KafkaSettings settings =
         new KafkaSettings("a", "demo", "no-port", Map.of(), 1, Path.of("key"), 60_000, false);
     EncryptedRecordCodec records =
-        new EncryptedRecordCodec(settings, "a1", new RecordCipher(by -> new byte[32], "demo"));
+        new EncryptedRecordCodec(
+            settings, "a1", new RecordCipher(TestKeys.temporary().identity("a"), "demo"));
     RepeatedWarnings warnings = new RepeatedWarnings(NOPLogger.NOP_LOGGER);
     List<String> reasons = new CopyOnWriteArrayList<>();
     AtomicBoolean actedAsLeader = new AtomicBoolean();

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.fixtures.BrokerSettings;
 import io.rulemaker.fixtures.LocalBroker;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.TestKeys;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class ThreeBrokersTest {
     }
   }
 
-  private WatchedMember member(String name, Path key) throws Exception {
+  private WatchedMember member(String name, TestKeys keys) throws Exception {
     return new WatchedMember(
         new KafkaSettings(
             name,
@@ -47,7 +47,7 @@ class ThreeBrokersTest {
             addresses(),
             Map.of(),
             3,
-            key,
+            keys.of(name),
             KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS,
             false));
   }
@@ -56,9 +56,10 @@ class ThreeBrokersTest {
    * Starts a member after {@code senior} has joined, so that the new member is second in the join
    * order.
    */
-  private WatchedMember joinAfter(WatchedMember senior, String name, Path key) throws Exception {
+  private WatchedMember joinAfter(WatchedMember senior, String name, TestKeys keys)
+      throws Exception {
     senior.await(0, line -> line.startsWith("VIEW"), "its first view");
-    return member(name, key);
+    return member(name, keys);
   }
 
   @AfterEach
@@ -93,10 +94,9 @@ class ThreeBrokersTest {
   @Test
   void membersWorkWheneverMajorityOfBrokersIsUp() throws Exception {
     start();
-    Path key = directory.resolve("key");
-    ClusterKey.generate(key);
-    try (WatchedMember a = member("a", key);
-        WatchedMember b = joinAfter(a, "b", key)) {
+    TestKeys keys = new TestKeys(directory.resolve("keys"));
+    try (WatchedMember a = member("a", keys);
+        WatchedMember b = joinAfter(a, "b", keys)) {
       a.await(0, "VIEW [a, b]"::equals, "a view of both members");
       b.await(0, "VIEW [a, b]"::equals, "a view of both members");
       confirmAction(a, "first");

@@ -11,17 +11,27 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.HandshakeLimiter;
+import io.rulemaker.transport.TestKeys;
+import io.rulemaker.transport.identity.NodeKey;
+import io.rulemaker.transport.identity.PublicNodeKey;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,28 +42,32 @@ import org.junit.jupiter.api.io.TempDir;
 class WitnessServerTest {
   private static final long LEASE_MS = 60_000;
 
-  @TempDir static Path keys;
+  private final Map<String, TestKeys> keys = new HashMap<>();
   @TempDir Path directory;
   private WitnessServer server;
   private String address;
 
-  @BeforeAll
-  static void makeKeys() throws Exception {
-    for (String name : new String[] {"own", "one", "two"}) {
-      ClusterKey.generate(keys.resolve(name));
-    }
-  }
-
   @BeforeEach
   void serve() throws Exception {
+    for (String cluster : List.of("one", "two", "stranger")) {
+      keys.put(cluster, new TestKeys(directory.resolve(cluster)));
+    }
+    enroll("one");
+    enroll("two");
     start("own", 0);
+  }
+
+  private Path enroll(String cluster) throws IOException {
+    PublicNodeKey member = keys.get(cluster).identity("a").key().publicKey();
+    return EnrolledClusters.enroll(directory.resolve("enrolled"), member);
   }
 
   private void start(String key, int port) throws Exception {
     InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    server =
-        new WitnessServer(
-            listen, ClusterKey.read(keys.resolve(key)), new BallotFiles(directory.resolve("b")));
+    NodeKey own = keys.get("stranger").identity(key.equals("own") ? "c" : "d").key();
+    Path state = directory.resolve("b");
+    EnrolledClusters clusters = new EnrolledClusters(directory.resolve("enrolled"), state);
+    server = new WitnessServer(listen, own, clusters, new BallotFiles(state));
     Thread thread = new Thread(server::serve, "witness-server");
     thread.setDaemon(true);
     thread.start();
@@ -65,7 +79,7 @@ class WitnessServerTest {
     server.close();
   }
 
-  /** A member that requests votes with its cluster's key. */
+  /** A member that requests votes with its own key. */
   private final class VoteClient implements AutoCloseable {
     private final BlockingQueue<WitnessVoteResponse> answers = new LinkedBlockingQueue<>();
     private final String node;
@@ -73,7 +87,7 @@ class WitnessServerTest {
 
     VoteClient(String cluster, String node) {
       this.node = node;
-      this.link = new WitnessLink(keys.resolve(cluster), node, 2_000, answers::add);
+      this.link = new WitnessLink(keys.get(cluster).of(node), node, 2_000, answers::add);
     }
 
     WitnessVoteResponse ask(long term) throws InterruptedException {
@@ -112,7 +126,7 @@ class WitnessServerTest {
   void keepsSeparateVotePerClusterAcrossRestart() throws Exception {
     try (VoteClient a = new VoteClient("one", "a");
         VoteClient b = new VoteClient("one", "b");
-        VoteClient other = new VoteClient("two", "b")) {
+        VoteClient other = new VoteClient("two", "a")) {
       WitnessVoteResponse given = a.ask(64);
       assertNull(given.refusal());
       assertEquals(Refusal.HELD, b.ask(65).refusal());
@@ -154,6 +168,90 @@ class WitnessServerTest {
       until(() -> a.link.state() != null);
       assertFalse(a.link.state().up());
       assertTrue(a.link.state().obstacle().contains("witness add"), a.link.state().obstacle());
+    }
+  }
+
+  private SSLSocket connect(SSLContext client) throws IOException {
+    return WitnessAddress.parse(address).connect(client, 30_000);
+  }
+
+  private SSLContext client(String cluster, String node) {
+    return keys.get(cluster).identity(node).key().tls(chain -> {});
+  }
+
+  private static boolean isAnswered(SSLSocket socket) {
+    try {
+      socket.getOutputStream().write('\n');
+      return socket.getInputStream().read() == '\n';
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private boolean isServed(SSLContext client) {
+    try (SSLSocket socket = connect(client)) {
+      return isAnswered(socket);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Test
+  void servesOnlyMembersOfEnrolledClustersAndStoresNothingForOthers() throws Exception {
+    assertFalse(isServed(client("stranger", "a")));
+    try (Stream<Path> files = Files.list(directory.resolve("b"))) {
+      assertEquals(List.of(), files.toList());
+    }
+    try (VoteClient a = new VoteClient("stranger", "a")) {
+      a.link.keepAlive(address);
+      until(() -> a.link.state() != null);
+      String key = keys.get("stranger").identity("a").key().publicKey().toString();
+      assertTrue(a.link.state().obstacle().endsWith("witness enroll " + key));
+
+      Path enrollment = enroll("stranger");
+      assertNull(a.ask(64).refusal());
+      assertTrue(isServed(client("stranger", "b")));
+      assertFalse(isServed(client("stranger", "x")), "an executor");
+
+      Files.delete(enrollment);
+      assertFalse(isServed(client("stranger", "b")));
+    }
+  }
+
+  @Test
+  void rejectsRemovedMemberEvenOnOpenOrResumedSessionsAndAfterRestart() throws Exception {
+    SSLContext removed = client("one", "b");
+    try (VoteClient a = new VoteClient("one", "a")) {
+      a.ask(64);
+      try (SSLSocket open = connect(removed)) {
+        assertTrue(isAnswered(open));
+
+        keys.get("one").remove("a", "b");
+        a.link.keepAlive(address);
+        a.ask(128);
+
+        assertFalse(isAnswered(open));
+      }
+    }
+    assertFalse(isServed(removed));
+    server.close();
+    start("own", 0);
+    assertFalse(isServed(client("one", "b")));
+    assertTrue(isServed(client("one", "c")));
+  }
+
+  @Test
+  void limitsTheConnectionsOfOneCluster() throws Exception {
+    List<SSLSocket> sockets = new ArrayList<>();
+    try (SSLSocket other = connect(client("two", "a"))) {
+      for (int i = 0; i <= WitnessServer.MAX_CONNECTIONS_PER_CLUSTER; i++) {
+        sockets.add(connect(client("one", "a")));
+        assertTrue(isAnswered(sockets.get(i)));
+      }
+      assertFalse(isAnswered(sockets.get(0)));
+      assertTrue(isAnswered(other));
+    } finally {
+      sockets.forEach(HandshakeLimiter::close);
     }
   }
 

@@ -43,8 +43,7 @@ public final class AddMemberCommand extends InvitationCommand {
   @Option(
       names = "--no-invite",
       description =
-          "Do not print join commands. Use this if the new hosts already have the cluster key and"
-              + " node.yaml.")
+          "Do not print join commands. Use this if the new hosts join with 'cluster join --from'.")
   private boolean noInvite;
 
   @Override
@@ -66,6 +65,11 @@ public final class AddMemberCommand extends InvitationCommand {
       }
     }
     ChangeResult result = session.execute(MemberChanges.add(added), session.options());
+    if (!result.dryRun()) {
+      // The key of a former executor must not authenticate a member of the same name.
+      new HostKeys(config)
+          .update(list -> list.revoke(key -> !key.isMember() && members.containsKey(key.node())));
+    }
     if (noInvite || guests.isEmpty() || result.dryRun()) {
       session.output.show(result);
     } else {

@@ -14,6 +14,7 @@ import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.archive.ArchiveWriter;
 import io.rulemaker.node.config.LocalDirectory;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.transport.identity.KeyFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -36,9 +37,8 @@ import picocli.CommandLine.ParentCommand;
     name = "backup",
     description =
         "Create a backup archive from which 'cluster restore' can rebuild a member. The archive"
-            + " contains the cluster configuration, policies, keys, certificates, and all files"
-            + " in the directory of node.yaml. Keep the archive secret: anyone who has it can"
-            + " join the cluster. Only its owner can read the file.")
+            + " contains the cluster configuration, policies, certificates, and all files in the directory of node.yaml except the private key of this node."
+            + " Keep the archive secret: it contains passwords. Only its owner can read the file.")
 public final class BackupCommand implements Callable<Integer> {
   /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";
@@ -91,7 +91,8 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private static TreeSet<Path> files(Path file, NodeConfig config) throws IOException {
-    List<Path> roots = new ArrayList<>(List.of(file.getParent(), config.key()));
+    KeyFiles keys = new KeyFiles(config.key().toAbsolutePath().normalize());
+    List<Path> roots = new ArrayList<>(List.of(file.getParent(), keys.list()));
     roots.addAll(config.policies());
     roots.add(config.http().certificate());
     TreeSet<Path> files = new TreeSet<>();
@@ -103,6 +104,7 @@ public final class BackupCommand implements Callable<Integer> {
       }
     }
     files.removeIf(entry -> entry.startsWith(config.data().toAbsolutePath()));
+    files.removeAll(List.of(keys.key(), keys.lock()));
     return files;
   }
 }

@@ -9,6 +9,7 @@ import io.rulemaker.admin.MemberChanges;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterConsoleCommand;
@@ -17,13 +18,14 @@ import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.cli.node.NodeConfigOption;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.SocketConnection;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -49,6 +51,7 @@ import picocli.CommandLine.Option;
       BackupCommand.class,
       RestoreCommand.class,
       ClusterWitnessCommand.class,
+      KeysCommand.class,
       ClusterConsoleCommand.class,
       ClusterUserCommand.class,
       CertificateCommand.class
@@ -70,25 +73,23 @@ import picocli.CommandLine.Option;
       "102:cannot connect to the node service",
       "107:the operation is unsafe and was not confirmed",
       "108:this host is already a member, or the object already exists",
-      "124:some invited hosts did not join in time"
+      "124:some hosts did not join, or did not replace their keys, in time"
     })
 public final class ClusterCommand {
-  static final String KEY = "cluster.key";
-
   @Mixin private NodeConfigOption nodeConfig;
 
-  /** Generates the key of a new cluster and stores the initial CIB of its first member. */
+  /** Generates the key of a new cluster's first member, and stores its initial CIB. */
   void begin(Path data, MemberDocument first) throws CommandFailure {
     try {
-      config();
-      ClusterKey.generate(beside(KEY));
+      NodeConfig config = config();
+      if (Files.exists(config.key())) {
+        throw ClusterFiles.exists(config.key());
+      }
       ClusterFiles.storeInitialDocument(data, first);
-    } catch (CommandFailure e) {
+      new HostKeys(config).create(Certificates.newKeyPair(), KeyList.EMPTY);
+    } catch (CommandFailure | AdminException e) {
       undo();
       throw e;
-    } catch (LinkException e) {
-      undo();
-      throw CANNOT_WRITE.exception(e);
     }
   }
 
@@ -116,7 +117,7 @@ public final class ClusterCommand {
   @Command(
       name = "destroy",
       description =
-          "Delete this host's cluster key, configuration and data. The other members are not"
+          "Delete this host's key, configuration and data. The other members are not"
               + " notified: run 'rulemaker cluster remove' on one of them.")
   void destroy(
       @Mixin Output output,
@@ -143,7 +144,8 @@ public final class ClusterCommand {
     }
 
     List<String> removed = new ArrayList<>();
-    for (Path path : List.of(config.data(), config.key(), file())) {
+    KeyFiles keys = new KeyFiles(config.key());
+    for (Path path : List.of(config.data(), keys.key(), keys.list(), keys.lock(), file())) {
       if (Files.exists(path)) {
         remove(path);
         removed.add(path.toString());

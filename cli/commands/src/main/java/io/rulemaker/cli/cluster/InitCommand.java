@@ -8,6 +8,7 @@ import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     description =
-        "Create a cluster with this host as its first member. Writes the cluster key (readable only"
+        "Create a cluster with this host as its first member. Writes its key (readable only"
             + " by root), node.yaml, and an initial configuration that lists the nodes.")
 public final class InitCommand extends InvitationCommand {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
@@ -80,7 +81,11 @@ public final class InitCommand extends InvitationCommand {
     String self = ClusterCommand.member(node, sorted.keySet());
     boolean watchdog = witness != null && Files.exists(WATCHDOG);
     write(self, sorted, watchdog);
-    List<String> advice = advice(sorted.size(), watchdog);
+    List<String> advice = new ArrayList<>(advice(sorted.size(), watchdog));
+    if (witness != null) {
+      advice.add(
+          "On the witness:  rulemaker witness enroll " + new HostKeys(cluster.config()).own());
+    }
     output.progress("This host is " + self + ", the first member of cluster " + name + ".");
     advice.forEach(output::progress);
     String start = cluster.startCommand();

@@ -4,19 +4,23 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.node.https.ServerCertificate;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
+import io.rulemaker.transport.identity.Bytes;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A temporary TLS server that sends the files needed to join this cluster to a host with a valid
- * join code. Codes are single-use and valid until this object is closed. The TLS key and
- * certificate exist only in this object, so recorded traffic cannot be decrypted later, even with
- * the code.
+ * A temporary TLS server that enrolls the public key of a host with a valid join code, and sends it
+ * the files needed to join this cluster. Codes are single-use and valid until this object is
+ * closed. The TLS key and certificate exist only in this object, so recorded traffic cannot be
+ * decrypted later, even with the code.
  */
 final class Invitation implements AutoCloseable {
   /**
@@ -73,12 +77,7 @@ final class Invitation implements AutoCloseable {
   }
 
   private static final Welcome REJECTION =
-      new Welcome(
-          null,
-          0,
-          0,
-          Map.of(),
-          "the code was already used or has expired; request a new invitation");
+      rejection("the code was already used or has expired; request a new invitation");
 
   static final ObjectMapper JSON = new ObjectMapper();
 
@@ -87,6 +86,9 @@ final class Invitation implements AutoCloseable {
   /** The time limit for the TLS handshake and the join request together. */
   private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
+  /** The length of a P-256 public key in X.509 format. */
+  private static final int PUBLIC_KEY_BYTES = 91;
+
   private final ServerCertificate certificate;
   private final SSLContext context;
   private final ServerSocket server;
@@ -94,6 +96,13 @@ final class Invitation implements AutoCloseable {
   private final Map<JoinCode, Offer> codes = new LinkedHashMap<>();
   private final BlockingQueue<Guest> joined = new LinkedBlockingQueue<>();
   private final int nodePort;
+  private final Enrollment enrollment;
+
+  /** Admits a host to the cluster. */
+  interface Enrollment {
+    /** Enrolls a public key in X.509 format, and returns the new key list. */
+    KeyList enroll(Guest guest, byte[] publicKey);
+  }
 
   /** The invited host of a join code, and the files to send to that host. */
   private record Offer(Guest guest, Map<String, byte[]> files) {}
@@ -104,15 +113,11 @@ final class Invitation implements AutoCloseable {
    * @param nodePort the port on which this node listens for other nodes
    * @throws IOException if it cannot listen; the one-line message is meant for the operator
    */
-  Invitation(InetSocketAddress listen, int nodePort) throws IOException {
+  Invitation(InetSocketAddress listen, int nodePort, Enrollment enrollment) throws IOException {
+    this.enrollment = enrollment;
     this.nodePort = nodePort;
     this.certificate = ServerCertificate.generate(List.of("invitation"));
-    try {
-      Certificate[] chain = certificate.chain().toArray(Certificate[]::new);
-      this.context = PeerTls.context(certificate.key(), chain, guests -> {});
-    } catch (GeneralSecurityException e) {
-      throw new IOException("Cannot initialize TLS: " + e.getMessage(), e);
-    }
+    this.context = PeerTls.context(certificate.key(), certificate.chain(), guests -> {});
     this.server = new ServerSocket();
     try {
       server.setReuseAddress(true);
@@ -159,26 +164,39 @@ final class Invitation implements AutoCloseable {
   }
 
   private void answer(Socket raw, HandshakeLimiter.Slot slot) {
-    Offer offer;
+    Welcome welcome;
     try (slot;
         SSLSocket socket =
             (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true)) {
       socket.setUseClientMode(false);
       InputStream in = socket.getInputStream();
-      offer = redeem(in.readNBytes(JoinCode.SECRET_BYTES));
-      Welcome welcome =
-          offer == null
-              ? REJECTION
-              : new Welcome(offer.guest(), System.currentTimeMillis(), nodePort, offer.files(), "");
+      byte[] secret = in.readNBytes(JoinCode.SECRET_BYTES);
+      byte[] publicKey = in.readNBytes(PUBLIC_KEY_BYTES);
+      Offer offer = redeem(secret);
+      welcome = offer == null ? REJECTION : welcome(offer, publicKey);
       socket.getOutputStream().write(JSON.writeValueAsBytes(welcome));
       socket.getOutputStream().flush();
     } catch (IOException e) {
       LOG.debug("Join connection from {} failed: {}", raw.getInetAddress(), e.getMessage());
       return;
     }
-    if (offer != null) {
-      joined.add(offer.guest());
+    if (welcome.guest() != null) {
+      joined.add(welcome.guest());
     }
+  }
+
+  private Welcome welcome(Offer offer, byte[] publicKey) {
+    Map<String, byte[]> files = new HashMap<>(offer.files());
+    try {
+      files.put(KeyFiles.LIST, Bytes.utf8(enrollment.enroll(offer.guest(), publicKey).text()));
+    } catch (AdminException e) {
+      return rejection(e.getMessage());
+    }
+    return new Welcome(offer.guest(), System.currentTimeMillis(), nodePort, files, "");
+  }
+
+  private static Welcome rejection(String reason) {
+    return new Welcome(null, 0, 0, Map.of(), reason);
   }
 
   /**

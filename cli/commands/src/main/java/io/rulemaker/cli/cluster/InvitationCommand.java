@@ -1,6 +1,5 @@
 package io.rulemaker.cli.cluster;
 
-import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
@@ -9,18 +8,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.Arguments;
-import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.node.config.MembersFile;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeRole;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.identity.KeyList;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,9 +90,14 @@ abstract class InvitationCommand implements Callable<Integer> {
       return;
     }
     NodeConfig config = cluster.config();
+    HostKeys keys = new HostKeys(config);
+    keys.requireMember();
     String address = listen == null ? host(config) + ":" + PORT : listen;
     try (Invitation invitation =
-        new Invitation(AddressArgumentParser.socket(address), port(config))) {
+        new Invitation(
+            AddressArgumentParser.socket(address),
+            port(config),
+            (guest, key) -> enroll(keys, guest, key))) {
       // Port 0 means any free port, so print the port that was bound.
       String bound = address.replaceFirst("\\d+$", "") + invitation.port();
       ObjectNode json = new ObjectMapper().valueToTree(result);
@@ -150,22 +152,11 @@ abstract class InvitationCommand implements Callable<Integer> {
         : Integer.parseInt(config.addresses().get(0).replaceFirst(".*:", ""));
   }
 
-  /** Returns the key for a joining host: the shared key for a member, a new one for an executor. */
-  private static byte[] key(NodeConfig config, Invitation.Guest guest) throws IOException {
-    try (TemporaryDirectory directory = new TemporaryDirectory()) {
-      ClusterKey shared = ClusterKey.read(config.key());
-      if (!shared.isMemberKey()) {
-        throw DENIED.exception("This host is an executor. Run the command on a member.");
-      }
-      if (!guest.role().equals(NodeRole.EXECUTOR_NAME)) {
-        return Files.readAllBytes(config.key());
-      }
-      Path own = directory.file(ClusterCommand.KEY);
-      shared.issue(guest.node(), own);
-      return Files.readAllBytes(own);
-    } catch (LinkException e) {
-      throw INVALID_INPUT.exception(e);
-    }
+  private static KeyList enroll(HostKeys keys, Invitation.Guest guest, byte[] publicKey) {
+    PublicNodeKey key =
+        PublicNodeKey.of(keys.own().cluster(), guest.node(), publicKey)
+            .orElseThrow(() -> INVALID_INPUT.exception("its key is not a P-256 public key"));
+    return keys.enroll(key, guest.role().equals(NodeRole.EXECUTOR_NAME));
   }
 
   /** Returns the files that a host needs to join this cluster. */
@@ -180,7 +171,6 @@ abstract class InvitationCommand implements Callable<Integer> {
           guest.role().equals(NodeRole.MEMBER_NAME) ? MembersFile.updated(own, others, false) : own;
     }
     files.put(NodeConfig.FILE.getFileName().toString(), own.getBytes(StandardCharsets.UTF_8));
-    files.put(ClusterCommand.KEY, key(config, guest));
     return files;
   }
 }

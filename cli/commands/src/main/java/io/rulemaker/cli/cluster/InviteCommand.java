@@ -56,6 +56,9 @@ public final class InviteCommand extends InvitationCommand {
     Map<String, List<String>> added = newMembers(config);
     List<Invitation.Guest> guests = new ArrayList<>();
     for (String name : wanted) {
+      if (name.equals(config.node())) {
+        throw INVALID_ARGUMENT.exception("'%s' is this node. Invite it from another member.", name);
+      }
       if (!name.matches(NodeConfigReader.NAME)) {
         throw INVALID_ARGUMENT.exception("Invalid node name '" + name + "'.");
       }

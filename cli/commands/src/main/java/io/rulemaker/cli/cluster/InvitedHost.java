@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.transport.PeerTls;
+import io.rulemaker.transport.identity.Bytes;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -13,6 +14,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLException;
@@ -30,20 +32,20 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
   private static final int LIMIT_BYTES = 4 << 20;
 
   /**
-   * Sends a join code to the host that issued it.
+   * Sends a join code and this host's public key to the host that issued the code.
    *
    * @param host {@code HOST:PORT}, as printed by 'cluster invite'
    * @throws AdminException if that host is unreachable, presents a different certificate, or
    *     rejects the code
    */
-  static InvitedHost ask(String host, JoinCode code) {
+  static InvitedHost ask(String host, JoinCode code, PublicKey key) {
     InetSocketAddress where = AddressArgumentParser.socket(host);
     try (SSLSocket socket =
         (SSLSocket)
             PeerTls.context(chain -> check(chain[0], code)).getSocketFactory().createSocket()) {
       socket.connect(where, CONNECT_TIMEOUT_MS);
       socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
-      socket.getOutputStream().write(code.secret());
+      socket.getOutputStream().write(Bytes.concat(code.secret(), key.getEncoded()));
       socket.getOutputStream().flush();
       byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
       Invitation.Welcome welcome = parse(answer);
@@ -51,7 +53,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
         throw DENIED.exception("'%s' rejected the request: %s", host, welcome.refused());
       }
       return new InvitedHost(welcome, socket.getLocalAddress());
-    } catch (IOException | GeneralSecurityException e) {
+    } catch (IOException e) {
       throw INVALID_INPUT.exception(e, "'%s' %s", host, describe(e));
     }
   }

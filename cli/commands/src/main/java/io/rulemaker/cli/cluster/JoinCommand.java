@@ -12,7 +12,6 @@ import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.FileOwnershipCheck;
@@ -20,7 +19,9 @@ import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,9 +31,11 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +48,7 @@ import picocli.CommandLine.ParentCommand;
     name = "join",
     description =
         "Join this host to an existing cluster. Use the address and code printed by 'rulemaker"
-            + " cluster invite' on another host, or a copy of that host's configuration directory.")
+            + " cluster invite' on another host, or copies of that host's public files.")
 public final class JoinCommand implements Callable<Integer> {
   /**
    * The clock skew above which a warning is printed, because the hosts' logs become hard to
@@ -76,8 +79,9 @@ public final class JoinCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "DIR",
       description =
-          "Join without a code, from a copy of the other host's directory containing node.yaml and"
-              + " cluster.key. The copy must be owned by the current user.")
+          "Join without a code, from a directory with copies of another host's node.yaml and"
+              + " enrolled-keys, owned by the current user. Prints a command that a member must"
+              + " run to admit this host.")
   private Path from;
 
   @Option(
@@ -131,18 +135,19 @@ public final class JoinCommand implements Callable<Integer> {
     }
     if (host == null) {
       requireOwnedByUser(from);
-      for (String name : List.of(NodeConfig.FILE.getFileName().toString(), ClusterCommand.KEY)) {
+      for (String name : List.of(NodeConfig.FILE.getFileName().toString(), KeyFiles.LIST)) {
         requireOwnedByUser(from.resolve(name));
       }
-      join();
+      join(Certificates.newKeyPair());
     } else {
-      joinByCode();
+      joinByCode(Certificates.newKeyPair());
     }
     return ExitCodes.OK;
   }
 
-  private void joinByCode() throws CommandFailure, IOException {
-    InvitedHost invited = InvitedHost.ask(host, JoinCode.parse(code == null ? firstLine() : code));
+  private void joinByCode(KeyPair pair) throws CommandFailure, IOException {
+    InvitedHost invited =
+        InvitedHost.ask(host, JoinCode.parse(code == null ? firstLine() : code), pair.getPublic());
     Invitation.Welcome welcome = invited.welcome();
     byCode = true;
     node = welcome.guest().node();
@@ -163,7 +168,7 @@ public final class JoinCommand implements Callable<Integer> {
         Path target = from.resolve(Path.of(file.getKey()).getFileName());
         DurableFile.create(target, file.getValue(), Access.PRIVATE);
       }
-      join();
+      join(pair);
     }
   }
 
@@ -189,7 +194,7 @@ public final class JoinCommand implements Callable<Integer> {
     }
   }
 
-  private void join() throws CommandFailure {
+  private void join(KeyPair pair) throws CommandFailure {
     Path theirs = from.resolve(NodeConfig.FILE.getFileName());
     NodeConfig other;
     try {
@@ -221,31 +226,34 @@ public final class JoinCommand implements Callable<Integer> {
     boolean secret = other.bus() instanceof Bus.Kafka && ClusterFiles.isSecret(theirs);
     ClusterFiles.write(cluster.file(), text.replaceFirst("(?m)^node:.*$", lines), secret);
     try {
-      Path key = cluster.beside(ClusterCommand.KEY);
-      DurableFile.create(key, Files.readAllBytes(from.resolve(ClusterCommand.KEY)), Access.PRIVATE);
-      ClusterKey shared = ClusterKey.read(key);
-      if (executor && shared.isMemberKey()) {
-        // An executor must not keep the members' shared key, so issue it a key of its own.
-        Path own = cluster.beside(ClusterCommand.KEY + ".own");
-        shared.issue(self, own);
-        DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
-        Files.delete(own);
-      }
-    } catch (IOException | LinkException e) {
+      KeyList enrolled = KeyFiles.readList(from.resolve(KeyFiles.LIST));
+      new HostKeys(cluster.config()).create(pair, enrolled);
+    } catch (CommandFailure | AdminException e) {
       cluster.undo();
-      throw INVALID_INPUT.exception(e, "Cannot copy the key from '%s': %s", from, e.getMessage());
+      throw e;
+    } catch (IOException e) {
+      cluster.undo();
+      throw INVALID_INPUT.exception(
+          e, "Cannot copy the public keys from '%s': %s", from, e.getMessage());
     }
     warnIfAddressesNotLocal(cluster.config());
     String title = executor ? "executor " + self : self;
     output.progress("This host is " + title + " of cluster " + other.cluster() + ".");
     String start = cluster.startCommand();
+    Map<String, String> result =
+        new TreeMap<>(
+            Map.of("cluster", other.cluster(), "node", self, "role", role, "startCommand", start));
+    if (!byCode) {
+      String enroll = new HostKeys(cluster.config()).enrollCommand();
+      result.put("enrollCommand", enroll);
+      output.progress("Admit it on a member: " + enroll);
+    }
     if (now) {
       HostProgram.startService(output);
     } else {
       output.progress("Start it: " + start);
     }
-    output.show(
-        Map.of("cluster", other.cluster(), "node", self, "role", role, "startCommand", start));
+    output.show(result);
   }
 
   /**

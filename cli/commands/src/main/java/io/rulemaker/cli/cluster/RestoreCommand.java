@@ -15,6 +15,8 @@ import io.rulemaker.node.archive.ArchiveReader;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
+import io.rulemaker.node.https.ServerCertificate;
+import io.rulemaker.transport.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +38,8 @@ import picocli.CommandLine.ParentCommand;
     description = {
       "Restore this host as a cluster member from an archive that 'cluster backup' wrote"
           + " on any host. Use this command to replace one permanently lost host, or all hosts.",
+      "The host gets a new key. Run the printed 'cluster keys enroll' command on a member, or on"
+          + " all other hosts if they are being restored too.",
       "The restored member does not vote until it has caught up from a quorum of other"
           + " members. If too few members are left for a quorum, start the restored member and"
           + " run 'cluster recover'."
@@ -77,7 +81,8 @@ public final class RestoreCommand implements Callable<Integer> {
     Map<String, byte[]> entries = readEntries(file);
     Map<Path, byte[]> files = files(entries, file.getParent());
     String yaml = new String(files.getOrDefault(file, new byte[0]), UTF_8);
-    if (node != null) {
+    boolean otherNode = node != null && !node.equals(NodeConfigReader.parse(file, yaml).node());
+    if (otherNode) {
       yaml = yaml.replaceFirst("(?m)^node:.*$", Matcher.quoteReplacement("node: " + node));
     }
     NodeConfig config = NodeConfigReader.parse(file, yaml);
@@ -91,17 +96,29 @@ public final class RestoreCommand implements Callable<Integer> {
         DurableFile.createDirectories(each.getKey().getParent());
         DurableFile.write(each.getKey(), each.getValue(), Access.PRIVATE);
       }
+      Path certificate = config.http().certificate().toAbsolutePath().normalize();
+      if (otherNode && files.containsKey(certificate)) {
+        // The certificate in the archive identifies the host that wrote it.
+        Files.delete(certificate);
+        ServerCertificate.make(certificate, config.certificateNames());
+        output.progress("Created a self-signed HTTPS certificate for this host: " + certificate);
+      }
     } catch (IOException e) {
       throw CANNOT_WRITE.exception(e, "Cannot restore the backup: %s", e);
     } catch (DocumentFile.CorruptFileException e) {
       throw INVALID_INPUT.exception(e, "'%s' is corrupt: %s", archive, e.getMessage());
     }
+    HostKeys keys = new HostKeys(config);
+    keys.create(Certificates.newKeyPair(), keys.list());
+    String enroll = keys.enrollCommand();
     output.progress("This host is " + config.node() + " of cluster " + config.cluster() + ".");
+    output.progress("Admit it on a member, or on all other restored hosts: " + enroll);
     output.progress("Start it: systemctl enable --now rulemaker");
     output.progress(
         "It votes after it has caught up. If most or all members were restored, start them and"
             + " then run: rulemaker cluster recover");
-    output.show(Map.of("node", config.node(), "cluster", config.cluster()));
+    output.show(
+        Map.of("node", config.node(), "cluster", config.cluster(), "enrollCommand", enroll));
     return ExitCodes.OK;
   }
 

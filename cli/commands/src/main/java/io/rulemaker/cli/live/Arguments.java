@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import io.rulemaker.admin.ValueSet;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,5 +85,15 @@ public final class Arguments {
     values.forEach(
         (name, value) -> list.add(new Element("attribute").set("name", name).set("value", value)));
     return list;
+  }
+
+  /** Parses a public key that the operator has copied from another host. */
+  public static PublicNodeKey publicKey(String text) {
+    return PublicNodeKey.parse(text)
+        .orElseThrow(
+            () ->
+                INVALID_ARGUMENT.exception(
+                    "Invalid key '%s': expected the output of 'rulemaker cluster keys show'.",
+                    text));
   }
 }

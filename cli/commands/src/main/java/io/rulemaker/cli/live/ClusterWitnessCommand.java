@@ -27,7 +27,8 @@ public final class ClusterWitnessCommand extends ClusterChangeCommand {
       name = "add",
       description =
           "Give a vote to the witness that runs on HOST, replacing any previous witness. All"
-              + " members must be connected.")
+              + " members must be connected, and the cluster must be enrolled on HOST with"
+              + " 'rulemaker witness enroll'.")
   static void add(
       @Mixin ChangeSession session,
       @Parameters(

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
       "0:the node shut down gracefully",
       "1:the node left the cluster without a graceful shutdown; see the log",
       "65:all stored copies of the configuration are corrupt",
-      "69:a listen address, the cluster key or the local socket is unusable, or the node was"
+      "69:a listen address, the node key or the local socket is unusable, or the node was"
           + " fenced",
       "70:internal error",
       "78:node.yaml or a policy is invalid"

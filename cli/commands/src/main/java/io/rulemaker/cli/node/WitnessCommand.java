@@ -4,9 +4,13 @@ import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
-import io.rulemaker.controller.port.ClusterLink.LinkException;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.Arguments;
+import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.transport.witness.BallotFiles;
+import io.rulemaker.transport.witness.EnrolledClusters;
 import io.rulemaker.transport.witness.WitnessAddress;
 import io.rulemaker.transport.witness.WitnessServer;
 import java.io.IOException;
@@ -14,10 +18,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Manages the witness, which provides the third vote in two-member clusters. */
 @Command(
@@ -25,18 +32,52 @@ import picocli.CommandLine.Option;
     description = {
       "Run a witness, the tie-breaker for two-node clusters. If the nodes are partitioned, the"
           + " witness votes for only one of them. It runs on a third machine, needs very few"
-          + " resources, and serves any number of clusters.",
+          + " resources, and serves the clusters that you enroll.",
       "  on the third machine:  rulemaker witness run",
+      "  on either member:      rulemaker cluster keys show",
+      "  on the third machine:  rulemaker witness enroll KEY",
       "  on either member:      rulemaker cluster witness add HOST"
     })
 public final class WitnessCommand {
   private static final String KEY = "witness.key";
 
+  /** The location of the enrollments. */
+  static final class EnrollmentOption {
+    @Option(
+        names = "--enrolled",
+        paramLabel = "DIR",
+        defaultValue = "/etc/rulemaker-witness",
+        description =
+            "Directory with a file for each enrolled cluster (default: ${DEFAULT-VALUE}).")
+    Path directory;
+  }
+
+  @Command(
+      name = "enroll",
+      description =
+          "Allow a cluster to use this witness. Takes effect without a restart. The witness learns"
+              + " the keys of the other members, and later changes, from the enrolled member.",
+      exitCodeList = {"64:invalid option or argument", "74:the directory is not writable"})
+  void enroll(
+      @Mixin Output output,
+      @Mixin EnrollmentOption enrolled,
+      @Parameters(paramLabel = "KEY", description = "Output of 'cluster keys show' on a member.")
+          String key) {
+    output.rejectXml();
+    try {
+      Path file = EnrolledClusters.enroll(enrolled.directory, Arguments.publicKey(key));
+      output.show(
+          Map.of("file", file.toString()), "Enrolled the cluster. To revert this, delete " + file);
+    } catch (IOException e) {
+      throw CANNOT_WRITE.exception(e, "Cannot write to '%s': %s", enrolled.directory, e);
+    }
+  }
+
   @Command(
       name = "run",
       description =
-          "Run the witness in the foreground, logging to standard error. Clusters do not have to"
-              + " be registered in advance. The witness keeps its state in the data directory;"
+          "Run the witness in the foreground, logging to standard error. It needs no privileges."
+              + " The witness keeps its state in the data directory;"
               + " never restore that directory from a backup. If the directory is lost, run"
               + " 'rulemaker cluster witness add' again in each cluster.",
       exitCodeList = {
@@ -56,18 +97,26 @@ public final class WitnessCommand {
               paramLabel = "DIR",
               defaultValue = "/var/lib/rulemaker-witness",
               description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
-          Path data) {
+          Path data,
+      @Mixin EnrollmentOption enrolled) {
     Logger log = LoggerFactory.getLogger(WitnessCommand.class);
     WitnessAddress where = address(listen);
+    if (System.getProperty("user.name").equals("root")) {
+      log.warn("The witness needs no privileges; run it as a user other than root");
+    }
     try {
       BallotFiles files = new BallotFiles(data.resolve("clusters"));
       Path keyFile = data.resolve(KEY);
       if (!Files.exists(keyFile)) {
-        ClusterKey.generate(keyFile);
+        NodeKey.create(KeyFiles.newClusterId(), "witness", Certificates.newKeyPair())
+            .write(keyFile);
       }
-      ClusterKey key = ClusterKey.read(keyFile);
+      NodeKey key = NodeKey.read(keyFile);
+      EnrolledClusters clusters =
+          new EnrolledClusters(enrolled.directory, data.resolve("clusters"));
       try (WitnessServer server =
-          new WitnessServer(new InetSocketAddress(where.host(), where.port()), key, files)) {
+          new WitnessServer(
+              new InetSocketAddress(where.host(), where.port()), key, clusters, files)) {
         log.info(
             "Listening on {}; certificate fingerprint: {}",
             where.where(),
@@ -76,7 +125,7 @@ public final class WitnessCommand {
       }
     } catch (FileSystemException e) {
       throw CANNOT_WRITE.exception(e, "Cannot write '%s': %s", data, e.getMessage());
-    } catch (LinkException | IOException e) {
+    } catch (IOException e) {
       throw UNAVAILABLE.exception(e);
     }
   }

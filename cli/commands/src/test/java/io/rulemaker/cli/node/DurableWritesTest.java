@@ -28,7 +28,7 @@ class DurableWritesTest {
         trace("cluster init demo n1=127.0.0.1 --node n1 --config etc/node.yaml --data data");
 
     assertDurable(calls, root.resolve("etc/node.yaml"));
-    assertDurable(calls, root.resolve("etc/cluster.key"));
+    assertDurable(calls, root.resolve("etc/node.key"));
     assertDurable(calls, root.resolve("data/cib/cib-1-0.xml"));
     assertTrue(calls.contains("<" + root.resolve("data") + ">"), calls);
   }

@@ -80,6 +80,7 @@ class ExecutorServiceTest {
     String invitation = first.config().getParent().toString();
     List<String> join = List.of("cluster", "join", "--from", invitation);
     run(nodes.get("v2"), join);
+    first.admit(nodes.get("v2"));
     for (String executor : List.of("x1", "x2")) {
       List<String> words = new ArrayList<>(join);
       words.addAll(List.of("--role", "executor"));
@@ -87,6 +88,7 @@ class ExecutorServiceTest {
         words.addAll(List.of("--address", "127.0.0.1:" + FreePorts.one()));
       }
       run(nodes.get(executor), words);
+      first.admit(nodes.get(executor));
     }
     for (TestNode node : nodes.values()) {
       String yaml = Files.readString(node.config());

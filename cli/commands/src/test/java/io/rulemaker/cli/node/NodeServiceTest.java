@@ -74,6 +74,9 @@ class NodeServiceTest {
       }
       words.addAll(List.of("--node", node.name, "--config", node.config().toString()));
       node.run(words.toArray(String[]::new));
+      if (node != nodes.get(0)) {
+        nodes.get(0).admit(node);
+      }
       String yaml =
           Files.readString(node.config()).replace(nodes.get(0).data() + "", node.data() + "");
       Path socket = node.config().getParent().resolveSibling("node.sock");

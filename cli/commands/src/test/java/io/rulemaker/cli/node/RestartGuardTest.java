@@ -77,6 +77,7 @@ class RestartGuardTest {
     String invitation = node.config().getParent().toString();
     String address = "127.0.0.1:" + FreePorts.one();
     setUp(executor, "join", "--from", invitation, "--role", "executor", "--address", address);
+    node.admit(executor);
     for (TestNode each : nodes) {
       String yaml = read(each.config()).replace(data, each.data().toString());
       Files.writeString(each.config(), yaml + "\nsocket: " + each.socket() + "\n");

@@ -67,7 +67,9 @@ final class TestNode {
   }
 
   private static List<String> program(String... arguments) {
-    List<String> command = ClassArchive.program(System.getProperty("java.class.path"));
+    List<String> command =
+        ClassArchive.program(
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
     command.addAll(List.of(arguments));
     return command;
   }
@@ -197,5 +199,18 @@ final class TestNode {
     } catch (IOException e) {
       return name + " has no log: " + e;
     }
+  }
+
+  /** Enrolls the key of a node that has joined with {@code --from}. */
+  void admit(TestNode other) throws IOException {
+    String key =
+        other.run("cluster", "keys", "show", "--config", other.config().toString()).strip();
+    boolean executor = Files.readString(other.config()).contains("role: executor");
+    List<String> words =
+        new ArrayList<>(List.of("cluster", "keys", "enroll", key, "--config=" + config()));
+    if (executor) {
+      words.add("--executor");
+    }
+    run(words.toArray(String[]::new));
   }
 }

@@ -1,7 +1,14 @@
 package io.rulemaker.transport.kafka;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.rulemaker.common.TemporaryDirectory;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.transport.identity.KeyExchange;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.MessageAuthenticator;
+import io.rulemaker.transport.identity.NodeIdentity;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -11,10 +18,24 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Fuzzes the records that a client without the key can write to the topics. */
 class KafkaRecordFuzzer {
-  private static EncryptedRecordCodec codec(String node) {
+  private static final NodeIdentity WRITER;
+  private static final NodeIdentity READER;
+
+  static {
+    try (TemporaryDirectory keys = new TemporaryDirectory()) {
+      KeyFiles.createCluster(keys.path(), List.of("a", "b"), List.of());
+      WRITER = NodeIdentity.open(KeyFiles.in(keys.path(), "a").key(), "a");
+      READER = NodeIdentity.open(KeyFiles.in(keys.path(), "b").key(), "b");
+    } catch (IOException | LinkException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static EncryptedRecordCodec codec(NodeIdentity identity) {
+    String node = identity.node();
     KafkaSettings settings =
-        new KafkaSettings(node, "demo", "k:1", Map.of(), 1, Path.of("cluster.key"), 3_000, false);
-    return new EncryptedRecordCodec(settings, node, new RecordCipher(by -> new byte[32], "demo"));
+        new KafkaSettings(node, "demo", "k:1", Map.of(), 1, Path.of("node.key"), 3_000, false);
+    return new EncryptedRecordCodec(settings, node, new RecordCipher(identity, "demo"));
   }
 
   /** The first byte selects a header or the value of a genuine record, and the rest replaces it. */
@@ -24,11 +45,12 @@ class KafkaRecordFuzzer {
       return;
     }
     byte[] replacement = Arrays.copyOfRange(data, 1, data.length);
-    EncryptedRecordCodec writer = codec("a");
-    EncryptedRecordCodec reader = codec("b");
+    new KeyExchange(READER, new MessageAuthenticator(READER)).receive("a", replacement);
+    EncryptedRecordCodec writer = codec(WRITER);
+    EncryptedRecordCodec reader = codec(READER);
     for (ProducerRecord<byte[], byte[]> genuine :
         List.of(
-            writer.message("b", "b", new byte[1]),
+            writer.message("b", "b", new byte[1]).orElseThrow(),
             writer.presence(new Presence("a", "a", 1, false, false, 0)))) {
       var headers = genuine.headers().toArray();
       int part = Math.floorMod(data[0], headers.length + 1);

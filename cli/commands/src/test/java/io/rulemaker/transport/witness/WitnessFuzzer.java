@@ -25,7 +25,7 @@ class WitnessFuzzer {
           }
         };
     try {
-      MessageLines lines = new MessageLines("witness", peer, MessageLines::sendKeepalive);
+      MessageLines lines = new MessageLines("witness", peer, (on, entry) -> on.sendKeepalive(""));
       WitnessMessage message;
       while ((message = lines.next(WitnessMessage.class)) != null) {
         lines.send(message);

@@ -21,6 +21,9 @@ public interface ClusterLink extends AutoCloseable {
     /** Called when the bus rejects this leader's messages because it is no longer the leader. */
     default void outranked(String why) {}
 
+    /** Called when a member rejects this node because it was removed from the cluster. */
+    default void removed() {}
+
     /** Reports the state of the network links to the other members; see {@link PeerLink}. */
     default void linked(List<PeerLink> links) {}
   }

@@ -56,7 +56,7 @@ public final class ClusterFiles {
 # The node service reads this file at startup. Only "node" differs between the members of a cluster.
 node: %s
 cluster: %s
-%skey: cluster.key
+%skey: node.key
 data: %s
 %s# Directories of custom policies (.drl); their contents must be the same on every member.
 policies: []

@@ -162,7 +162,7 @@ public final class NodeConfigReader {
         role,
         name("/cluster", written.cluster()),
         members,
-        path(or(written.key(), "cluster.key")),
+        path(or(written.key(), "node.key")),
         path(or(written.data(), NodeConfig.DATA.toString())),
         path(or(written.socket(), LiveClient.SOCKET.toString())),
         written.socketGroup(),

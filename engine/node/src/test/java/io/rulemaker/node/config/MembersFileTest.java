@@ -14,7 +14,7 @@ class MembersFileTest {
       members:
         s1: 10.0.0.1:7800
         s2: 10.0.0.2:7800
-      key: cluster.key
+      key: node.key
       quorum:
         two_node: true
       log-level: info
@@ -38,7 +38,7 @@ class MembersFileTest {
           s1: 10.0.0.1:7800
           s2: 10.0.0.2:7800
           s3: [10.0.0.3:7800, 10.1.0.3:7800]
-        key: cluster.key
+        key: node.key
         log-level: info
         """,
         three);

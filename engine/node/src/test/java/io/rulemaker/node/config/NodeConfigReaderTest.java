@@ -51,7 +51,7 @@ class NodeConfigReaderTest {
     assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
     assertEquals(1500, config.lossDetectionMs());
     assertEquals(List.of(directory.resolve("policies")), config.policies());
-    assertEquals(directory.resolve("cluster.key"), config.key());
+    assertEquals(directory.resolve("node.key"), config.key());
     assertEquals(NodeConfig.DATA, config.data());
     assertEquals(LiveClient.SOCKET, config.socket());
   }

@@ -1,11 +1,14 @@
 package io.rulemaker.harness.lab.cluster;
 
 import io.rulemaker.common.PrivateFiles;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabIo;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.NodeKey;
+import io.rulemaker.transport.identity.PublicNodeKey;
+import io.rulemaker.transport.witness.EnrolledClusters;
 import io.rulemaker.transport.witness.WitnessAddress;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -16,6 +19,8 @@ import java.util.List;
 
 /** Runs the quorum witness of a two-member cluster in the lab's client namespace. */
 public final class LabWitness implements AutoCloseable {
+  private static final String ENROLLED = "enrolled";
+
   private final Path directory;
   private final List<String> command;
   private final String address;
@@ -25,17 +30,23 @@ public final class LabWitness implements AutoCloseable {
   public LabWitness(Lab lab) throws LabException {
     try {
       this.directory = Files.createTempDirectory("rulemaker-witness");
-      Path keyFile = directory.resolve("witness.key");
-      ClusterKey.generate(keyFile);
-      String fingerprint = WitnessAddress.fingerprint(ClusterKey.read(keyFile).certificate());
+      NodeKey key = NodeKey.create(KeyFiles.newClusterId(), "witness", Certificates.newKeyPair());
+      key.write(directory.resolve("witness.key"));
+      String fingerprint = WitnessAddress.fingerprint(key.certificate());
       this.address = lab.plan().clientAddress() + ":" + WitnessAddress.PORT + "/" + fingerprint;
-    } catch (IOException | LinkException e) {
+    } catch (IOException e) {
       throw new LabException("cannot prepare a witness: " + e.getMessage(), e);
     }
     List<String> program = new ArrayList<>(lab.plan().program());
     program.addAll(List.of("witness", "run", "--data", directory.toString()));
+    program.addAll(List.of("--enrolled", directory.resolve(ENROLLED).toString()));
     this.command = lab.inside(Lab.CLIENT, program);
     start();
+  }
+
+  /** Allows the cluster of a member to use this witness. */
+  public void enroll(PublicNodeKey member) throws IOException {
+    EnrolledClusters.enroll(directory.resolve(ENROLLED), member);
   }
 
   /** Returns the witness address in the format of the {@code witness} cluster property. */

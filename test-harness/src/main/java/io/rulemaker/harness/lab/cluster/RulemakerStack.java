@@ -7,7 +7,6 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.common.TemporaryDirectory;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Guests;
 import io.rulemaker.harness.lab.Lab;
@@ -17,7 +16,8 @@ import io.rulemaker.harness.lab.LabIo;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.LiveClient;
-import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,20 +153,29 @@ public final class RulemakerStack implements ClusterStack {
       brokers =
           LabIo.get("start a broker", () -> new LabBrokers(lab, brokerClassPath, brokerCount));
     }
-    witness = witnessEnabled ? new LabWitness(lab) : null;
     try (TemporaryDirectory directory = new TemporaryDirectory()) {
-      Path shared = directory.file("cluster.key");
-      ClusterKey.generate(shared);
-      for (LabHost host : lab.plan().hosts()) {
-        Path key = host.executor() ? directory.file(host.name()) : shared;
-        if (host.executor()) {
-          ClusterKey.read(shared).issue(host.name(), key);
-        }
-        lab.write(host.name(), "/etc/rulemaker/cluster.key", "600", Files.readAllBytes(key));
+      List<LabHost> hosts = lab.plan().hosts();
+      Map<Boolean, List<String>> names =
+          hosts.stream()
+              .collect(
+                  Collectors.partitioningBy(
+                      LabHost::executor, Collectors.mapping(LabHost::name, Collectors.toList())));
+      KeyFiles.createCluster(directory.path(), names.get(false), names.get(true));
+      for (LabHost host : hosts) {
+        KeyFiles keys = KeyFiles.in(directory.path(), host.name());
+        lab.write(
+            host.name(), "/etc/rulemaker/" + KeyFiles.KEY, "600", Files.readAllBytes(keys.key()));
+        lab.write(
+            host.name(), "/etc/rulemaker/" + KeyFiles.LIST, "644", Files.readAllBytes(keys.list()));
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
       }
-    } catch (IOException | LinkException e) {
-      throw new LabException("cannot generate the cluster key: " + e.getMessage(), e);
+      if (witnessEnabled) {
+        Path member = KeyFiles.in(directory.path(), names.get(false).get(0)).key();
+        witness = new LabWitness(lab);
+        witness.enroll(NodeKey.read(member).publicKey());
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot generate the keys: " + e.getMessage(), e);
     }
   }
 

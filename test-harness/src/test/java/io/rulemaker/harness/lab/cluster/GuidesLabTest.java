@@ -83,7 +83,9 @@ class GuidesLabTest {
       for (String unit : List.of("rulemaker.service", "rulemaker-witness.service")) {
         String text = Files.readString(Path.of("../cli/dist/src/main/packaging", unit));
         // Allow reading the home directory, which holds the libraries of a checkout.
-        String usable = text.replace("ProtectHome=yes", "ProtectHome=read-only");
+        String usable =
+            text.replace("ProtectHome=yes", "ProtectHome=read-only")
+                .replace("CapabilityBoundingSet=\n", "AmbientCapabilities=CAP_DAC_READ_SEARCH\n");
         lab.write(host, "/etc/systemd/system/" + unit, "644", usable);
       }
       WebCluster.installWebServer(lab, host);

@@ -7,8 +7,8 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.cluster.DocumentedCommands.HostCommand;
 
 /**
- * Runs documented commands on the hosts of a lab, filling in invitation codes and confirming
- * prompts.
+ * Runs documented commands on the hosts of a lab, filling in invitation codes and keys, and
+ * confirming prompts.
  */
 final class LabTerminal {
   private static final long LIMIT_MS = 120_000;
@@ -18,6 +18,9 @@ final class LabTerminal {
 
   /** The output of the most recent command that issued invitations. */
   private String invitation = "";
+
+  /** The public key that was printed last. */
+  private String key;
 
   LabTerminal(Lab lab) {
     this.lab = lab;
@@ -31,6 +34,8 @@ final class LabTerminal {
     String text = command.text();
     if (text.matches("rulemaker cluster (invite|add|init .*--now).*")) {
       invite(command);
+    } else if (text.equals("rulemaker cluster keys show")) {
+      key = lab.script(command.host(), text).strip();
     } else {
       String quiet = " > /tmp/typed 2>&1 || { tr '\\n' ' ' < /tmp/typed >&2; false; }";
       lab.script(
@@ -62,7 +67,7 @@ final class LabTerminal {
       return command.text() + " --yes";
     }
     if (!command.text().startsWith(JOIN)) {
-      return command.text();
+      return command.text().replace(" enroll KEY", " enroll " + key);
     }
     String own = "On " + command.host() + ": ";
     String printed =

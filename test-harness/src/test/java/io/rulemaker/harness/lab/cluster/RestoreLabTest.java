@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.transport.identity.PublicNodeKey;
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,9 +38,9 @@ class RestoreLabTest {
       """;
 
   @Test
-  void failsOverWithWitnessAfterBothMembersAreRestored() throws LabException {
-    try (LiveCluster cluster =
-        LiveCluster.start("restore", RulemakerStack.withWitness(), LabPlan.numbered(2), AGENT)) {
+  void failsOverWithWitnessAfterBothMembersAreRestored() throws LabException, IOException {
+    RulemakerStack stack = RulemakerStack.withWitness();
+    try (LiveCluster cluster = LiveCluster.start("restore", stack, LabPlan.numbered(2), AGENT)) {
       Lab lab = cluster.lab();
       cluster.configure(CONFIGURATION);
       lab.run("node1", "rulemaker", "cluster", "backup", ARCHIVE);
@@ -52,6 +54,9 @@ class RestoreLabTest {
       for (String host : hosts) {
         restore(lab, host);
       }
+      enroll(lab, "node1", "node2");
+      enroll(lab, "node2", "node1");
+      stack.witness().enroll(PublicNodeKey.parse(key(lab, "node1")).orElseThrow());
       awaitStatus(cluster, "node1", "Recovering (no vote yet): node");
       awaitStatus(cluster, "node1", "would NOT vote for node1");
       cluster.await(
@@ -86,6 +91,7 @@ class RestoreLabTest {
       powerOffAndDisable(lab, "node2");
 
       restore(lab, "node2");
+      enroll(lab, "node2", "node3");
       lab.run("node3", "lab-service", "start");
       awaitStatus(cluster, "node3", "Recovering (no vote yet): node2");
       cluster.await(
@@ -129,6 +135,14 @@ class RestoreLabTest {
     lab.run(host, "rulemaker", "cluster", "restore", ARCHIVE, "--node", host);
     lab.run(host, "lab-service", "enable");
     lab.run(host, "lab-service", "start");
+  }
+
+  private static String key(Lab lab, String host) throws LabException {
+    return lab.run(host, "rulemaker", "cluster", "keys", "show").strip();
+  }
+
+  private static void enroll(Lab lab, String host, String on) throws LabException {
+    lab.run(on, "rulemaker", "cluster", "keys", "enroll", key(lab, host));
   }
 
   private static void awaitStatus(LiveCluster cluster, String host, String text)

@@ -1,0 +1,39 @@
+package io.rulemaker.transport.identity;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+/** Joins and splits the binary fields of authenticated messages. */
+public final class Bytes {
+  private Bytes() {}
+
+  public static byte[] utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  public static byte[] concat(byte[]... parts) {
+    ByteBuffer all = ByteBuffer.allocate(Stream.of(parts).mapToInt(part -> part.length).sum());
+    Stream.of(parts).forEach(all::put);
+    return all.array();
+  }
+
+  /** Prefixes a field of less than 64 KiB with its length. */
+  public static byte[] withLength(byte[] field) {
+    return concat(ByteBuffer.allocate(Character.BYTES).putChar((char) field.length).array(), field);
+  }
+
+  /** Reads a field with a length prefix; throws {@link BufferUnderflowException} if truncated. */
+  public static byte[] readWithLength(ByteBuffer in) {
+    byte[] field = new byte[in.getChar()];
+    in.get(field);
+    return field;
+  }
+
+  /** Reads the remaining bytes. */
+  public static byte[] rest(ByteBuffer in) {
+    byte[] rest = new byte[in.remaining()];
+    in.get(rest);
+    return rest;
+  }
+}

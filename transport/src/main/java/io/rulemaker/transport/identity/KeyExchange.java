@@ -1,0 +1,128 @@
+package io.rulemaker.transport.identity;
+
+import io.rulemaker.common.DaemonThread;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Distributes keys over a bus. Each node sends signed announcements with its certificate chain, and
+ * a member adds its key list. A replayed announcement has no effect, because merging never goes
+ * back to an earlier entry. Thread-safe.
+ */
+public final class KeyExchange implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(KeyExchange.class);
+  private static final String PURPOSE = "keys";
+  private static final long POLL_INTERVAL_MS = 250;
+
+  /** The interval at which an unchanged announcement is repeated, in case one was lost. */
+  private static final long REPEAT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
+
+  private final NodeIdentity identity;
+  private final MessageAuthenticator authenticator;
+  private final AtomicBoolean requested = new AtomicBoolean(true);
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private DaemonThread thread;
+  private List<Object> announced;
+  private long announcedNs;
+  private boolean failing;
+
+  public KeyExchange(NodeIdentity identity, MessageAuthenticator authenticator) {
+    this.identity = identity;
+    this.authenticator = authenticator;
+  }
+
+  /**
+   * Starts to maintain the node's key files and to send announcements.
+   *
+   * @param bus sends an announcement to all nodes
+   * @param afterPoll applies the current list, for example by closing connections
+   * @param onRemoved called once if this node learns that it was removed from the cluster
+   */
+  public void start(Consumer<byte[]> bus, Runnable afterPoll, Runnable onRemoved) {
+    thread = DaemonThread.begin(() -> run(bus, afterPoll, onRemoved), "keys");
+  }
+
+  private void run(Consumer<byte[]> bus, Runnable afterPoll, Runnable onRemoved) {
+    try {
+      do {
+        try {
+          poll(Instant.now()).ifPresent(bus);
+          afterPoll.run();
+        } catch (RuntimeException e) {
+          LOG.error("Internal error while distributing keys; retrying", e);
+        }
+        if (identity.isRemoved()) {
+          onRemoved.run();
+          return;
+        }
+      } while (!closed.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Maintains the key files, and returns an announcement if one is due. */
+  Optional<byte[]> poll(Instant now) {
+    try {
+      identity.maintain(now);
+      failing = false;
+    } catch (IOException e) {
+      if (!failing) {
+        LOG.error("Cannot update the key files; retrying: {}", e.toString());
+      }
+      failing = true;
+    }
+    List<Object> content = List.of(identity.key().certificate(), sharedList());
+    boolean stale = System.nanoTime() - announcedNs > REPEAT_INTERVAL_NS;
+    if (!requested.getAndSet(false) && content.equals(announced) && !stale) {
+      return Optional.empty();
+    }
+    announced = content;
+    announcedNs = System.nanoTime();
+    return Optional.of(announcement());
+  }
+
+  private KeyList sharedList() {
+    return identity.isMember(identity.node()) ? identity.list() : KeyList.EMPTY;
+  }
+
+  /** Returns the current announcement of this node. */
+  public byte[] announcement() {
+    return authenticator.sign(
+        PURPOSE, Bytes.utf8(sharedList().text()), identity.key(), NodeKey.MAX_CHAIN_LENGTH);
+  }
+
+  /** Schedules an announcement, because a node may lack keys. */
+  public void requestAnnouncement() {
+    requested.set(true);
+  }
+
+  /** Learns the sender's renewals and, if it is a member, the entries of its list. */
+  public void receive(String sender, byte[] announcement) {
+    Optional<byte[]> body = authenticator.verify(sender, PURPOSE, announcement);
+    try {
+      if (body.isPresent() && identity.isMember(sender)) {
+        identity.learn(KeyList.parse(new String(body.get(), StandardCharsets.UTF_8)));
+      }
+    } catch (IllegalArgumentException e) {
+      LOG.warn("Ignoring the malformed key list of member '{}'", sender);
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    if (thread != null) {
+      thread.await(POLL_INTERVAL_MS);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.rulemaker.transport.identity;
+
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.transport.Certificates;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The files that identify a node: its private key, and the {@link KeyList} in the same directory.
+ * Both the node service and commands change the list.
+ */
+public record KeyFiles(Path key) {
+  public static final String KEY = "node.key";
+  public static final String LIST = "enrolled-keys";
+
+  public Path list() {
+    return key.resolveSibling(LIST);
+  }
+
+  /** Returns the file whose lock serializes the changes to the list. */
+  public Path lock() {
+    return key.resolveSibling("." + LIST + ".lock");
+  }
+
+  /** Generates the random ID of a new cluster. */
+  public static String newClusterId() {
+    return HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+  }
+
+  /** Stores a node's key, and replaces the list. Adds the key to the list if it is missing. */
+  public void create(NodeKey own, int memberNumber, KeyList others) throws IOException {
+    PublicNodeKey added = own.publicKey();
+    boolean listed = others.find(added.node()).filter(it -> it.key().equals(added)).isPresent();
+    writeList(list(), listed ? others : others.enrollLocally(added, memberNumber));
+    own.write(key);
+  }
+
+  /** Returns the files of a node that {@link #createCluster} has written to a directory. */
+  public static KeyFiles in(Path directory, String node) {
+    return new KeyFiles(directory.resolve(node).resolve(KEY));
+  }
+
+  /** Creates the files of a test cluster that runs on one host, in a subdirectory per node. */
+  public static void createCluster(
+      Path directory, Collection<String> members, Collection<String> executors) throws IOException {
+    String cluster = newClusterId();
+    List<String> numbered = members.stream().sorted().toList();
+    List<NodeKey> keys = new ArrayList<>();
+    KeyList list = KeyList.EMPTY;
+    for (String node : Stream.concat(members.stream(), executors.stream()).toList()) {
+      NodeKey key = NodeKey.create(cluster, node, Certificates.newKeyPair());
+      keys.add(key);
+      list = list.enrollLocally(key.publicKey(), numbered.indexOf(node));
+    }
+    for (NodeKey key : keys) {
+      KeyFiles files = in(directory, key.publicKey().node());
+      Files.createDirectories(files.key.getParent());
+      key.write(files.key);
+      writeList(files.list(), list);
+    }
+  }
+
+  public KeyList readList() throws IOException {
+    return readList(list());
+  }
+
+  /** Reads a list; the message of an exception is meant for the operator. */
+  public static KeyList readList(Path file) throws IOException {
+    try {
+      return KeyList.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (NoSuchFileException | IllegalArgumentException e) {
+      throw new IOException(
+          "key list '" + file + "' is missing or corrupt; copy it from another node", e);
+    }
+  }
+
+  /** Creates or replaces a list that has only one writer. */
+  public static void writeList(Path file, KeyList list) throws IOException {
+    DurableFile.write(
+        file, list.text().getBytes(StandardCharsets.UTF_8), DurableFile.Access.PUBLIC);
+  }
+
+  /** Changes the stored list and returns the result. A running node service distributes it. */
+  public KeyList update(UnaryOperator<KeyList> change) throws IOException {
+    // A file lock excludes other processes, but not other threads.
+    synchronized (KeyFiles.class) {
+      try (FileChannel channel =
+          FileChannel.open(
+              lock(),
+              Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+              PrivateFiles.FILE)) {
+        channel.lock();
+        KeyList before = readList();
+        KeyList after = change.apply(before);
+        if (!after.text().equals(before.text())) {
+          writeList(list(), after);
+        }
+        return after;
+      }
+    }
+  }
+}

@@ -1,0 +1,178 @@
+package io.rulemaker.transport.identity;
+
+import static io.rulemaker.transport.identity.Bytes.concat;
+import static io.rulemaker.transport.identity.Bytes.readWithLength;
+import static io.rulemaker.transport.identity.Bytes.rest;
+import static io.rulemaker.transport.identity.Bytes.utf8;
+import static io.rulemaker.transport.identity.Bytes.withLength;
+
+import com.fasterxml.jackson.databind.util.LRUMap;
+import io.rulemaker.transport.Hmac;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.KeyAgreement;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Proves who wrote a message. Two nodes derive a secret for each direction from their keys (ECDH
+ * and HKDF-SHA256), and a message for all nodes is signed (ECDSA). Thread-safe.
+ *
+ * <p>Each proof begins with a header that identifies the sender's key. Shortly after a renewal, the
+ * header also contains the new certificate, so that no receiver has to learn it beforehand.
+ */
+public final class MessageAuthenticator {
+  private static final String SIGNATURE = "SHA256withECDSA";
+  private static final int MAX_CACHED_SECRETS = 4_096;
+
+  private final NodeIdentity identity;
+  private final LRUMap<List<Object>, byte[]> secrets = new LRUMap<>(16, MAX_CACHED_SECRETS);
+
+  /**
+   * The secret for messages to one node.
+   *
+   * @param header lets the receiver derive the secret with {@link #secretFrom}
+   */
+  public record Secret(ByteBuffer header, SecretKeySpec key) {}
+
+  public MessageAuthenticator(NodeIdentity identity) {
+    this.identity = identity;
+  }
+
+  /** Returns the secret for messages to a node; empty if the node has no valid key. */
+  public Optional<Secret> secretTo(String peer) {
+    NodeKey own = identity.key();
+    return identity
+        .list()
+        .find(peer)
+        .filter(EnrolledKey::isValid)
+        .flatMap(
+            entry -> {
+              byte[] receiver = ByteBuffer.allocate(Long.BYTES).putLong(entry.key().id()).array();
+              ByteBuffer header = ByteBuffer.wrap(concat(header(own, renewals()), receiver));
+              return derive(own, entry.key(), identity.node(), peer)
+                  .map(key -> new Secret(header, key));
+            });
+  }
+
+  /** Consumes the header of a {@link Secret}; returns empty unless both keys are usable. */
+  public Optional<SecretKeySpec> secretFrom(String peer, ByteBuffer message) {
+    PublicNodeKey sender = readHeader(peer, message).orElse(null);
+    if (sender == null || message.remaining() < Long.BYTES) {
+      return Optional.empty();
+    }
+    long receiver = message.getLong();
+    return identity
+        .ownKeys()
+        .filter(own -> own.publicKey().id() == receiver)
+        .findAny()
+        .flatMap(own -> derive(own, sender, peer, identity.node()));
+  }
+
+  /** Returns the proof that this node wrote a message to a peer; empty if it has no valid key. */
+  public Optional<byte[]> tag(String peer, String purpose, byte[] body) {
+    return secretTo(peer)
+        .map(secret -> concat(secret.header().array(), mac(secret.key(), purpose, body)));
+  }
+
+  /** Returns whether a {@link #tag} proves that a peer wrote a message to this node. */
+  public boolean isAuthentic(String peer, String purpose, byte[] body, byte[] tag) {
+    ByteBuffer in = ByteBuffer.wrap(tag);
+    return secretFrom(peer, in)
+        .filter(key -> MessageDigest.isEqual(rest(in), mac(key, purpose, body)))
+        .isPresent();
+  }
+
+  private static byte[] mac(SecretKeySpec secret, String purpose, byte[] body) {
+    return Hmac.sha256(Hmac.sha256(secret.getEncoded(), utf8("mac\n" + purpose)), body);
+  }
+
+  /** Returns a message with a signature that every node can verify. */
+  public byte[] sign(String purpose, byte[] body) {
+    return sign(purpose, body, identity.key(), renewals());
+  }
+
+  /** Signs a message, and includes the given number of the key's latest certificates. */
+  byte[] sign(String purpose, byte[] body, NodeKey own, int certificates) {
+    try {
+      Signature signature = Signature.getInstance(SIGNATURE);
+      signature.initSign(own.privateKey());
+      signature.update(signedContent(identity.node(), purpose, body));
+      return concat(header(own, certificates), withLength(signature.sign()), body);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("cannot sign a message", e);
+    }
+  }
+
+  /** Returns the body of a signed message; empty unless the peer has signed it for this purpose. */
+  public Optional<byte[]> verify(String peer, String purpose, byte[] signed) {
+    ByteBuffer in = ByteBuffer.wrap(signed);
+    try {
+      PublicNodeKey sender = readHeader(peer, in).orElse(null);
+      if (sender == null) {
+        return Optional.empty();
+      }
+      byte[] proof = readWithLength(in);
+      byte[] body = rest(in);
+      Signature signature = Signature.getInstance(SIGNATURE);
+      signature.initVerify(sender.decode());
+      signature.update(signedContent(peer, purpose, body));
+      return signature.verify(proof) ? Optional.of(body) : Optional.empty();
+    } catch (GeneralSecurityException | BufferUnderflowException e) {
+      return Optional.empty();
+    }
+  }
+
+  private byte[] signedContent(String sender, String purpose, byte[] body) {
+    String scope = String.join("\n", "rulemaker", identity.cluster(), sender, purpose);
+    return concat(withLength(utf8(scope)), body);
+  }
+
+  private int renewals() {
+    return (int) identity.ownKeys().count() - 1;
+  }
+
+  private static byte[] header(NodeKey own, int certificates) {
+    byte[] id = ByteBuffer.allocate(Long.BYTES).putLong(own.publicKey().id()).array();
+    return concat(
+        id, withLength(NodeKey.encode(own.chain().stream().limit(certificates).toList())));
+  }
+
+  private Optional<PublicNodeKey> readHeader(String peer, ByteBuffer in) {
+    try {
+      long id = in.getLong();
+      byte[] renewals = readWithLength(in);
+      Optional<EnrolledKey> known = identity.find(peer, id, List.of());
+      if (known.isEmpty() && renewals.length > 0) {
+        known = identity.find(peer, id, NodeKey.decode(renewals));
+      }
+      return known.map(EnrolledKey::key);
+    } catch (CertificateException | BufferUnderflowException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<SecretKeySpec> derive(NodeKey own, PublicNodeKey other, String from, String to) {
+    List<Object> name = List.of(own.publicKey(), other, from);
+    byte[] secret = secrets.get(name);
+    if (secret == null) {
+      try {
+        KeyAgreement agreement = KeyAgreement.getInstance("ECDH");
+        agreement.init(own.privateKey());
+        agreement.doPhase(other.decode(), /* lastPhase= */ true);
+        // HKDF (RFC 5869) with one block of output.
+        byte[] extracted = Hmac.sha256(utf8(identity.cluster()), agreement.generateSecret());
+        secret = Hmac.sha256(extracted, utf8(from + "\n" + to), new byte[] {1});
+        secrets.put(name, secret);
+      } catch (GeneralSecurityException e) {
+        return Optional.empty(); // The peer's key is not a point on the curve.
+      }
+    }
+    return Optional.of(new SecretKeySpec(secret, "HmacSHA256"));
+  }
+}

@@ -1,0 +1,69 @@
+package io.rulemaker.transport;
+
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.NodeIdentity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The key files of a cluster with the members a, b, c and d, and the executors x and y. */
+public final class TestKeys {
+  private final Path directory;
+
+  /** Creates the files in a directory that the test deletes. */
+  public TestKeys(Path directory) {
+    this.directory = directory;
+    try {
+      KeyFiles.createCluster(directory, List.of("a", "b", "c", "d"), List.of("x", "y"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Creates the files in a directory that is deleted when the JVM exits. */
+  public static TestKeys temporary() {
+    try {
+      Path directory = Files.createTempDirectory("keys");
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory)));
+      return new TestKeys(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void delete(Path directory) {
+    try {
+      PrivateFiles.delete(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public KeyFiles files(String node) {
+    return KeyFiles.in(directory, node);
+  }
+
+  public Path of(String node) {
+    return files(node).key();
+  }
+
+  public NodeIdentity identity(String node) {
+    try {
+      return NodeIdentity.open(of(node), node);
+    } catch (ClusterLink.LinkException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Records in the files of one node that a member was removed. */
+  public void remove(String on, String member) throws IOException {
+    Members members = Members.first(List.of("a", "b", "c", "d"), Map.of(), false);
+    files(on).update(list -> list.revokeRemoved(members.without(member)));
+  }
+}
