@@ -44,6 +44,16 @@ public final class MessageAuthenticator {
     this.identity = identity;
   }
 
+  /** Derives the secrets for messages to and from all members ahead of their first use. */
+  public void deriveMemberSecrets() {
+    for (EnrolledKey peer : identity.list().entries().values()) {
+      if (peer.isMember() && peer.isValid()) {
+        derive(identity.key(), peer.key(), identity.node(), peer.node());
+        derive(identity.key(), peer.key(), peer.node(), identity.node());
+      }
+    }
+  }
+
   /** Returns the secret for messages to a node; empty if the node has no valid key. */
   public Optional<Secret> secretTo(String peer) {
     NodeKey own = identity.key();
@@ -62,16 +72,30 @@ public final class MessageAuthenticator {
 
   /** Consumes the header of a {@link Secret}; returns empty unless both keys are usable. */
   public Optional<SecretKeySpec> secretFrom(String peer, ByteBuffer message) {
-    PublicNodeKey sender = readHeader(peer, message).orElse(null);
-    if (sender == null || message.remaining() < Long.BYTES) {
+    // Match the receiver first, because reading the header can verify several certificates.
+    ByteBuffer header = message.duplicate();
+    return readReceiver(message)
+        .flatMap(
+            own ->
+                readHeader(peer, header)
+                    .flatMap(sender -> derive(own, sender, peer, identity.node())));
+  }
+
+  /** Returns whether a {@link #tag} names a key of this node. This is cheap, and proves nothing. */
+  public boolean isAddressedToSelf(byte[] tag) {
+    return readReceiver(ByteBuffer.wrap(tag)).isPresent();
+  }
+
+  /** Consumes the header of a {@link Secret}, and returns the key of this node that it names. */
+  private Optional<NodeKey> readReceiver(ByteBuffer in) {
+    try {
+      in.getLong();
+      readWithLength(in);
+      long receiver = in.getLong();
+      return identity.ownKeys().filter(own -> own.publicKey().id() == receiver).findAny();
+    } catch (BufferUnderflowException e) {
       return Optional.empty();
     }
-    long receiver = message.getLong();
-    return identity
-        .ownKeys()
-        .filter(own -> own.publicKey().id() == receiver)
-        .findAny()
-        .flatMap(own -> derive(own, sender, peer, identity.node()));
   }
 
   /** Returns the proof that this node wrote a message to a peer; empty if it has no valid key. */

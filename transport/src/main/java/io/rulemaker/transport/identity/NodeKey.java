@@ -36,8 +36,9 @@ import javax.security.auth.x500.X500Principal;
  * earlier key can verify the current one.
  *
  * @param chain the most recent certificates, newest first
+ * @param publicKey the name of the node with its current public key
  */
-public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain) {
+public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, PublicNodeKey publicKey) {
   public static final Duration VALIDITY = Duration.ofDays(30);
 
   /** The longest chain that all Java versions accept in a TLS handshake. */
@@ -49,6 +50,10 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain) {
 
   public NodeKey {
     chain = List.copyOf(chain);
+  }
+
+  private NodeKey(PrivateKey privateKey, List<X509Certificate> chain) {
+    this(privateKey, chain, PublicNodeKey.of(chain.get(0)).orElseThrow());
   }
 
   /** Creates the first certificate of a node. */
@@ -82,11 +87,6 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain) {
 
   public X509Certificate certificate() {
     return chain.get(0);
-  }
-
-  /** Returns the name of the node with its current public key. */
-  public PublicNodeKey publicKey() {
-    return PublicNodeKey.of(certificate()).orElseThrow();
   }
 
   /** Returns a TLS context that presents this key and accepts the peers that pass a check. */

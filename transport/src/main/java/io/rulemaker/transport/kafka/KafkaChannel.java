@@ -88,9 +88,9 @@ public final class KafkaChannel implements MemberChannel {
     this.arrivalListener = arrivalListener;
     NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
     keys = new KeyExchange(identity, new MessageAuthenticator(identity));
-    records =
-        new EncryptedRecordCodec(
-            settings, instance, new RecordCipher(identity, settings.cluster()));
+    RecordCipher cipher = new RecordCipher(identity, settings.cluster());
+    cipher.warmUp();
+    records = new EncryptedRecordCodec(settings, instance, cipher);
     // The first signature check is slow. After joining, it would delay this node's heartbeats.
     keys.receive(settings.node(), keys.announcement());
     try {
@@ -266,7 +266,13 @@ public final class KafkaChannel implements MemberChannel {
 
   private void read() {
     var arrived = consumer.poll(Duration.ofMillis(settings.heartbeatMs() / 2));
-    arrived.forEach(this::read);
+    for (ConsumerRecord<byte[], byte[]> record : arrived) {
+      read(record);
+      // A slow batch must not delay heartbeats. Rejoining waits until the whole batch is read.
+      if (presencePublisher.isPresent()) {
+        presencePublisher.heartbeatIfDue(System.nanoTime());
+      }
+    }
     if (settings.executor()) {
       polling.afterPoll(arrived, System.nanoTime());
     }

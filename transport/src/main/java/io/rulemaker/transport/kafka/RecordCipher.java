@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import com.fasterxml.jackson.databind.util.LRUMap;
 import io.rulemaker.controller.Members;
 import io.rulemaker.transport.Hmac;
 import io.rulemaker.transport.identity.Bytes;
@@ -10,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.Cipher;
@@ -28,11 +30,15 @@ import javax.crypto.spec.SecretKeySpec;
 final class RecordCipher {
   private static final int TAG_BITS = 128;
   private static final int NONCE_BYTES = 12;
+  private static final int MAX_CACHED_KEYS = 4_096;
 
   private final NodeIdentity identity;
   private final MessageAuthenticator authenticator;
   private final String cluster;
   private final AtomicLong lastNumber = new AtomicLong();
+
+  /** The AES keys, by secret and sender instance. */
+  private final LRUMap<List<Object>, SecretKeySpec> keys = new LRUMap<>(16, MAX_CACHED_KEYS);
 
   /**
    * The unencrypted, authenticated part of a record.
@@ -61,6 +67,16 @@ final class RecordCipher {
     this.cluster = cluster;
   }
 
+  /**
+   * Loads the algorithms and derives the members' secrets. Otherwise this slow work would count
+   * toward the failure timeout of the first messages.
+   */
+  void warmUp() {
+    authenticator.deriveMemberSecrets();
+    Label label = new Label("warm-up", identity.node(), "", identity.node(), "", 0);
+    encrypt(label, new byte[1]).ifPresent(value -> decrypt(label, value));
+  }
+
   /** Returns the sequence number for the next record that this node writes. */
   long nextNumber() {
     return lastNumber.incrementAndGet();
@@ -73,7 +89,7 @@ final class RecordCipher {
       return Optional.empty();
     }
     try {
-      byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, secret.key(), label).doFinal(plain);
+      byte[] encrypted = apply(Cipher.ENCRYPT_MODE, secret.key(), label, plain);
       return Optional.of(Bytes.concat(secret.header().array(), encrypted));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("cannot encrypt a record", e);
@@ -88,20 +104,27 @@ final class RecordCipher {
       return Optional.empty();
     }
     try {
-      return Optional.of(cipher(Cipher.DECRYPT_MODE, secret, label).doFinal(Bytes.rest(in)));
+      return Optional.of(apply(Cipher.DECRYPT_MODE, secret, label, Bytes.rest(in)));
     } catch (GeneralSecurityException e) {
       return Optional.empty(); // The key is wrong or the record was tampered with.
     }
   }
 
-  private Cipher cipher(int mode, SecretKeySpec secret, Label label)
+  private byte[] apply(int mode, SecretKeySpec secret, Label label, byte[] input)
       throws GeneralSecurityException {
-    byte[] key = Hmac.sha256(secret.getEncoded(), Bytes.utf8("aes\n" + label.fromInstance()));
+    List<Object> name = List.of(secret, label.fromInstance());
+    SecretKeySpec key = keys.get(name);
+    if (key == null) {
+      byte[] purpose = Bytes.utf8("aes\n" + label.fromInstance());
+      key = new SecretKeySpec(Hmac.sha256(secret.getEncoded(), purpose), "AES");
+    }
     byte[] nonce = ByteBuffer.allocate(NONCE_BYTES).putInt(0).putLong(label.number()).array();
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
     cipher.updateAAD(Bytes.utf8(label.text(cluster)));
-    return cipher;
+    byte[] output = cipher.doFinal(input);
+    keys.putIfAbsent(name, key); // Only now, so that forged records cannot fill the cache.
+    return output;
   }
 
   /** Signs a member's heartbeat, which all nodes read. */
@@ -137,8 +160,11 @@ final class RecordCipher {
       byte[] body = Bytes.readWithLength(in);
       for (int i = 0; i < Members.RANK_LIMIT && in.hasRemaining(); i++) {
         byte[] tag = Bytes.readWithLength(in);
-        if (authenticator.isAuthentic(label.from(), label.text(cluster), body, tag)) {
-          return Optional.of(body);
+        if (authenticator.isAddressedToSelf(tag)) {
+          // Try only one tag, because a forged one can cost several signature checks.
+          boolean authentic =
+              authenticator.isAuthentic(label.from(), label.text(cluster), body, tag);
+          return authentic ? Optional.of(body) : Optional.empty();
         }
       }
       return Optional.empty();

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.TestKeys;
+import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.NodeIdentity;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +62,19 @@ class EncryptedRecordCodecTest {
     assertTrue(b.executorPresence(read(x.executorPresence(executor))).isPresent());
     assertTrue(x.presence(read(b.presence(member))).isPresent());
     assertTrue(a.presence(read(x.presence(executor))).isEmpty(), "x is not a member");
+  }
+
+  @Test
+  void triesOnlyTheFirstTagForThisMember() {
+    RecordCipher x = new RecordCipher(KEYS.identity("x"), "demo");
+    RecordCipher reader = new RecordCipher(KEYS.identity("b"), "demo");
+    RecordCipher.Label label = new RecordCipher.Label("attendance", "x", "x1", "", "", 1);
+    byte[] right = x.tagForMembers(label, ACTION);
+    byte[] wrong = x.tagForMembers(new RecordCipher.Label("other", "x", "x1", "", "", 1), ACTION);
+    byte[] tags = Arrays.copyOfRange(right, Bytes.withLength(ACTION).length, right.length);
+
+    assertTrue(reader.verifyTag(label, Bytes.concat(right, tags)).isPresent());
+    assertTrue(reader.verifyTag(label, Bytes.concat(wrong, tags)).isEmpty());
   }
 
   @Test
