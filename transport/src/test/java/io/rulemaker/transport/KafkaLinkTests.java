@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,14 +31,18 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KafkaLinkTests {
   /**
-   * The failure timeout. It is shorter than the default because the tests spend most of their time
-   * waiting for it.
+   * The failure timeout while a test waits for a failure to be detected. It is shorter than the
+   * default to save time.
    */
   private static final int LOSS_DETECTION_MS = 2_000;
+
+  /** The failure timeout at all other times, so that a busy host causes no failure. */
+  private static final int LONG_TIMEOUT_MS = 60_000;
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();
 
   private final TestKeys keys = TestKeys.temporary();
+  private int timeoutMs = LONG_TIMEOUT_MS;
 
   /** Starts the broker if necessary, and returns its address. */
   abstract String address() throws Exception;
@@ -63,11 +68,33 @@ abstract class KafkaLinkTests {
 
   private Peer peer(String name, Path key) throws Exception {
     String bus = "kafka:" + address();
-    return new PeerProcess(name, bus, LOSS_DETECTION_MS, Map.of("key", key.toString()));
+    return new PeerProcess(name, bus, timeoutMs, Map.of("key", key.toString()));
   }
 
   private Peer peer(String name) {
     return peers.get(name);
+  }
+
+  /** Sets the failure timeout of all members, including those that start later. */
+  private void setTimeout(int ms) throws Exception {
+    timeoutMs = ms;
+    setTimeout(ms, peers.values());
+  }
+
+  private static void setTimeout(int ms, Collection<Peer> nodes) throws Exception {
+    for (Peer node : nodes) {
+      int mark = node.mark();
+      node.sendCommand("timeout " + ms);
+      node.await(mark, ("TIMEOUT " + ms)::equals, "the new failure timeout");
+    }
+  }
+
+  /** Makes a member the leader, and waits until the brokers have confirmed this. */
+  private void lead(String name) throws Exception {
+    int mark = peer(name).mark();
+    peer(name).sendCommand("lead true");
+    peer(name).sendCommand("confirm lead");
+    peer(name).await(mark, "DID lead"::equals, "its leadership");
   }
 
   private Map<String, Integer> marks(int mark) {
@@ -100,7 +127,7 @@ abstract class KafkaLinkTests {
   void preservesMessageOrderForLeaderAndFollower() throws Exception {
     Map<String, Integer> marks = marks();
     int count = 1_000;
-    peer("a").sendCommand("lead true");
+    lead("a");
     for (String sender : List.of("a", "b")) {
       peer(sender).sendCommand("burst " + count);
       List<String> expected = new ArrayList<>();
@@ -129,7 +156,7 @@ abstract class KafkaLinkTests {
     Map<String, Integer> marks = marks();
     peer("a").sendCommand("confirm first");
     peer("a").await(marks.get("a"), "DID first"::equals, "the confirmation of its action");
-    peer("b").sendCommand("lead true");
+    lead("b");
     peer("b").sendCommand("send c mine");
     peer("c").await(marks.get("c"), "GOT b mine"::equals, "a message from the new leader");
     peer("a").sendCommand("send c stale");
@@ -150,10 +177,8 @@ abstract class KafkaLinkTests {
     List<String> before = List.of(lastView("b").split(","));
     String frozen = before.get(0);
     List<String> others = before.subList(1, 3);
-    peer(frozen).sendCommand("lead true");
-    int mark = peer(frozen).mark();
-    peer(frozen).sendCommand("confirm now");
-    peer(frozen).await(mark, "DID now"::equals, "its leadership");
+    lead(frozen);
+    setTimeout(LOSS_DETECTION_MS);
     Map<String, Integer> marks = marks();
     peer(frozen).signal("STOP");
     for (String other : others) {
@@ -161,9 +186,10 @@ abstract class KafkaLinkTests {
     }
     Map<String, Integer> after = marks();
     String next = others.get(0);
-    peer(next).sendCommand("lead true");
-    peer(next).sendCommand("confirm next");
-    peer(next).await(after.get(next), "DID next"::equals, "the leadership of the next member");
+    List<Peer> running = others.stream().map(peers::get).toList();
+    setTimeout(LONG_TIMEOUT_MS, running);
+    lead(next);
+    setTimeout(LOSS_DETECTION_MS, running);
     // The paused leader still considers itself the leader when it resumes.
     peer(frozen).sendCommand("confirm late");
     peer(frozen).sendCommand("send " + others.get(1) + " stale");
@@ -190,6 +216,7 @@ abstract class KafkaLinkTests {
   @Test
   @Order(5)
   void updatesViewWhenMemberCrashesLeavesOrRestarts() throws Exception {
+    setTimeout(LONG_TIMEOUT_MS); // A restart and a shutdown must be noticed without a timeout.
     Map<String, Integer> marks = marks();
     peer("c").close();
     peers.put(
@@ -209,6 +236,7 @@ abstract class KafkaLinkTests {
   @Test
   @Order(6)
   void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
+    setTimeout(LOSS_DETECTION_MS);
     Map<String, Integer> marks = marks();
     disconnectBroker();
     for (Peer peer : peers.values()) {
@@ -223,6 +251,7 @@ abstract class KafkaLinkTests {
           outputLines(peer, marks.get(peer.name), "VIEW").size(),
           "views after the broker restart");
     }
+    setTimeout(LONG_TIMEOUT_MS);
     peer("a").sendCommand("send c again");
     peer("c").await(marks.get("c"), "GOT a again"::equals, "a message");
   }
@@ -243,12 +272,13 @@ abstract class KafkaLinkTests {
 
   private Peer executor(String name) throws Exception {
     Map<String, String> settings = Map.of("key", keys.of(name).toString(), "role", "executor");
-    return new PeerProcess(name, "kafka:" + address(), LOSS_DETECTION_MS, settings);
+    return new PeerProcess(name, "kafka:" + address(), timeoutMs, settings);
   }
 
   @Test
   @Order(8)
   void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
+    setTimeout(LOSS_DETECTION_MS);
     Map<String, Integer> marks = marks();
     try (Peer x = executor("x");
         Peer y = executor("y")) {
@@ -279,12 +309,15 @@ abstract class KafkaLinkTests {
         List<String> views = outputLines(peer, each.getValue(), "VIEW");
         assertEquals(1, views.size(), "views after the broker restart: " + views);
       }
+      List<Peer> all = List.of(peer("a"), peer("b"), peer("c"), x, y);
+      setTimeout(LONG_TIMEOUT_MS, all);
       x.sendCommand("send a back");
       peer("a").await(marks.get("a"), "GOT x back"::equals, "a message after reconnecting");
-      peer("a").sendCommand("lead true");
+      lead("a");
       peer("a").sendCommand("send x on");
       x.await(0, "GOT a on"::equals, "an action after reconnecting");
       peer("a").sendCommand("lead false");
+      setTimeout(LOSS_DETECTION_MS, all);
 
       marks = marks();
       x.signal("STOP");
@@ -306,6 +339,7 @@ abstract class KafkaLinkTests {
   @Test
   @Order(9)
   void openTransactionOfFailedLeaderDoesNotBlockElection() throws Exception {
+    setTimeout(LONG_TIMEOUT_MS);
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",
@@ -326,7 +360,7 @@ abstract class KafkaLinkTests {
       Map<String, Integer> marks = marks();
       peer("a").sendCommand("send b vote");
       peer("b").await(marks.get("b"), "GOT a vote"::equals, "a message from a follower");
-      peer("b").sendCommand("lead true");
+      lead("b");
       peer("b").sendCommand("send c order");
       peer("c").await(marks.get("c"), "GOT b order"::equals, "an action from the next leader");
       peer("b").sendCommand("lead false");
