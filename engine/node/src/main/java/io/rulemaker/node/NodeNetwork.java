@@ -16,6 +16,7 @@ import io.rulemaker.node.diagnostics.HostReport;
 import io.rulemaker.node.diagnostics.HostReports;
 import io.rulemaker.node.runtime.CurrentConfiguration;
 import io.rulemaker.node.runtime.MemberLoop;
+import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.transport.CamelClusterLink;
 import io.rulemaker.transport.identity.KeyFiles;
@@ -37,11 +38,14 @@ final class NodeNetwork implements ClusterLink.Listener {
   final ClusterLink link;
   final WitnessLink witness;
   final HostReports reports;
+
+  /** Accesses the key files, so that a slow disk cannot delay the election and watchdog timers. */
+  final NodeTimers keyTimers = new NodeTimers(1);
+
   private final MemberLoop loop;
   private final CurrentConfiguration current;
   private final Consumer<ClusterView> viewListener;
   private final Runnable removalListener;
-  private final TaskTimer timers;
   private final KeyRevocation revocation;
   private volatile Set<String> members;
   private volatile List<String> connected = List.of();
@@ -63,7 +67,6 @@ final class NodeNetwork implements ClusterLink.Listener {
     this.current = current;
     this.viewListener = viewListener;
     this.removalListener = removalListener;
-    this.timers = timers;
     this.revocation = new KeyRevocation(new KeyFiles(config.key()));
     this.members = config.members().keySet();
     this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
@@ -100,7 +103,7 @@ final class NodeNetwork implements ClusterLink.Listener {
   /** Revokes the keys of the former members that a list no longer contains. */
   void revokeKeysOfRemoved(Members newest) {
     revocation.setMembers(newest);
-    timers.after(0, revocation::revokeRemoved);
+    keyTimers.after(0, revocation::revokeRemoved);
   }
 
   /** Revokes expired keys; call once per {@link KeyRevocation#CHECK_INTERVAL_MS} on a member. */
@@ -109,7 +112,7 @@ final class NodeNetwork implements ClusterLink.Listener {
         new Command.Query(),
         reply -> {
           boolean quorate = reply instanceof Reply.State state && state.quorate();
-          timers.after(0, () -> revocation.check(quorate, connected, Instant.now()));
+          keyTimers.after(0, () -> revocation.check(quorate, connected, Instant.now()));
         });
   }
 

@@ -420,7 +420,8 @@ public final class NodeService {
   }
 
   private void stop(int exitCode) {
-    List<AutoCloseable> components = new ArrayList<>(List.of(network.link, network.witness));
+    List<AutoCloseable> components =
+        new ArrayList<>(List.of(network.link, network.witness, network.keyTimers));
     components.addAll(
         List.of(https, httpsTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, timers, worker, sbd, storageProbe, alerts));

@@ -28,13 +28,15 @@ public record EnrolledKey(
 
   /**
    * Orders the entries of one node, so that all hosts choose the same one. No renewal supersedes a
-   * revocation; only a new enrollment does.
+   * revocation; only a new enrollment does. The later expiry wins, because a host whose clock is
+   * behind records too early a date.
    */
   static final Comparator<EnrolledKey> PRECEDENCE =
       Comparator.comparingLong(EnrolledKey::enrollment)
           .thenComparing(entry -> !entry.isValid())
           .thenComparingLong(EnrolledKey::generation)
           .thenComparing(EnrolledKey::state)
+          .thenComparing(EnrolledKey::expires)
           .thenComparing(EnrolledKey::toString);
 
   /** The state of a key. Within an enrollment and generation, it only advances. */
@@ -90,6 +92,12 @@ public record EnrolledKey(
     return isMember()
         && memberNumber < members.next()
         && (listed == null || listed.number() > memberNumber);
+  }
+
+  /** Returns whether this is the key of an executor whose name now belongs to a member. */
+  boolean isDisplacedIn(Members members) {
+    Members.MemberEntry listed = members.all().get(node());
+    return !isMember() && listed != null && listed.state() != Members.State.REMOVED;
   }
 
   /** Parses the output of {@link #toString}; throws {@link IllegalArgumentException} otherwise. */

@@ -105,9 +105,13 @@ public record KeyList(Map<String, EnrolledKey> entries) {
     return advance(which, State.REVOKED);
   }
 
-  /** Revokes the keys of the members that were removed from a member list. */
+  /**
+   * Revokes the keys of the members that were removed from a member list, and of the executors that
+   * have the name of a member.
+   */
   public KeyList revokeRemoved(Members members) {
-    return advance(entry -> entry.isRemovedFrom(members), State.REMOVED);
+    return advance(entry -> entry.isRemovedFrom(members), State.REMOVED)
+        .revoke(entry -> entry.isDisplacedIn(members));
   }
 
   private KeyList advance(Predicate<EnrolledKey> which, State state) {

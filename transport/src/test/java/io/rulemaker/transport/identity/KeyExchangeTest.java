@@ -212,6 +212,35 @@ class KeyExchangeTest {
   }
 
   @Test
+  void executorKeyIsRevokedWhenItsNameBecomesAMember() {
+    Members members = Members.first(List.of("a", "b", "c", "d", "x"), Map.of(), false);
+    KeyList list = a.identity.list();
+
+    assertEquals(list.revoke(entry -> entry.node().equals("x")), list.revokeRemoved(members));
+    assertEquals(list, list.revokeRemoved(members.withMemberRemoving("x")), "an outdated list");
+  }
+
+  @Test
+  void expiryLimitedByAClockInThePastDoesNotSpread() {
+    EnrolledKey right = a.identity.list().find("b").orElseThrow();
+    Instant past = Instant.parse("1970-02-01T00:00:00Z");
+    EnrolledKey wrong = new EnrolledKey(right.key(), 0, 0, 1, right.state(), past);
+
+    assertEquals(List.of(right), KeyList.EMPTY.merge(Stream.of(right, wrong)).stream().toList());
+    assertEquals(List.of(right), KeyList.EMPTY.merge(Stream.of(wrong, right)).stream().toList());
+  }
+
+  @Test
+  void doesNotVerifyRenewalsInTagForAnotherNode() {
+    KeyList before = b.identity.list();
+    a.renew();
+
+    assertFalse(b.accepts("a", a.tag(c)));
+
+    assertEquals(before, b.identity.list());
+  }
+
+  @Test
   void revokedNodeReturnsWhenItIsEnrolledAgain() throws Exception {
     keys.files("a").update(list -> list.revoke(entry -> entry.node().equals("c")));
     a.announceTo(b, c);

@@ -2,17 +2,21 @@ package io.rulemaker.cli.cluster;
 
 import io.rulemaker.admin.MemberChanges;
 import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command.MemberAddress;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeRole;
+import io.rulemaker.transport.identity.EnrolledKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,8 +53,9 @@ public final class AddMemberCommand extends InvitationCommand {
   @Override
   void execute() throws CommandFailure {
     NodeConfig config = cluster.config();
+    Reply.State state = session.admin().state();
     Set<String> before =
-        Members.of(session.admin().state().cib())
+        Members.of(state.cib())
             .map(known -> known.names(Members.State.MEMBER))
             .orElse(config.members().keySet());
     List<MemberAddress> added = new ArrayList<>();
@@ -64,16 +69,30 @@ public final class AddMemberCommand extends InvitationCommand {
         guests.add(new Invitation.Guest(name, NodeRole.MEMBER_NAME, addresses));
       }
     }
-    ChangeResult result = session.execute(MemberChanges.add(added), session.options());
-    if (!result.dryRun()) {
-      // The key of a former executor must not authenticate a member of the same name.
-      new HostKeys(config)
-          .update(list -> list.revoke(key -> !key.isMember() && members.containsKey(key.node())));
+    if (!session.options().dryRun()) {
+      revokeFormerExecutors(new HostKeys(config), state);
     }
+    ChangeResult result = session.execute(MemberChanges.add(added), session.options());
     if (noInvite || guests.isEmpty() || result.dryRun()) {
       session.output.show(result);
     } else {
       invite(session.output, guests, result);
+    }
+  }
+
+  /**
+   * Ensures that the key of a former executor cannot authenticate a member of the same name. An
+   * executor that may be running resources keeps its key, because the leader refuses to add it.
+   */
+  private void revokeFormerExecutors(HostKeys keys, Reply.State state) {
+    Predicate<EnrolledKey> named = key -> !key.isMember() && members.containsKey(key.node());
+    if (keys.list().stream().anyMatch(named)) {
+      List<String> active =
+          Cibs.observe(state.cib()).nodes.stream()
+              .filter(node -> node.online() || node.unclean())
+              .map(node -> node.name)
+              .toList();
+      keys.update(list -> list.revoke(named.and(key -> !active.contains(key.node()))));
     }
   }
 }
