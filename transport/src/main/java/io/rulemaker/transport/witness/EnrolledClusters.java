@@ -57,10 +57,18 @@ public final class EnrolledClusters {
   }
 
   /** Returns the entry of the member that presents a certificate chain; throws for other hosts. */
-  synchronized EnrolledKey admit(X509Certificate[] chain) throws CertificateException {
+  EnrolledKey admit(X509Certificate[] chain) throws CertificateException {
     PublicNodeKey claimed = PublicNodeKey.of(chain[0]).orElseThrow(EnrolledClusters::notEnrolled);
     try {
-      return update(claimed.cluster(), list -> list.renew(claimed.node(), List.of(chain)))
+      // Verify the signatures without the lock, which every vote needs.
+      KeyList known = update(claimed.cluster(), list -> list);
+      KeyList renewed = known.renew(claimed.node(), List.of(chain));
+      return update(
+              claimed.cluster(),
+              list ->
+                  list.find(claimed.node()).equals(known.find(claimed.node()))
+                      ? list.merge(renewed.find(claimed.node()).stream())
+                      : list)
           .find(claimed.node())
           .filter(entry -> entry.isValid() && entry.isMember() && entry.key().equals(claimed))
           .orElseThrow(EnrolledClusters::notEnrolled);
@@ -74,23 +82,32 @@ public final class EnrolledClusters {
   }
 
   /** Returns the current entry of an admitted member; throws if it has lost its access since. */
-  synchronized EnrolledKey confirm(EnrolledKey member) throws IOException {
+  EnrolledKey confirm(EnrolledKey member) throws IOException {
     return update(member.key().cluster(), list -> list)
         .successorOf(member)
+        .filter(EnrolledKey::isMember)
         .orElseThrow(() -> new IOException("the key of '" + member.node() + "' is revoked"));
   }
 
-  /** Adopts an entry of a member's key list. */
-  synchronized void learn(EnrolledKey member, String entry) throws IOException {
+  /**
+   * Adopts an entry of a member's key list. An executor's entry is stored only if it replaces that
+   * of a former member.
+   */
+  void learn(EnrolledKey member, String entry) throws IOException {
     try {
       KeyList theirs = KeyList.parse(entry);
-      update(member.key().cluster(), list -> list.merge(theirs.stream()));
+      update(
+          member.key().cluster(),
+          list ->
+              list.merge(
+                  theirs.stream().filter(it -> it.isMember() || list.find(it.node()).isPresent())));
     } catch (IllegalArgumentException e) {
       throw new IOException("malformed key list", e);
     }
   }
 
-  private KeyList update(String cluster, UnaryOperator<KeyList> change) throws IOException {
+  private synchronized KeyList update(String cluster, UnaryOperator<KeyList> change)
+      throws IOException {
     PublicNodeKey first =
         PublicNodeKey.parse(Files.readString(enrollments.resolve(cluster)).strip())
             .orElseThrow(() -> new IOException("the enrollment of " + cluster + " is corrupt"));

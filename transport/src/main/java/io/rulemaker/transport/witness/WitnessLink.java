@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
@@ -68,20 +69,35 @@ public final class WitnessLink implements AutoCloseable {
     Connection(String address) throws IOException {
       this.address = address;
       readKeys();
-      WitnessAddress witness = WitnessAddress.parse(address);
-      this.socket = witness.connect(key.tls(witness::check), CONNECT_TIMEOUT_MS);
+      this.socket = handshake(WitnessAddress.parse(address));
       this.lines = new MessageLines(node, socket, (on, entry) -> oldestPendingRequestMs = 0);
       try {
         awaitAdmission();
       } catch (IOException e) {
         abort();
-        throw e instanceof SocketTimeoutException ? e : notEnrolled(e);
+        throw notEnrolled(e);
       }
       DaemonThread.begin(this::read, "witness-responses");
     }
 
+    private SSLSocket handshake(WitnessAddress witness) throws IOException {
+      AtomicBoolean identified = new AtomicBoolean();
+      try {
+        return witness.connect(
+            key.tls(
+                chain -> {
+                  witness.check(chain);
+                  identified.set(true);
+                }),
+            CONNECT_TIMEOUT_MS);
+      } catch (IOException e) {
+        // A rejection can arrive while this node is still writing its part of the handshake.
+        throw identified.get() ? notEnrolled(e) : e;
+      }
+    }
+
     /**
-     * Waits for a first response, because a TLS 1.3 server rejects a client after the handshake.
+     * Waits for a first response, because a TLS 1.3 server can reject a client after the handshake.
      */
     private void awaitAdmission() throws IOException {
       socket.setSoTimeout(CONNECT_TIMEOUT_MS);
@@ -93,15 +109,21 @@ public final class WitnessLink implements AutoCloseable {
     }
 
     private IOException notEnrolled(IOException cause) {
+      if (cause instanceof SocketTimeoutException) {
+        return cause;
+      }
       return new IOException(
           "it rejects this node; on the witness, run: rulemaker witness enroll " + key.publicKey(),
           cause);
     }
 
-    /** Sends the keys of the members that the witness may not know yet. */
+    /**
+     * Sends the entries that the witness may not know yet. Those of executors are included, because
+     * one may have replaced the entry of a removed member.
+     */
     void shareKeys() throws IOException {
       for (EnrolledKey entry : list.entries().values()) {
-        if (entry.isMember() && shared.add(entry)) {
+        if (shared.add(entry)) {
           lines.sendKeepalive(entry.toString());
         }
       }

@@ -13,6 +13,7 @@ import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.TestKeys;
+import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.NodeKey;
 import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.IOException;
@@ -206,7 +207,8 @@ class WitnessServerTest {
       a.link.keepAlive(address);
       until(() -> a.link.state() != null);
       String key = keys.get("stranger").identity("a").key().publicKey().toString();
-      assertTrue(a.link.state().obstacle().endsWith("witness enroll " + key));
+      assertTrue(
+          a.link.state().obstacle().endsWith("witness enroll " + key), a.link.state().obstacle());
 
       Path enrollment = enroll("stranger");
       assertNull(a.ask(64).refusal());
@@ -238,6 +240,24 @@ class WitnessServerTest {
     start("own", 0);
     assertFalse(isServed(client("one", "b")));
     assertTrue(isServed(client("one", "c")));
+  }
+
+  @Test
+  void rejectsFormerMemberWhoseNameNowBelongsToAnExecutor() throws Exception {
+    PublicNodeKey key = keys.get("one").identity("b").key().publicKey();
+    try (VoteClient a = new VoteClient("one", "a")) {
+      a.ask(64);
+      try (SSLSocket open = connect(client("one", "b"))) {
+        assertTrue(isAnswered(open));
+
+        keys.get("one").files("a").update(list -> list.enroll(key, EnrolledKey.EXECUTOR));
+        a.link.keepAlive(address);
+        a.ask(128);
+
+        assertFalse(isAnswered(open));
+      }
+    }
+    assertFalse(isServed(client("one", "b")));
   }
 
   @Test
