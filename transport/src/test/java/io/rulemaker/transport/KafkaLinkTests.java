@@ -37,7 +37,7 @@ abstract class KafkaLinkTests {
   private static final int LOSS_DETECTION_MS = 2_000;
 
   /** The failure timeout at all other times, so that a busy host causes no failure. */
-  private static final int LONG_TIMEOUT_MS = 60_000;
+  private static final int LONG_TIMEOUT_MS = 15_000;
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();
 
