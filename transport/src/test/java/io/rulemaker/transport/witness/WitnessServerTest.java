@@ -46,6 +46,7 @@ class WitnessServerTest {
   private final Map<String, TestKeys> keys = new HashMap<>();
   @TempDir Path directory;
   private WitnessServer server;
+  private Thread thread;
   private String address;
 
   @BeforeEach
@@ -69,15 +70,17 @@ class WitnessServerTest {
     Path state = directory.resolve("b");
     EnrolledClusters clusters = new EnrolledClusters(directory.resolve("enrolled"), state);
     server = new WitnessServer(listen, own, clusters, new BallotFiles(state));
-    Thread thread = new Thread(server::serve, "witness-server");
+    thread = new Thread(server::serve, "witness-server");
     thread.setDaemon(true);
     thread.start();
     address = WitnessAddress.parse("127.0.0.1:" + server.port()).lookUp(5_000).toString();
   }
 
+  /** Waits for the server's thread, because the port stays bound while it is in accept(). */
   @AfterEach
-  void tearDown() throws Exception {
+  void stop() throws Exception {
     server.close();
+    thread.join();
   }
 
   /** A member that requests votes with its own key. */
@@ -136,7 +139,7 @@ class WitnessServerTest {
       assertNotEquals(given.witness(), elsewhere.witness());
 
       int port = server.port();
-      server.close();
+      stop();
       start("own", port);
       WitnessVoteResponse after = b.ask(129);
       assertEquals(Refusal.HELD, after.refusal(), "the lease of a may still be valid");
@@ -160,7 +163,7 @@ class WitnessServerTest {
   @Test
   void rejectsWitnessWithDifferentCertificate() throws Exception {
     int port = server.port();
-    server.close();
+    stop();
     String before = address;
     start("two", port);
     assertNotEquals(before, address);
@@ -236,7 +239,7 @@ class WitnessServerTest {
       }
     }
     assertFalse(isServed(removed));
-    server.close();
+    stop();
     start("own", 0);
     assertFalse(isServed(client("one", "b")));
     assertTrue(isServed(client("one", "c")));
