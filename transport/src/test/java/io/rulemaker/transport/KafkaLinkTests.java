@@ -115,6 +115,15 @@ abstract class KafkaLinkTests {
     }
   }
 
+  private void disconnectAndAwaitIsolation(Collection<Peer> nodes) throws Exception {
+    Map<Peer, Integer> marks = new LinkedHashMap<>();
+    nodes.forEach(node -> marks.put(node, node.mark()));
+    disconnectBroker();
+    for (Peer node : nodes) {
+      node.await(marks.get(node), ("ISOLATED " + node.name)::equals, "its isolation");
+    }
+  }
+
   private static List<String> outputLines(Peer peer, int mark, String start) {
     return peer.since(mark).stream()
         .map(Peer.Line::text)
@@ -237,12 +246,8 @@ abstract class KafkaLinkTests {
   @Order(6)
   void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
     setTimeout(LOSS_DETECTION_MS);
+    disconnectAndAwaitIsolation(peers.values());
     Map<String, Integer> marks = marks();
-    disconnectBroker();
-    for (Peer peer : peers.values()) {
-      peer.await(marks.get(peer.name), ("ISOLATED " + peer.name)::equals, "its isolation");
-    }
-    marks = marks();
     reconnectBroker();
     awaitFullView(marks);
     for (Peer peer : peers.values()) {
@@ -278,7 +283,9 @@ abstract class KafkaLinkTests {
   @Test
   @Order(8)
   void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
-    setTimeout(LOSS_DETECTION_MS);
+    // A producer keeps the delivery timeout that it starts with, and a broker that has just
+    // restarted can take longer than LOSS_DETECTION_MS to accept a message.
+    setTimeout(LONG_TIMEOUT_MS);
     Map<String, Integer> marks = marks();
     try (Peer x = executor("x");
         Peer y = executor("y")) {
@@ -296,9 +303,9 @@ abstract class KafkaLinkTests {
       peer("a").sendCommand("send x order");
       x.await(0, "GOT a order"::equals, "a message to an executor");
 
-      marks = marks();
-      disconnectBroker();
-      x.await(0, "ISOLATED x"::equals, "its isolation");
+      List<Peer> all = List.of(peer("a"), peer("b"), peer("c"), x, y);
+      setTimeout(LOSS_DETECTION_MS, all);
+      disconnectAndAwaitIsolation(all);
       marks = marks();
       int mark = x.mark();
       reconnectBroker();
@@ -309,7 +316,6 @@ abstract class KafkaLinkTests {
         List<String> views = outputLines(peer, each.getValue(), "VIEW");
         assertEquals(1, views.size(), "views after the broker restart: " + views);
       }
-      List<Peer> all = List.of(peer("a"), peer("b"), peer("c"), x, y);
       setTimeout(LONG_TIMEOUT_MS, all);
       x.sendCommand("send a back");
       peer("a").await(marks.get("a"), "GOT x back"::equals, "a message after reconnecting");

@@ -110,7 +110,7 @@ public final class KafkaChannel implements MemberChannel {
       consumer = consumer(settings);
       records.setPartitions(partitions());
       TopicPartition presence = new TopicPartition(settings.presenceTopic(), 0);
-      polling = new PresencePolling(consumer, presence, settings.lossDetectionMs() / 2);
+      polling = new PresencePolling(consumer, presence, () -> 2 * settings.heartbeatMs());
       List<TopicPartition> read = new ArrayList<>();
       read.add(presence);
       int own = records.partition(settings.node());

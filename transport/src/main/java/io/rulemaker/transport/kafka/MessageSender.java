@@ -16,6 +16,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -214,6 +215,7 @@ final class MessageSender implements AutoCloseable {
         return; // This member has lost its leadership but has not stepped down yet.
       }
       if (!leads) {
+        writes.stream().findFirst().ifPresent(this::awaitMetadata);
         writes.forEach(this::produce);
         actions.forEach(Runnable::run);
         return;
@@ -238,6 +240,21 @@ final class MessageSender implements AutoCloseable {
           writes.size(),
           e);
       onWriteFailure(new KafkaException("an internal error occurred", e));
+    }
+  }
+
+  /**
+   * Waits for the metadata of the message topic until a write expires. An executor's producer also
+   * writes heartbeats and therefore blocks only briefly, after which it would drop the message.
+   */
+  private void awaitMetadata(Task.Write write) {
+    while (!isStale(write.atNs())) {
+      try {
+        plainProducer.partitionsFor(settings.get().messagesTopic());
+        return;
+      } catch (TimeoutException e) {
+        LOG.debug("Waiting for the metadata of the message topic: {}", e.getMessage());
+      }
     }
   }
 

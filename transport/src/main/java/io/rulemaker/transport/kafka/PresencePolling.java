@@ -2,6 +2,7 @@ package io.rulemaker.transport.kafka;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
@@ -15,19 +16,21 @@ import org.apache.kafka.common.TopicPartition;
 final class PresencePolling {
   private final Consumer<byte[], byte[]> consumer;
   private final List<TopicPartition> presence;
-  private final long intervalNs;
+  private final IntSupplier intervalMs;
   private boolean pollingPaused;
   private long lastPollNs;
 
-  PresencePolling(Consumer<byte[], byte[]> consumer, TopicPartition presence, int intervalMs) {
+  PresencePolling(
+      Consumer<byte[], byte[]> consumer, TopicPartition presence, IntSupplier intervalMs) {
     this.consumer = consumer;
     this.presence = List.of(presence);
-    this.intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
+    this.intervalMs = intervalMs;
   }
 
   /** Pauses reading once a poll has returned heartbeats, and resumes it after the interval. */
   void afterPoll(ConsumerRecords<byte[], byte[]> arrived, long nowNs) {
-    if (pollingPaused && nowNs - lastPollNs >= intervalNs) {
+    if (pollingPaused
+        && nowNs - lastPollNs >= TimeUnit.MILLISECONDS.toNanos(intervalMs.getAsInt())) {
       consumer.resume(presence);
       pollingPaused = false;
     } else if (!pollingPaused && !arrived.records(presence.get(0)).isEmpty()) {

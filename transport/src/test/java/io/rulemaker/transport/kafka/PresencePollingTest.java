@@ -19,7 +19,8 @@ class PresencePollingTest {
   private static final int INTERVAL_MS = 1_500;
 
   private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("latest");
-  private final PresencePolling polling = new PresencePolling(consumer, PRESENCE, INTERVAL_MS);
+  private int intervalMs = INTERVAL_MS;
+  private final PresencePolling polling = new PresencePolling(consumer, PRESENCE, () -> intervalMs);
   private long written;
 
   PresencePollingTest() {
@@ -53,6 +54,15 @@ class PresencePollingTest {
     write(PRESENCE);
     read(100 + 2 * INTERVAL_MS + 1);
     assertEquals(Set.of(PRESENCE), consumer.paused());
+  }
+
+  @Test
+  void appliesShorterIntervalWhilePaused() {
+    write(PRESENCE);
+    read(0);
+    intervalMs = 500;
+    read(500);
+    assertEquals(Set.of(), consumer.paused());
   }
 
   @Test
