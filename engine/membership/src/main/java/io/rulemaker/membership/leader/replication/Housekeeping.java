@@ -37,8 +37,8 @@ public final class Housekeeping {
 
   private static final String SET = "cib-bootstrap-options";
 
-  /** The version that tools display as {@code dc-version}. */
-  private static final String VERSION = "rulemaker-1.0";
+  /** The release series, which tools display as {@code dc-version}. */
+  private static final String VERSION = "rulemaker-0.1";
 
   /**
    * The monitor interval of an executor's connection resource. It can be short because the monitor
