@@ -12,7 +12,7 @@ steps:
     node-attribute: {node: web2, name: disk, value: fast}
     expect:
       running: {Cluster_VIP: web2, WebServer: web2}
-      because: {Cluster_VIP: "score 200 is higher"}
+      because: {Cluster_VIP: "prefer nodes with fast disks"}
 
   - step: the disks are worn out
     node-attribute: {node: web2, name: disk, value: slow}

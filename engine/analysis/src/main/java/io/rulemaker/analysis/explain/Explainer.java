@@ -149,7 +149,34 @@ public final class Explainer {
         contributions(resource, choice.runnerUp()).stream().filter(each -> each.score() < 0);
     return Stream.concat(in, against)
         .max(Comparator.comparingInt(each -> Math.abs(each.score())))
-        .map(each -> ", mainly because of " + describeSource(each))
+        .map(
+            each ->
+                ", mainly because of "
+                    + describeSource(each)
+                    + describeDependentPreference(resource, choice, each))
+        .orElse("");
+  }
+
+  /**
+   * Describes the origin of a contribution that a colocation passed on from a dependent resource:
+   * the dependent's own largest score. Returns an empty string for other contributions.
+   */
+  private String describeDependentPreference(
+      Resource resource, Reason.Choice choice, Contribution passedOn) {
+    Node node = passedOn.score() > 0 ? choice.node() : choice.runnerUp();
+    return recording.of(resource, Reason.Colocated.class).stream()
+        .filter(each -> each.fromDependent() && each.by().id().equals(passedOn.source()))
+        .map(each -> each.by().dependent())
+        .findFirst()
+        .flatMap(
+            dependent ->
+                recording.of(dependent, Reason.Contribution.class).stream()
+                    .map(reason -> contribution(dependent, reason, node))
+                    .filter(own -> own != null && own.score() > 0 == passedOn.score() > 0)
+                    .max(Comparator.comparingInt(own -> Math.abs(own.score())))
+                    .map(
+                        own ->
+                            " and %s's score from %s".formatted(dependent.id, describeSource(own))))
         .orElse("");
   }
 
