@@ -24,6 +24,7 @@ import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Observation;
 import io.rulemaker.scheduler.model.Placement;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -267,6 +268,8 @@ class ArchitectureTest {
         .callMethod(System.class, "nanoTime")
         .orShould()
         .callMethod(Instant.class, "now")
+        .orShould()
+        .callMethod(ZoneId.class, "systemDefault")
         .orShould()
         .callMethod(UUID.class, "randomUUID")
         .orShould()

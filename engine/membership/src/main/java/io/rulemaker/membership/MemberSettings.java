@@ -3,6 +3,7 @@ package io.rulemaker.membership;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -16,6 +17,7 @@ import java.util.Map;
  * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
  *     It applies only while the cluster configuration sets no failure timeout.
  * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
+ * @param zone the time zone that this node records as leader if the configuration has none
  * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
  */
 public record MemberSettings(
@@ -25,13 +27,22 @@ public record MemberSettings(
     Map<String, List<String>> addresses,
     long leaseMs,
     long minLeaseMs,
+    ZoneId zone,
     String instance) {
 
-  /** Creates settings for members without addresses. */
+  /** Creates settings for simulated members, which have no addresses and use UTC. */
   public MemberSettings(
       String node, String cluster, QuorumCounter.Settings quorum, long leaseMs, String instance) {
 
-    this(node, cluster, quorum, Map.of(), leaseMs, FailureTimeout.MIN_MS, instance);
+    this(
+        node,
+        cluster,
+        quorum,
+        Map.of(),
+        leaseMs,
+        FailureTimeout.MIN_MS,
+        ZoneId.of("UTC"),
+        instance);
   }
 
   /** Returns the initial members, as listed in the node's own file. */

@@ -55,6 +55,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -238,6 +239,7 @@ public final class NodeService {
             config.members(),
             config.lossDetectionMs(),
             config.bus().minFailureDetectionMs(),
+            ZoneId.systemDefault(),
             instance);
     return config.role().isExecutor()
         ? new ExecutorNode(settings, config.role().withoutLeaderMs(), document)

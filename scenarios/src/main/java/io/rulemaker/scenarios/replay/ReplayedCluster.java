@@ -24,6 +24,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.TransitionGraph;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -95,7 +96,11 @@ final class ReplayedCluster {
     // Add the leader-maintained nodes and properties up front. Otherwise the first leader would add
     // them and trigger an extra decision.
     Housekeeping.complete(
-        configured.getOrCreateChild("configuration"), quorum.members(), false, VirtualCluster.NAME);
+        configured.getOrCreateChild("configuration"),
+        quorum.members(),
+        false,
+        VirtualCluster.NAME,
+        ZoneId.of("UTC"));
     this.initial = configured;
     this.cluster =
         new VirtualCluster(

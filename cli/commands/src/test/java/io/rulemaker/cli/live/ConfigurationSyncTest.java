@@ -12,6 +12,7 @@ import io.rulemaker.membership.leader.replication.Housekeeping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +26,8 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   @BeforeEach
   void declareCluster() throws IOException {
     cluster.carriesOut = true;
-    cluster.housekeeping = it -> Housekeeping.complete(it, cluster.members, false, "demo");
+    cluster.housekeeping =
+        it -> Housekeeping.complete(it, cluster.members, false, "demo", ZoneId.of("UTC"));
     write("a-groups.crm", "group web vip\nproperty stonith-enabled=false");
     write("resources/vip.crm", "primitive vip IPaddr2 params ip=10.0.0.1 op monitor interval=10s");
     write("db.xml", "<primitive id='db' class='ocf' provider='heartbeat' type='Dummy'/>");

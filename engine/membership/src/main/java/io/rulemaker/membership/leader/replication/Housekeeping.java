@@ -74,7 +74,7 @@ public final class Housekeeping {
                 .anyMatch(node -> control.controller().watchdogPromise(node).isPresent())
             : options.flag("have-watchdog", false);
     addMembers(configuration, members);
-    complete(configuration, members, armed, self.settings().cluster());
+    complete(configuration, members, armed, self.settings().cluster(), self.settings().zone());
     FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
     if (!own.equals(FailureTimeout.DEFAULT)) {
       // Store this node's failure timeout in the configuration, so that the value stays the same
@@ -104,7 +104,11 @@ public final class Housekeeping {
 
   /** Adds missing members and properties; {@code watchdogs} is the value of have-watchdog. */
   public static void complete(
-      Element configuration, Collection<String> members, boolean watchdogs, String cluster) {
+      Element configuration,
+      Collection<String> members,
+      boolean watchdogs,
+      String cluster,
+      ZoneId zone) {
     Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
       if (!hasNode(nodes, member)) {
@@ -116,8 +120,7 @@ public final class Housekeeping {
     property(configuration, "have-watchdog", Boolean.toString(watchdogs), true);
     property(configuration, "cluster-name", cluster, false);
     // Record the time zone, so that all leaders and later simulations use the same local time.
-    String zone = ZoneId.systemDefault().getId();
-    property(configuration, LocalTime.OPTION, zone, false);
+    property(configuration, LocalTime.OPTION, zone.getId(), false);
   }
 
   /**

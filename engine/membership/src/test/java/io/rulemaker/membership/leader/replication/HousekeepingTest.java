@@ -19,18 +19,21 @@ class HousekeepingTest {
 
   @Test
   void decisionsUseTimeZoneRecordedByFirstLeader() {
-    TimeZone here = TimeZone.getDefault();
     Element cib = new Element("cib");
+    Element configuration = cib.getOrCreateChild("configuration");
+
+    Housekeeping.complete(configuration, List.of("n1"), false, "c", ZoneId.of("Asia/Tokyo"));
+    Housekeeping.complete(configuration, List.of("n1"), false, "c", ZoneId.of("America/Lima"));
+
+    assertEquals(ZoneId.of("Asia/Tokyo"), decidedIn(cib));
+  }
+
+  @Test
+  void decisionsUseLocalTimeZoneIfNoneIsRecorded() {
+    TimeZone here = TimeZone.getDefault();
     try {
-      TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
-      Housekeeping.complete(cib.getOrCreateChild("configuration"), List.of("n1"), false, "c");
       TimeZone.setDefault(TimeZone.getTimeZone("America/Lima"));
-      Housekeeping.complete(cib.getOrCreateChild("configuration"), List.of("n1"), false, "c");
-      assertEquals(ZoneId.of("Asia/Tokyo"), decidedIn(cib));
-      assertEquals(
-          ZoneId.of("America/Lima"),
-          decidedIn(new Element("cib")),
-          "the default is the local time zone");
+      assertEquals(ZoneId.of("America/Lima"), decidedIn(new Element("cib")));
     } finally {
       TimeZone.setDefault(here);
     }
