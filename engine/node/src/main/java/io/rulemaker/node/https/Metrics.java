@@ -119,7 +119,7 @@ public final class Metrics {
 
   private void policies() {
     PolicyRecord policies = PolicyRecord.of(state.cib());
-    gauge("undecided", "Whether the scheduler is failing, so that no actions are taken.")
+    gauge("scheduler_failing", "Whether the scheduler is failing, so that no actions are taken.")
         .flag(policies.undecided() != null, "why", String.valueOf(policies.undecided()));
     Gauge disabled = gauge("policy_disabled", "Policy files that were disabled after a failure.");
     policies
@@ -155,7 +155,7 @@ public final class Metrics {
     }
     Gauge outages =
         gauge(
-            "single_loss_exceptions",
+            "unsurvived_single_failures",
             "Number of single failures that would cause an outage or a split brain.");
     ResilienceSummary survival = Survival.summary(state);
     if (survival != null && survival.simulatedFailures() > 0) {
@@ -282,7 +282,7 @@ public final class Metrics {
     }
     Gauge verified =
         gauge(
-            "fencing_proven_timestamp_seconds",
+            "fencing_verified_timestamp_seconds",
             "Last time that a fence device responded for a node or fenced it; 0 if never.");
     FenceVerificationHistory.of(state, cluster)
         .forEach((node, seconds) -> verified.value(seconds, "node", node));
