@@ -169,7 +169,7 @@
         <artifactId>kafka_2.13</artifactId>
         <version>${kafka.version}</version>
         <exclusions>
-          <!-- All log through slf4j; JGroups would prefer this, and print where members speak. -->
+          <!-- JGroups would prefer this library to SLF4J, and would log to standard output. -->
           <exclusion>
             <groupId>org.apache.logging.log4j</groupId>
             <artifactId>log4j-core</artifactId>
@@ -181,7 +181,7 @@
         <artifactId>kafka-server</artifactId>
         <version>${kafka.version}</version>
         <exclusions>
-          <!-- All log through slf4j; JGroups would prefer this, and print where members speak. -->
+          <!-- JGroups would prefer this library to SLF4J, and would log to standard output. -->
           <exclusion>
             <groupId>org.apache.logging.log4j</groupId>
             <artifactId>log4j-core</artifactId>
@@ -189,7 +189,7 @@
         </exclusions>
       </dependency>
       <dependency>
-        <!-- The version that the broker of the tests asks for is not published. -->
+        <!-- The version that the test broker depends on is not published. -->
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-tools-api</artifactId>
         <version>4.3.1</version>
@@ -409,7 +409,8 @@
 
   <profiles>
     <profile>
-      <!-- Error Prone and the look for dependencies that are unused, or have known holes, run in the test command (-Pstatic-checks); the launcher's first build skips them to stay quick. -->
+      <!-- Error Prone and the checks for unused or vulnerable dependencies. ./check enables this
+           profile; the launcher's first build omits it to save time. -->
       <id>static-checks</id>
       <build>
         <plugins>
@@ -444,21 +445,21 @@
                   <rules>
                     <bannedDependencies>
                       <message>These versions have known holes; see the list in pom.xml.</message>
-                      <!-- Of what we use, directly or not, the versions before the holes were closed. -->
+                      <!-- The vulnerable versions of direct and transitive dependencies. -->
                       <excludes>
                         <exclude>com.fasterxml.jackson.core:jackson-core:(,2.15.0)</exclude> <!-- CVE-2025-52999 -->
                         <exclude>com.fasterxml.jackson.core:jackson-databind:(,2.14.0)</exclude> <!-- CVE-2022-42003, CVE-2022-42004 -->
                         <exclude>org.yaml:snakeyaml:(,2.0)</exclude> <!-- CVE-2022-1471 -->
                         <exclude>ch.qos.logback:*:(,1.5.19)</exclude> <!-- CVE-2024-12798, CVE-2025-11226 -->
-                        <exclude>log4j:log4j</exclude> <!-- CVE-2019-17571 and others; never mended -->
+                        <exclude>log4j:log4j</exclude> <!-- CVE-2019-17571 and others; never fixed -->
                         <exclude>org.apache.logging.log4j:log4j-core:(,2.17.1)</exclude> <!-- CVE-2021-44228, CVE-2021-44832 -->
                         <exclude>org.apache.commons:commons-compress:(,1.26.0)</exclude> <!-- CVE-2024-25710, CVE-2024-26308 -->
                         <exclude>org.apache.commons:commons-lang3:(,3.18.0)</exclude> <!-- CVE-2025-48924 -->
-                        <exclude>commons-lang:commons-lang</exclude> <!-- CVE-2025-48924; never mended -->
+                        <exclude>commons-lang:commons-lang</exclude> <!-- CVE-2025-48924; never fixed -->
                         <exclude>commons-io:commons-io:(,2.14.0)</exclude> <!-- CVE-2024-47554 -->
                         <exclude>org.apache.camel:*:(,4.10.3)</exclude> <!-- CVE-2025-27636, CVE-2025-29891 -->
                         <exclude>org.apache.kafka:kafka-clients:(,3.9.1)</exclude> <!-- CVE-2025-27817, CVE-2025-27818 -->
-                        <exclude>org.lz4:lz4-java</exclude> <!-- CVE-2025-12183, CVE-2025-66566; goes on as at.yawk.lz4 -->
+                        <exclude>org.lz4:lz4-java</exclude> <!-- CVE-2025-12183, CVE-2025-66566; continued as at.yawk.lz4 -->
                         <exclude>at.yawk.lz4:lz4-java:(,1.10.1)</exclude> <!-- CVE-2025-66566 -->
                         <exclude>org.xerial.snappy:snappy-java:(,1.1.10.4)</exclude> <!-- CVE-2023-43642 -->
                         <exclude>org.jgroups:jgroups:(,4.0.0)</exclude> <!-- CVE-2016-2141 -->
@@ -482,7 +483,7 @@
                 <configuration>
                   <failOnWarning>true</failOnWarning>
                   <ignoreNonCompile>true</ignoreNonCompile>
-                  <!-- What comes with a dependency is there as long as that is. -->
+                  <!-- Transitive dependencies may be used without being declared. -->
                   <ignoredUsedUndeclaredDependencies>
                     <ignoredUsedUndeclaredDependency>*</ignoredUsedUndeclaredDependency>
                   </ignoredUsedUndeclaredDependencies>
@@ -497,7 +498,7 @@
                     <ignoredNonTestScopedDependency>org.drools:*</ignoredNonTestScopedDependency>
                     <ignoredNonTestScopedDependency>org.kie:*</ignoredNonTestScopedDependency>
                   </ignoredNonTestScopedDependencies>
-                  <!-- Camel finds them by the names in routes, the rule engine its parts at run time. -->
+                  <!-- Camel and Drools load these by name at run time. -->
                   <ignoredUnusedDeclaredDependencies>
                     <ignoredUnusedDeclaredDependency>org.apache.camel:*</ignoredUnusedDeclaredDependency>
                     <ignoredUnusedDeclaredDependency>org.drools:*</ignoredUnusedDeclaredDependency>

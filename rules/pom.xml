@@ -35,8 +35,8 @@
 
   <build>
     <plugins>
-      <!-- Each build gives the classes made of the rules new names: without this, a hundred builds
-           leave a hundred times as many in the jar. -->
+      <!-- Each build generates the rule classes under new names. Delete the old ones, so that
+           they do not accumulate in the jar. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -77,7 +77,7 @@
           <generateModel>YES</generateModel>
         </configuration>
       </plugin>
-      <!-- As text, too, with a list of the files: operators read and copy them. -->
+      <!-- Also ship the policies as text, with an index, for operators to read and copy. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

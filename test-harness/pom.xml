@@ -34,7 +34,7 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A real broker for tests and for trials in the lab, as a process of its own. -->
+    <!-- A real broker that tests and lab benchmarks run as a separate process. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -54,7 +54,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- With Kafka's broker, which only tests and the trials of the lab start. -->
+            <!-- Includes the Kafka broker, which only tests and lab benchmarks start. -->
             <id>broker-classpath</id>
             <phase>package</phase>
             <goals>

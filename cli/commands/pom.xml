@@ -66,7 +66,7 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A real broker for the tests, as a process of its own. -->
+    <!-- A real broker that the tests run as a separate process. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>

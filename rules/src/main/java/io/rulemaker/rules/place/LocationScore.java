@@ -21,7 +21,7 @@ public record LocationScore(
     ProbeMode probes,
     String source,
     int position) {
-  /** The position of conclusions that do not come from a configured constraint. */
+  /** The position of a policy's score, which sorts it after those of configured constraints. */
   public static final int NO_POSITION = Integer.MAX_VALUE;
 
   /** Makes the scores read-only, because all policies share this fact. */

@@ -148,7 +148,7 @@ public final class SimulatedPolicies {
         .orElse(null);
   }
 
-  /** Returns the outcome of the next decision, given its {@link #failingFile}. */
+  /** Returns the simulated outcome of the next decision, in which the named policy file fails. */
   DecisionOutcome next(String failingFile) {
     DecisionOutcome outcome = decisionOutcomes.getOrDefault(failingFile, builtIn);
     if (outcome != DecisionOutcome.DECIDES

@@ -94,7 +94,10 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, Public
     return PeerTls.context(privateKey, chain, peers);
   }
 
-  /** Reads a PEM file. Fails if any user other than the owner can read or write it. */
+  /**
+   * Reads a PEM file. Fails if any user other than the owner can read or write it. Uses only the
+   * JDK, because loading Bouncy Castle's signed jars would slow down every start.
+   */
   public static NodeKey read(Path file) throws IOException {
     try {
       if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file))

@@ -87,8 +87,8 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(
         names = "--check",
         description =
-            "Only report the settings that would behave differently under Rulemaker or that"
-                + " prevent the migration.")
+            "Report the settings that would behave differently under Rulemaker or that prevent the"
+                + " migration, and change nothing.")
     private boolean check;
 
     @Option(

@@ -19,7 +19,7 @@ final class BrokerOptions {
       defaultValue = "" + KafkaSettings.DEFAULT_REPLICATION_FACTOR,
       paramLabel = "N",
       description =
-          "With --bootstrap, the replication factor of each Kafka topic (default:"
+          "With --bootstrap, set the replication factor of each Kafka topic (default:"
               + " ${DEFAULT-VALUE}).")
   private int replication;
 

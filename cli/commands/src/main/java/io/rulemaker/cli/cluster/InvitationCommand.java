@@ -39,7 +39,8 @@ abstract class InvitationCommand implements Callable<Integer> {
       paramLabel = "TIME",
       defaultValue = "15min",
       description =
-          "How long the join codes remain valid, such as 90s or 1h (default: ${DEFAULT-VALUE}).")
+          "Expire the join codes after this duration, such as 90s or 1h"
+              + " (default: ${DEFAULT-VALUE}).")
   private String time;
 
   @Option(

@@ -87,7 +87,7 @@ public final class JoinCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "With --from, the name of this node (default: the host name).")
+      description = "With --from, set the name of this node (default: the host name).")
   private String node;
 
   @Option(
@@ -95,7 +95,8 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       defaultValue = NodeRole.MEMBER_NAME,
       description =
-          "With --from, the role of this node: member (default) or executor. An executor runs resources but has no"
+          "With --from, set the role of this node: member (default) or executor. An"
+              + " executor runs resources but has no"
               + " vote, and need not be listed on the other nodes. With a join code, the inviting"
               + " host sets the role.")
   private String role;

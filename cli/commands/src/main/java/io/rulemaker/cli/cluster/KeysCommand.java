@@ -138,7 +138,7 @@ public final class KeysCommand {
               names = "--timeout",
               paramLabel = "TIME",
               defaultValue = "60s",
-              description = "How long to wait for the nodes (default: ${DEFAULT-VALUE}).")
+              description = "Wait at most this long for the nodes (default: ${DEFAULT-VALUE}).")
           String timeout)
       throws CommandFailure {
     int seconds = (int) TimeUnit.MILLISECONDS.toSeconds(Arguments.durationMs("--timeout", timeout));

@@ -45,7 +45,10 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     HELD
   }
 
-  /** Returns this result. If it is a success, its reason names a device that failed before. */
+  /**
+   * If this attempt succeeded after another device had failed, returns a copy whose reason reports
+   * that failure. Otherwise returns this result.
+   */
   public FencingResult after(FencingResult earlier) {
     if (!succeeded() || earlier == null || earlier.device == null || earlier.byWatchdog()) {
       return this;

@@ -234,7 +234,7 @@ public final class ControlLoop {
     term.whenLeaseValid(replication::requestHousekeeping);
   }
 
-  /** Records a changed watchdog promise in the status, and updates {@code have-watchdog}. */
+  /** Records a node's new watchdog timeout in the status, and updates {@code have-watchdog}. */
   void submitPromise(Event change) {
     submit(change);
     requestHousekeeping();

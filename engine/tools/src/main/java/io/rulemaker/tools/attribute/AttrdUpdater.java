@@ -21,7 +21,7 @@ public final class AttrdUpdater extends Tool {
   @Option(
       names = {"-n", "--name"},
       paramLabel = "NAME",
-      description = "The attribute.")
+      description = "Select the attribute by name.")
   private String name;
 
   @Option(
@@ -32,7 +32,7 @@ public final class AttrdUpdater extends Tool {
 
   @Option(
       names = {"-Y", "--update-delay"},
-      description = "Only --delay=0 is supported.")
+      description = "Change the delay of an attribute; only --delay=0 is supported.")
   private boolean updateDelay;
 
   @Option(
@@ -47,7 +47,7 @@ public final class AttrdUpdater extends Tool {
 
   @Option(
       names = {"-R", "--refresh"},
-      description = "Succeed: values are never cached.")
+      description = "Accepted for compatibility; values are never cached.")
   private boolean refresh;
 
   @Option(
@@ -81,7 +81,7 @@ public final class AttrdUpdater extends Tool {
   @Option(
       names = {"-l", "--lifetime", "-S", "--section"},
       paramLabel = "LIFETIME",
-      description = "Has no effect, as in Pacemaker: the attribute is always transient.")
+      description = "Accepted for compatibility; the attribute is always transient.")
   String lifetime;
 
   @Option(

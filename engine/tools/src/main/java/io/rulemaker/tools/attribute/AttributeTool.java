@@ -31,7 +31,7 @@ abstract class AttributeTool extends Tool {
   @Option(
       names = {"-i", "--id", "--attr-id"},
       paramLabel = "ID",
-      description = "Use the pair with this XML ID.")
+      description = "Select the name-value pair with this XML ID.")
   String id;
 
   @Option(

@@ -28,7 +28,7 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-s", "--set-name"},
       paramLabel = "ID",
-      description = "Use the set with this XML ID.")
+      description = "Select the attribute set with this XML ID.")
   private String set;
 
   @Option(
@@ -67,14 +67,15 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-t", "--type"},
       paramLabel = "SECTION",
-      description = "One of crm_config, rsc_defaults, op_defaults, nodes, status and tickets.")
+      description =
+          "Select the section: crm_config, rsc_defaults, op_defaults, nodes, status or tickets.")
   void type(String section) {
     lifetime = section;
   }
 
   @Option(
       names = {"-z", "--utilization"},
-      description = "Use the node's capacities.")
+      description = "Operate on the node's utilization attributes.")
   void utilization(boolean selected) {
     utilization = true;
     lifetime = "forever";

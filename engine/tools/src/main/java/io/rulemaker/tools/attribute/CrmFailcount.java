@@ -31,7 +31,7 @@ public final class CrmFailcount extends AttributeTool {
   @Option(
       names = {"-I", "--interval"},
       paramLabel = "DURATION",
-      description = "The interval of the operation; 0 by default.")
+      description = "Select the interval of --operation (default: 0).")
   private String interval;
 
   @Override

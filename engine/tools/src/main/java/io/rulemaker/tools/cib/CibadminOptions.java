@@ -83,7 +83,7 @@ final class CibadminOptions {
       arity = "0..1",
       fallbackValue = "auto",
       paramLabel = "STYLE",
-      description = "Mark what --user may read and write, as text or in color.")
+      description = "Annotate the CIB with the ACL permissions of --user, as text or in color.")
   String accessStyle;
 
   @Option(
@@ -100,16 +100,15 @@ final class CibadminOptions {
 
   @Option(
       names = {"-s", "--sync-call", "-l", "--local"},
-      description =
-          "Accept the option; every call is synchronous and has the same result on all nodes.")
+      description = "Accepted for compatibility; calls are synchronous and the same on all nodes.")
   boolean[] synchronous;
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Accept the option; there is no debug output.")
+      description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbose;
 
-  @Parameters(arity = "0..1", paramLabel = "SCHEMA", description = "The schema for --empty.")
+  @Parameters(arity = "0..1", paramLabel = "SCHEMA", description = "Use this schema for --empty.")
   String schema;
 
   @Option(

@@ -46,7 +46,7 @@ public final class CrmError extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Accept the option; there is no debug output.")
+      description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
 
   @Parameters(paramLabel = "CODE", description = "The numbers to describe.")

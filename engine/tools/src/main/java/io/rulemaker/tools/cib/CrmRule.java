@@ -47,7 +47,7 @@ public final class CrmRule extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Accept the option; there is no debug output.")
+      description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
 
   @Override

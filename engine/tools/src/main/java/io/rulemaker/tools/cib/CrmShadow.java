@@ -63,7 +63,7 @@ public final class CrmShadow extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Accept the option; there is no debug output.")
+      description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
 
   @Option(

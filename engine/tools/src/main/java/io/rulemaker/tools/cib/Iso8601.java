@@ -78,7 +78,7 @@ public final class Iso8601 extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Accept the option; there is no debug output.")
+      description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
 
   @Override

@@ -26,19 +26,19 @@ final class AgentOptions {
   @Option(
       names = {"-a", "--agent"},
       paramLabel = "AGENT",
-      description = "The agent for -M and -K.")
+      description = "Select the fence agent for --metadata or --validate.")
   private String agent;
 
   @Option(
       names = {"-o", "--option"},
       paramLabel = "NAME=VALUE",
-      description = "A parameter for -K.")
+      description = "Pass an agent parameter to --validate.")
   private Map<String, String> parameters = new LinkedHashMap<>();
 
   @Option(
       names = {"-e", "--env-option"},
       paramLabel = "NAME",
-      description = "A parameter for -K, with the value of the variable OCF_RESKEY_NAME.")
+      description = "Pass an agent parameter to --validate, with the value of OCF_RESKEY_NAME.")
   private List<String> inherited = new ArrayList<>();
 
   private record Result(int code, String out, String err) {}

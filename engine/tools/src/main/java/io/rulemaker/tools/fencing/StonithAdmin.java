@@ -39,24 +39,24 @@ public final class StonithAdmin extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "With -H, print all operations.")
+      description = "With --history, print all fencing operations.")
   private boolean[] verbose = {};
 
   @Option(
       names = {"-q", "--quiet"},
-      description = "With -H, print only the time; with -K, nothing.")
+      description = "With --history, print only the time; with --validate, print nothing.")
   private boolean quiet;
 
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "SECONDS",
-      description = "How long to wait.")
+      description = "Wait at most this long for the operation.")
   private int timeoutSeconds = 120;
 
   @Option(
       names = {"-y", "--delay"},
       paramLabel = "SECONDS",
-      description = "Wait before fencing.")
+      description = "Wait this long before fencing.")
   private int delaySeconds;
 
   @Option(
@@ -67,12 +67,12 @@ public final class StonithAdmin extends Tool {
 
   @Option(
       names = {"-n", "--as-node-id"},
-      description = "With -h, the node is given by its ID.")
+      description = "With --last, select the node by its ID.")
   private boolean byId;
 
   @Option(
       names = {"-b", "--broadcast"},
-      description = "No effect: the history is always shared.")
+      description = "Accepted for compatibility; all nodes share the fencing history.")
   boolean broadcast;
 
   @Option(
@@ -83,7 +83,7 @@ public final class StonithAdmin extends Tool {
 
   @Option(
       names = {"-c", "--cleanup"},
-      description = "With -H, clear the history.")
+      description = "With --history, clear the fencing history.")
   private boolean cleanup;
 
   @Option(
@@ -94,13 +94,13 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-i", "--index"},
       paramLabel = "LEVEL",
-      description = "The level for -r and -d, from 1 to 9.")
+      description = "Select the fencing level to register or delete, from 1 to 9.")
   private int index;
 
   @Option(
       names = {"-v", "--device"},
       paramLabel = "DEVICE",
-      description = "A device for -r; can be repeated.")
+      description = "Add a device to the level that is registered. May be repeated.")
   private List<String> devices = new ArrayList<>();
 
   private Supplier<ExitStatus> command;
@@ -140,7 +140,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-H", "--history"},
       paramLabel = "NODE|*",
-      description = "Print the history.")
+      description = "Print the fencing history.")
   void history(String node) {
     command = () -> cleanup ? clearHistory(node) : printHistory(node);
   }
@@ -148,7 +148,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-r", "--register-level"},
       paramLabel = "TARGET",
-      description = "Configure a level for NODE, @PATTERN or ATTRIBUTE=VALUE.")
+      description = "Register a fencing level for a node, @PATTERN or ATTRIBUTE=VALUE.")
   void registerLevel(String target) {
     command = () -> apply(new LevelEdit(target, index).set(devices));
   }
@@ -156,7 +156,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-d", "--deregister-level"},
       paramLabel = "TARGET",
-      description = "Delete a level; without -i, all levels of the target.")
+      description = "Delete a fencing level; without --index, delete all levels of the target.")
   void deregisterLevel(String target) {
     command = () -> apply(new LevelEdit(target, index).delete());
   }
@@ -199,7 +199,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-l", "--list"},
       paramLabel = "NODE",
-      description = "Print a node's devices.")
+      description = "Print the devices that can fence a node.")
   void targeting(String node) {
     command = () -> printDevices(node);
   }
@@ -220,7 +220,7 @@ public final class StonithAdmin extends Tool {
 
   @Option(
       names = {"-K", "--validate"},
-      description = "Let an agent validate parameters.")
+      description = "Validate parameters with a fence agent.")
   void validate(boolean selected) {
     command = () -> agent.validate(call.process(), output, timeoutSeconds, quiet);
   }

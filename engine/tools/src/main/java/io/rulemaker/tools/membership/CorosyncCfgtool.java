@@ -16,7 +16,10 @@ public final class CorosyncCfgtool extends CorosyncTool {
   @Option(names = "-b", description = "With -s, print one character for each member.")
   private boolean brief;
 
-  @Option(names = "-i", paramLabel = "LINK", description = "With -s, select a number or address.")
+  @Option(
+      names = "-i",
+      paramLabel = "LINK",
+      description = "With -s, select a link by its number or address.")
   private String link;
 
   @Option(names = "-n", description = "Print the links of each connected member.")

@@ -23,7 +23,10 @@ public final class CorosyncCmapctl extends CorosyncTool {
   @Option(names = "-b", description = "Accepted for compatibility; no value is binary.")
   boolean binary;
 
-  @Option(names = "-m", paramLabel = "MAP", description = "Only icmap is supported.")
+  @Option(
+      names = "-m",
+      paramLabel = "MAP",
+      description = "Select the map; only icmap is supported.")
   private String map = "icmap";
 
   @Option(
@@ -31,7 +34,7 @@ public final class CorosyncCmapctl extends CorosyncTool {
       hidden = true)
   private boolean unsupportedFlag;
 
-  @Parameters(paramLabel = "KEY", description = "The keys or prefixes; all by default.")
+  @Parameters(paramLabel = "KEY", description = "Print these keys or prefixes (default: all).")
   private List<String> wanted = List.of("");
 
   private record Value(String type, Object text) {}

@@ -27,7 +27,7 @@ public final class Crmadmin extends Tool {
 
   @Option(
       names = {"-q", "--quiet"},
-      description = "Print only the essential value.")
+      description = "Print only the requested name or state.")
   private boolean quiet;
 
   @Option(
@@ -38,7 +38,7 @@ public final class Crmadmin extends Tool {
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "DURATION",
-      description = "How long -D waits for a leader, and -S for the node.")
+      description = "Limit the wait of --dc-lookup for a leader, and of --status for the node.")
   private String timeout = "0";
 
   @Option(

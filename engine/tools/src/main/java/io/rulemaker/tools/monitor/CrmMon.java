@@ -76,7 +76,7 @@ public final class CrmMon extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Accepted; there is no debug output.")
+      description = "Accepted for compatibility; there is no debug output.")
   private boolean verbose;
 
   @Option(

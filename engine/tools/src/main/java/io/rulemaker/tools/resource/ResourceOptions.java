@@ -15,13 +15,13 @@ final class ResourceOptions {
   @Option(
       names = {"-r", "--resource"},
       paramLabel = "ID",
-      description = "The resource.")
+      description = "Select the resource.")
   String resource;
 
   @Option(
       names = {"-N", "--node", "-H", "--host-uname"},
       paramLabel = "NAME",
-      description = "The node.")
+      description = "Select the node.")
   String node;
 
   @Option(
@@ -39,31 +39,33 @@ final class ResourceOptions {
       description = "Act on the named resource itself, and skip safety checks.")
   boolean force;
 
-  @Option(names = "--recursive", description = "Follow colocations (-a, -p --meta).")
+  @Option(
+      names = "--recursive",
+      description = "Include colocated resources in --constraints or --set-parameter --meta.")
   boolean recursive;
 
   @Option(
       names = {"-t", "--resource-type"},
       paramLabel = "ELEMENT",
-      description = "The XML element of the resource (-D, -S).")
+      description = "Specify the resource's XML element for --delete or --set-property.")
   String type;
 
   @Option(
       names = {"-v", "--parameter-value"},
       paramLabel = "VALUE",
-      description = "The new value (-p, -S).")
+      description = "Specify the new value for --set-parameter or --set-property.")
   String value;
 
   @Option(
       names = {"-s", "--set-name"},
       paramLabel = "ID",
-      description = "The attribute set (-p, -d).")
+      description = "Select the attribute set that holds the parameter.")
   String setId;
 
   @Option(
       names = {"-i", "--nvpair"},
       paramLabel = "ID",
-      description = "The name-value pair (-p, -d).")
+      description = "Select the parameter's name-value pair by its XML ID.")
   String pairId;
 
   @Option(
@@ -85,37 +87,43 @@ final class ResourceOptions {
   @Option(
       names = {"-n", "--operation"},
       paramLabel = "NAME",
-      description = "The failed operation (-C).")
+      description = "With --cleanup, clear only the failures of this operation.")
   String operation;
 
   @Option(
       names = {"-I", "--interval"},
       paramLabel = "TIME",
-      description = "The interval of that operation; default 0.")
+      description = "Select the interval of --operation (default: 0).")
   String interval;
 
   @Option(
       names = {"-T", "--timeout"},
       paramLabel = "TIME",
-      description = "The time limit of --wait, --restart and agents.")
+      description = "Set the timeout of --wait, --restart and agent calls.")
   String timeout;
 
   @Option(
       names = "--class",
       paramLabel = "STANDARD",
-      description = "The standard of an agent to run without a resource.")
+      description = "Select the standard of an agent to run without a resource.")
   String standard;
 
-  @Option(names = "--provider", paramLabel = "NAME", description = "The provider of that agent.")
+  @Option(
+      names = "--provider",
+      paramLabel = "NAME",
+      description = "Select the provider of --agent.")
   String provider;
 
-  @Option(names = "--agent", paramLabel = "TYPE", description = "The name of that agent.")
+  @Option(
+      names = "--agent",
+      paramLabel = "TYPE",
+      description = "Select an agent to run without a resource.")
   String agent;
 
   @Option(
       names = "--option",
       paramLabel = "NAME=VALUE",
-      description = "A parameter for that agent.")
+      description = "Pass a parameter to --agent.")
   List<String> agentParameters = new ArrayList<>();
 
   @CommandLine.Parameters(
@@ -128,14 +136,14 @@ final class ResourceOptions {
 
   @Option(
       names = {"-m", "--meta"},
-      description = "Use meta-attributes (-g, -p, -d).")
+      description = "Get, set or delete a meta-attribute instead of a parameter.")
   void meta(boolean selected) {
     setTag = selected ? Attributes.META : setTag;
   }
 
   @Option(
       names = {"-z", "--utilization"},
-      description = "Use utilization (-g, -p, -d).")
+      description = "Get, set or delete a utilization attribute instead of a parameter.")
   void utilization(boolean selected) {
     setTag = selected ? "utilization" : setTag;
   }

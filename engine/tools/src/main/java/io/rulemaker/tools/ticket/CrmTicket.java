@@ -41,13 +41,13 @@ public final class CrmTicket extends Tool {
   @Option(
       names = {"-t", "--ticket"},
       paramLabel = "ID",
-      description = "The ticket.")
+      description = "Select the ticket.")
   private String ticket;
 
   @Option(
       names = {"-d", "--default"},
       paramLabel = "VALUE",
-      description = "The default for -G.")
+      description = "Print this value if --get-attr finds none.")
   private String defaultValue;
 
   @Option(

@@ -60,7 +60,7 @@ final class TicketOptions {
   @Option(
       names = {"-v", "--attr-value"},
       paramLabel = "VALUE",
-      description = "The value for -S.")
+      description = "Specify the value for --set-attr.")
   void value(String value) {
     pendingValue = value;
     completePair();
