@@ -6,6 +6,7 @@ import io.rulemaker.transport.PeerTls;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -43,6 +46,12 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, Public
 
   /** The longest chain that all Java versions accept in a TLS handshake. */
   static final int MAX_CHAIN_LENGTH = 8;
+
+  /** The DER tag of a sequence, and the prefix of a length that takes two bytes. */
+  private static final char DER_SEQUENCE = 0x3082;
+
+  /** A node certificate has less than 1,000 bytes, even with the longest node name. */
+  private static final int MAX_CERTIFICATE_BYTES = 1_500;
 
   private static final Duration RENEWAL_AGE = Duration.ofDays(10);
   private static final Pattern PRIVATE_KEY =
@@ -109,7 +118,7 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, Public
         throw new GeneralSecurityException("no private key");
       }
       byte[] encoded = Base64.getMimeDecoder().decode(pem.group(1));
-      List<X509Certificate> chain = decode(pem.group(2).getBytes(StandardCharsets.ISO_8859_1));
+      List<X509Certificate> chain = parse(pem.group(2).getBytes(StandardCharsets.ISO_8859_1));
       if (chain.isEmpty() || PublicNodeKey.of(chain.get(0)).isEmpty()) {
         throw new GeneralSecurityException("no node certificate");
       }
@@ -154,8 +163,28 @@ public record NodeKey(PrivateKey privateKey, List<X509Certificate> chain, Public
     return bytes.toByteArray();
   }
 
-  /** Parses concatenated certificates in DER or PEM format. */
+  /**
+   * Parses the output of {@link #encode}, which may come from an unauthenticated sender. The JDK's
+   * parser recurses without a limit, so it receives only short sequences of a definite length.
+   */
   static List<X509Certificate> decode(byte[] bytes) throws CertificateException {
+    List<X509Certificate> certificates = new ArrayList<>();
+    ByteBuffer in = ByteBuffer.wrap(bytes);
+    while (in.hasRemaining()) {
+      int start = in.position();
+      boolean sequence = in.remaining() >= 4 && in.getChar() == DER_SEQUENCE;
+      int length = sequence ? in.getChar() : Integer.MAX_VALUE;
+      if (length > Math.min(in.remaining(), MAX_CERTIFICATE_BYTES)) {
+        throw new CertificateException("malformed certificate at offset " + start);
+      }
+      in.position(in.position() + length);
+      certificates.addAll(parse(Arrays.copyOfRange(bytes, start, in.position())));
+    }
+    return certificates;
+  }
+
+  /** Parses concatenated certificates in DER or PEM format. */
+  private static List<X509Certificate> parse(byte[] bytes) throws CertificateException {
     return CertificateFactory.getInstance("X.509")
         .generateCertificates(new ByteArrayInputStream(bytes))
         .stream()

@@ -1,0 +1,51 @@
+package io.rulemaker.transport.identity;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.rulemaker.common.TemporaryDirectory;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+
+/** Fuzzes the certificates and key lists that nodes announce to each other. */
+class KeyFuzzer {
+  private static final NodeIdentity READER;
+
+  static {
+    try (TemporaryDirectory keys = new TemporaryDirectory()) {
+      KeyFiles.createCluster(keys.path(), List.of("a", "b"), List.of());
+      READER = NodeIdentity.open(KeyFiles.in(keys.path(), "b").key(), "b");
+    } catch (IOException | LinkException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The certificates in the header of a message are parsed before the sender is authenticated. */
+  @FuzzTest(maxDuration = "10m")
+  void renewals(byte[] data) {
+    byte[] certificates = Arrays.copyOf(data, Math.min(data.length, Character.MAX_VALUE));
+    byte[] unknownKey = new byte[Long.BYTES];
+    byte[] message =
+        Bytes.concat(unknownKey, Bytes.withLength(certificates), Bytes.withLength(new byte[0]));
+    KeyList before = READER.list();
+
+    assertTrue(new MessageAuthenticator(READER).verify("a", "keys", message).isEmpty());
+    assertEquals(before, READER.list());
+  }
+
+  @FuzzTest(maxDuration = "10m")
+  void keyList(byte[] data) {
+    KeyList list;
+    try {
+      list = KeyList.parse(new String(data, StandardCharsets.UTF_8));
+    } catch (IllegalArgumentException malformed) {
+      return;
+    }
+    list.stream().forEach(entry -> entry.key().id());
+    assertEquals(list.text(), KeyList.parse(list.text()).text());
+  }
+}
