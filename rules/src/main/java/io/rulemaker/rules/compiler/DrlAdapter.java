@@ -59,6 +59,7 @@ final class DrlAdapter {
   static void adapt(ParsedPolicy parsed, String packageName) throws Rejection {
     DrlAdapter adapter = new DrlAdapter(parsed.descriptor());
     adapter.checkWindows();
+    adapter.checkQueriesInForall();
     adapter.relocate(packageName);
     adapter.addImports();
     adapter.hideImpliedFacts();
@@ -98,6 +99,22 @@ final class DrlAdapter {
                 window.getLine(),
                 "Drools cannot compile 'declare window' in a file that declares types; write 'over"
                     + " window:time( … )' after the pattern instead"));
+      }
+    }
+  }
+
+  private void checkQueriesInForall() throws Rejection {
+    for (ForallDescr forall : Conditions.find(policy, ForallDescr.class)) {
+      for (PatternDescr pattern : Conditions.find(forall, PatternDescr.class)) {
+        if (policy.getRules().stream()
+            .anyMatch(rule -> rule.isQuery() && rule.getName().equals(pattern.getObjectType()))) {
+          throw new Rejection(
+              new Diagnostic(
+                  pattern.getLine(),
+                  "Drools cannot compile a query call in 'forall'; write not ( PATTERN and not "
+                      + pattern.getObjectType()
+                      + "( … ) ) instead"));
+        }
       }
     }
   }

@@ -17,6 +17,7 @@ final class ModelRepairs {
 
   /** Edits the method that defines a rule or query. */
   static void apply(MethodDeclaration rule) {
+    QueryArguments.repair(rule);
     Set<Expression> alternatives = variablesOfAlternatives(rule);
     for (MethodCallExpr call : rule.findAll(MethodCallExpr.class)) {
       switch (call.getNameAsString()) {
