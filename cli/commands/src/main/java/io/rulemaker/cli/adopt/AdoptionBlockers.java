@@ -32,14 +32,11 @@ final class AdoptionBlockers {
   /** The reason why each unsupported agent type cannot work. */
   private static final Map<String, String> UNSUPPORTED_TYPES =
       Map.of(
-          "booth-site",
-              "runs booth, which cannot renew tickets during the migration: move them to another"
-                  + " site, delete the resource, and add it again afterwards",
           "remote",
-              "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)",
+          "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)",
           "fence_watchdog",
-              "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
-                  + " 'watchdog' in node.yaml");
+          "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
+              + " 'watchdog' in node.yaml");
 
   private final Findings findings;
 
@@ -123,8 +120,7 @@ final class AdoptionBlockers {
   }
 
   private void checkAgent(String subject, AgentId agent, Predicate<AgentId> isMissing) {
-    String type = agent.type().replaceFirst("\\.service$", "");
-    String reason = UNSUPPORTED_TYPES.get(type.startsWith("booth@") ? "booth-site" : type);
+    String reason = UNSUPPORTED_TYPES.get(agent.type());
     if (reason != null) {
       findings.block(subject + reason);
     } else if (!SUPPORTED_CLASSES.contains(agent.standard())) {

@@ -2,6 +2,7 @@ package io.rulemaker.cli.adopt;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.fencing.sbd.SbdDevice;
 import io.rulemaker.scheduler.config.ClusterProperties;
@@ -27,6 +28,7 @@ public final class AdoptionPlan {
   private final Map<String, String> watchdog = new LinkedHashMap<>();
   private final PreviousClusterSettings former;
   private final FailureTimeout failureTimeout;
+  private final boolean runsBooth;
 
   /**
    * Creates the plan from a cluster's CIB and its Corosync or Heartbeat settings.
@@ -51,6 +53,14 @@ public final class AdoptionPlan {
     AdoptionBlockers.findUnfenceable(cib, SbdDevice.split(SbdSettings.read(sbd).disks()), findings);
     TimeoutCheck.errors(cib, FailureTimeout.MIN_MS).forEach(findings::block);
     adoptSbd(cib, sbd);
+    runsBooth =
+        AgentUse.of(configuration).stream()
+            .anyMatch(use -> use.agent().type().matches("booth(-site|@.*)"));
+    if (runsBooth) {
+      findings.note(
+          "tickets are not copied: booth must grant them again before --finish, with the crm_ticket"
+              + " of the package rulemaker-commands (docs/how-to/adopt.md)");
+    }
   }
 
   private FailureTimeout supported(long ms) {
@@ -125,9 +135,13 @@ public final class AdoptionPlan {
     return failureTimeout;
   }
 
-  /** Returns the watchdog options of {@code node.yaml}; empty if no watchdog is carried over. */
-  public Map<String, String> watchdog() {
-    return watchdog;
+  /** Returns the options of {@code node.yaml} for the watchdog and for booth; may be empty. */
+  public Map<String, String> nodeOptions() {
+    Map<String, String> options = new LinkedHashMap<>(watchdog);
+    if (runsBooth) {
+      options.put("socket-group", "haclient"); // boothd calls crm_ticket as the user hacluster.
+    }
+    return options;
   }
 
   /** Creates the adoption report, given the actions that Rulemaker would take after adoption. */
@@ -135,7 +149,7 @@ public final class AdoptionPlan {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put(FailureTimeout.PROPERTY, failureTimeout.toString());
     settings.putAll(former.quorum());
-    settings.putAll(watchdog);
+    settings.putAll(nodeOptions());
     return new AdoptionReport(
         former.name(),
         former.members(),

@@ -252,10 +252,10 @@ public final class AdoptCommand implements Callable<Integer> {
     line("  rulemaker cluster adopt --finish   here");
   }
 
-  /** Replaces the default quorum options with the adopted ones, and adds the watchdog settings. */
+  /** Replaces the default quorum options with the adopted ones, and adds the other settings. */
   private static String withSettings(String yaml, AdoptionPlan plan) {
     StringBuilder text = new StringBuilder(yaml.replaceFirst("(?m)^quorum:\n(  .*\n)*", ""));
-    plan.watchdog().forEach((name, value) -> text.append(name + ": " + value + "\n"));
+    plan.nodeOptions().forEach((name, value) -> text.append(name + ": " + value + "\n"));
     Map<String, String> quorum = plan.former().quorum();
     text.append(quorum.isEmpty() ? "" : "quorum:\n");
     quorum.forEach((name, value) -> text.append("  " + name + ": " + value + "\n"));

@@ -221,8 +221,6 @@ class AdoptCommandTest {
       quoteCharacter = '"',
       value = {
         "class='ocf' provider='pacemaker' type='controld', DLM",
-        "class='ocf' provider='pacemaker' type='booth-site', booth",
-        "class='systemd' type='booth@site', booth",
         "class='ocf' provider='pacemaker' type='remote', pacemaker_remote",
         "class='ocf' provider='nobody' type='Nothing', not installed",
         "class='stonith' type='fence_nothing', not installed",
@@ -254,6 +252,15 @@ class AdoptCommandTest {
         """
             .formatted(set, name, value);
     assertRefused(reason);
+  }
+
+  @Test
+  void adoptsBoothAndLetsItsUserCallTheTools() throws Exception {
+    corosync(3, "", "");
+    property("stonith-enabled", "false");
+    resources = "<primitive id='r' class='systemd' type='booth@site'/>";
+    assertEquals("haclient", adopted().socketGroup());
+    assertPrinted("tickets are not copied");
   }
 
   @Test

@@ -69,6 +69,20 @@ class AdoptionTest extends LiveConnectionTest {
   }
 
   @Test
+  void staysInMaintenanceModeUntilTheTicketOfAnActiveResourceIsGranted() throws CommandFailure {
+    Element constraints = cluster.cib.child("configuration").getOrCreateChild("constraints");
+    constraints.add("rsc_ticket", "site").set("rsc", "vip").set("ticket", "sales");
+    Change finish = Adoption.finish(former, false, 0);
+    String error = assertThrows(AdminException.class, () -> session.apply(finish)).getMessage();
+    assertTrue(error.contains("would take actions") && error.contains("vip"), error);
+
+    Element tickets = cluster.cib.child("status").getOrCreateChild("tickets");
+    tickets.add("ticket_state", "sales").set("granted", "true");
+    session.apply(finish);
+    assertFalse(options().contains("maintenance-mode"), options());
+  }
+
+  @Test
   void waitsForProbesBeforeCheckingWhetherResourcesMoved() throws CommandFailure {
     Element blind = cluster.cib.copy();
     blind.child("status").removeChildren(child -> true);
