@@ -6,7 +6,7 @@ import java.util.function.Consumer;
  * Writes text as nested lists: titles, items indented by two spaces per level, unindented notes and
  * empty lines (SO-2). Each line is passed to a consumer immediately, without a line terminator.
  */
-public final class OutlineWriter {
+public class OutlineWriter {
   private final Consumer<String> lines;
   private final boolean plain;
   private int depth;

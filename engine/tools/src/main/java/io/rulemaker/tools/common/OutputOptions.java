@@ -24,6 +24,16 @@ public final class OutputOptions {
     return format;
   }
 
+  /** Returns whether the result is written to a file. */
+  public boolean isRedirected() {
+    return !file.equals("-");
+  }
+
+  /** Replaces the value of {@code --output-to}. */
+  public void redirectTo(String path) {
+    file = path;
+  }
+
   /**
    * Opens the requested output.
    *
@@ -44,6 +54,6 @@ public final class OutputOptions {
 
   /** Opens the requested destination in a format that the tool has selected. */
   public ToolOutput open(Invocation call, ToolOutput.Format selected) {
-    return new ToolOutput(call, selected, file.equals("-") ? null : file, fancy);
+    return new ToolOutput(call, selected, isRedirected() ? file : null, fancy);
   }
 }

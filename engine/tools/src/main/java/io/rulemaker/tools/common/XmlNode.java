@@ -82,11 +82,13 @@ public final class XmlNode {
     out.append("</").append(name).append(">\n");
   }
 
-  private static String escape(String text) {
+  /** Escapes text for the content of an element. */
+  public static String escape(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }
 
-  private static String quote(String value) {
+  /** Escapes text for the value of an attribute. */
+  public static String quote(String value) {
     return escape(value).replace("\"", "&quot;").replace("\n", "&#10;").replace("\t", "&#9;");
   }
 }

@@ -13,9 +13,11 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.Tool;
+import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
 import io.rulemaker.tools.common.XmlNode;
 import io.rulemaker.tools.status.FencingSection;
+import io.rulemaker.tools.status.HtmlOutline;
 import io.rulemaker.tools.status.Page;
 import io.rulemaker.tools.status.ResourceSection;
 import io.rulemaker.tools.status.Section;
@@ -36,6 +38,7 @@ public final class CrmMon extends Tool {
 
   @Mixin private OutputOptions outputOptions = new OutputOptions();
   @Mixin private DisplayOptions display = new DisplayOptions();
+  @Mixin private HtmlOptions html = new HtmlOptions();
 
   @Option(
       names = {"-1", "--one-shot"},
@@ -80,23 +83,12 @@ public final class CrmMon extends Tool {
   private boolean verbose;
 
   @Option(
-      names = {"-d", "--daemonize", "-W", "--watch-fencing", "-w", "--web-cgi", "--html-cgi"},
+      names = {"-d", "--daemonize", "-W", "--watch-fencing"},
       hidden = true)
   private boolean unsupportedFlag;
 
   @Option(
-      names = {
-        "-p",
-        "--pid-file",
-        "-E",
-        "--external-agent",
-        "-e",
-        "--external-recipient",
-        "-h",
-        "--as-html",
-        "--html-stylesheet",
-        "--html-title"
-      },
+      names = {"-p", "--pid-file", "-E", "--external-agent", "-e", "--external-recipient"},
       hidden = true)
   private String unsupportedValue;
 
@@ -107,34 +99,53 @@ public final class CrmMon extends Tool {
 
   @Override
   protected ToolOutput openOutput() {
-    if (unsupportedFlag || unsupportedValue != null || outputOptions.format().equals("html")) {
+    if (unsupportedFlag || unsupportedValue != null) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "HTML output, daemon mode and external agents are not supported;"
-              + " use the web console and alerts instead");
+          "Daemon mode and external agents are not supported; use the web console and alerts instead");
     }
-    return legacyXml || simple || outputOptions.format().equals("console")
+    if (html.file != null) {
+      outputOptions.redirectTo(html.file);
+    }
+    return legacyXml || simple || isHtml() || outputOptions.format().equals("console")
         ? outputOptions.open(call, ToolOutput.Format.TEXT)
         : outputOptions.open(call);
   }
 
   @Override
   protected ExitStatus run() {
+    long intervalMs = intervalMs();
+    Set<Section> sections = display.sections(isXml(), isHtml());
+    if (quiet) {
+      sections.remove(Section.TIMES);
+    }
+    Admin admin;
+    try {
+      admin = admin();
+    } catch (ToolException e) {
+      if (!isOnFile() || e.status() != ExitStatus.NOSUCH) {
+        throw e;
+      }
+      // Pacemaker reports a file that it cannot read, but does not fail.
+      output.error(e.getMessage());
+      output.print(legacyXml ? legacyRoot().toString() : "");
+      return ExitStatus.OK;
+    }
+    if (simple) {
+      SimpleStatus.print(admin.status().cluster(), output);
+    } else if (isInteractive()) {
+      watch(admin, sections, intervalMs);
+    } else {
+      show(admin, sections);
+    }
+    return ExitStatus.OK;
+  }
+
+  private long intervalMs() {
     long intervalMs = Durations.timeout(interval).orElse(-1);
     if (intervalMs < 0) {
       throw ExitStatus.USAGE.exception("Invalid value for -i: %s", interval);
     }
-    Set<Section> sections = display.sections(isXml());
-    if (quiet) {
-      sections.remove(Section.TIMES);
-    }
-    if (simple) {
-      SimpleStatus.print(admin().status().cluster(), output);
-    } else if (isInteractive()) {
-      watch(sections, intervalMs == 0 ? 5000 : intervalMs);
-    } else {
-      show(sections);
-    }
-    return ExitStatus.OK;
+    return intervalMs == 0 ? 5000 : intervalMs;
   }
 
   private Admin admin() {
@@ -147,6 +158,10 @@ public final class CrmMon extends Tool {
     return file != null || call.isOnFile();
   }
 
+  private boolean isHtml() {
+    return html.file != null || html.web || outputOptions.format().equals("html");
+  }
+
   private boolean isXml() {
     return legacyXml || output.isXml();
   }
@@ -154,16 +169,16 @@ public final class CrmMon extends Tool {
   private boolean isInteractive() {
     boolean redirected =
         call.arguments().stream().anyMatch(word -> word.matches("--output-(?!as=console).*"));
-    return !(once || plainText || legacyXml || redirected || isOnFile());
+    return !(once || plainText || legacyXml || isHtml() || redirected || isOnFile());
   }
 
   /** Redraws the status until the process is ended. */
-  private void watch(Set<Section> sections, long intervalMs) {
+  private void watch(Admin admin, Set<Section> sections, long intervalMs) {
     call.process().requireOwnProcess();
     try {
       while (true) {
         output.print(CLEAR_SCREEN);
-        show(sections);
+        show(admin, sections);
         Thread.sleep(intervalMs);
       }
     } catch (InterruptedException e) {
@@ -171,11 +186,10 @@ public final class CrmMon extends Tool {
     }
   }
 
-  private void show(Set<Section> sections) {
-    StatusView status = admin().status();
+  private void show(Admin admin, Set<Section> sections) {
+    StatusView status = admin.status();
     StringBuilder text = new StringBuilder();
-    XmlNode xml =
-        legacyXml ? new XmlNode("crm_mon").set("version", PACEMAKER_VERSION) : output.xml();
+    XmlNode xml = legacyXml ? legacyRoot() : output.xml();
     Times times = output.times();
     if (!isOnFile()) {
       String now = times.iso(status.cluster().now);
@@ -185,9 +199,19 @@ public final class CrmMon extends Tool {
           .set("state", "running")
           .set("last_updated", now);
     }
+    if (isHtml()) {
+      HtmlOutline body = new HtmlOutline();
+      write(status, sections, new Page(body, xml, times));
+      output.print(html.page(body, outputOptions.isRedirected() ? intervalMs() / 1000 : 0));
+      return;
+    }
     OutlineWriter writer = new OutlineWriter(line -> text.append(line).append('\n'));
     write(status, sections, new Page(writer, xml, times));
     output.print(legacyXml ? xml.toString() : text.toString());
+  }
+
+  private static XmlNode legacyRoot() {
+    return new XmlNode("crm_mon").set("version", PACEMAKER_VERSION);
   }
 
   private void write(StatusView status, Set<Section> sections, Page page) {

@@ -171,7 +171,7 @@ final class DisplayOptions {
         .reduce("", (earlier, later) -> later);
   }
 
-  Set<Section> sections(boolean xml) {
+  Set<Section> sections(boolean xml, boolean html) {
     if (!fenceHistory.matches("[0-3]")) {
       throw ExitStatus.USAGE.exception("Fence history must be 0-3");
     }
@@ -179,7 +179,7 @@ final class DisplayOptions {
     for (Step step : steps) {
       if (step.name().equals("none") || step.name().equals("all")) {
         boolean everything = step.include() == step.name().equals("all");
-        sections = everything ? all(xml) : EnumSet.noneOf(Section.class);
+        sections = everything ? all(xml || html) : EnumSet.noneOf(Section.class);
       } else if (step.include() && step.name().equals("default")) {
         sections.addAll(defaults(xml));
       } else if (step.include()) {
@@ -191,8 +191,10 @@ final class DisplayOptions {
     return sections;
   }
 
-  private static Set<Section> all(boolean xml) {
-    return xml ? EnumSet.allOf(Section.class) : EnumSet.complementOf(EnumSet.of(Section.OPTIONS));
+  private static Set<Section> all(boolean withOptions) {
+    return withOptions
+        ? EnumSet.allOf(Section.class)
+        : EnumSet.complementOf(EnumSet.of(Section.OPTIONS));
   }
 
   private static Set<Section> defaults(boolean xml) {

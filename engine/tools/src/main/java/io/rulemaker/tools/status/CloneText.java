@@ -43,7 +43,9 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
       lists.putAll(stopped(clone));
     }
     lists.values().removeIf(List::isEmpty);
-    if (!ownLine.isEmpty() || !lists.isEmpty()) {
+    if (!ownLine.isEmpty()
+        || !lists.isEmpty()
+        || (listsStopped(clone) && !Activity.isActive(clone) && !clone.instances.isEmpty())) {
       out.begin(title(clone));
       ownLine.forEach(instance -> instances.write(instance, out));
       lists.forEach((label, names) -> out.item(label + ": " + sorted(names)));

@@ -58,7 +58,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
       Primitive resource = byName.get(history.id());
       if (resource != null && isSelected(resource) && isShown(resource, node, history)) {
         if (xml == null) {
-          page.text.begin("Node: " + NodeSection.name(view, node));
+          page.beginNode(NodeSection.name(view, node));
           xml = list.add("node").set("name", node.name);
         }
         writeResource(resource, node, history, xml.add("resource_history"));

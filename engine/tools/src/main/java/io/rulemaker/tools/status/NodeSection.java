@@ -3,9 +3,11 @@ package io.rulemaker.tools.status;
 import io.rulemaker.analysis.report.HealthStatus;
 import io.rulemaker.analysis.report.NodeAttributeFormatter;
 import io.rulemaker.analysis.report.NodeListFormatter;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -26,7 +28,9 @@ public record NodeSection(View view, Page page) {
     for (Node node : view.nodes()) {
       addXml(node, xml);
       NodeListFormatter.Label label = NodeListFormatter.label(node);
-      if (view.shows(Show.BY_NODE)) {
+      if (page.text instanceof HtmlOutline html) {
+        writeHtml(node, resources, html);
+      } else if (view.shows(Show.BY_NODE)) {
         writeWithResources(node, resources);
       } else if (view.shows(Show.DETAIL)
           || NodeListFormatter.hasOwnLine(node)
@@ -47,6 +51,48 @@ public record NodeSection(View view, Page page) {
       return;
     }
     page.text.begin(line(node));
+    writeResources(active, resources);
+    page.text.end();
+  }
+
+  private void writeHtml(Node node, ResourceText resources, HtmlOutline html) {
+    String title = name(view, node) + ":";
+    if (!view.shows(Show.BY_NODE)) {
+      html.item(state(Span.bold(title), node));
+      return;
+    }
+    html.begin(title);
+    html.beginItem(state(Span.plain("Status:"), node));
+    if (!view.resourcesOn(node).isEmpty()) {
+      writeResources(view.resourcesOn(node), resources);
+    }
+    html.end();
+    html.end();
+  }
+
+  private List<Span> state(Span label, Node node) {
+    List<Span> spans = new ArrayList<>(List.of(label));
+    spans.add(node.online() ? new Span("online", " online") : new Span("offline", " OFFLINE"));
+    if (node.standby() || node.standbyOnFail()) {
+      String cause = node.standbyOnFail() ? " due to on-fail" : "";
+      String active = node.active.isEmpty() ? "" : ", with active resources";
+      spans.add(new Span("standby", " (in standby" + cause + active + ")"));
+    }
+    if (node.maintenance()) {
+      spans.add(new Span("maint", " (in maintenance mode)"));
+    }
+    if (health(node) != HealthStatus.GREEN) {
+      spans.add(
+          new Span(
+              "health_" + health(node).name().toLowerCase(Locale.ROOT), health(node).suffix()));
+    }
+    if (view.shows(Show.DETAIL) && featureSet(node) != null) {
+      spans.add(Span.plain(", feature set " + featureSet(node)));
+    }
+    return spans;
+  }
+
+  private void writeResources(List<Primitive> active, ResourceText resources) {
     page.text.begin("Resources");
     if (view.shows(Show.BRIEF)) {
       new AgentCounts(View.of(view.cluster(), Show.WITHOUT_NODE)).write(active, page.text);
@@ -55,7 +101,6 @@ public record NodeSection(View view, Page page) {
           .filter(resource -> view.shows(Show.IMPLICIT) || !resource.config.internal())
           .forEach(resource -> resources.write(resource, page.text));
     }
-    page.text.end();
     page.text.end();
   }
 
@@ -130,18 +175,32 @@ public record NodeSection(View view, Page page) {
     page.begin("Node Attributes");
     XmlNode list = page.xml.add("node_attributes");
     for (Node node : nodes) {
-      page.text.begin("Node: " + name(view, node));
+      page.beginNode(name(view, node));
       XmlNode xml = list.add("node").set("name", node.name);
       NodeAttributeFormatter.shown(node)
           .forEach(
               (name, value) -> {
                 Integer full = runsPing(node) ? expected.get(name) : null;
-                page.text.item(NodeAttributeFormatter.text(name, value, full));
+                writeAttribute(name, value, full);
                 xml.add("attribute").set("name", name).set("value", value).set("expected", full);
               });
       page.text.end();
     }
     page.text.end();
+  }
+
+  private void writeAttribute(String name, String value, Integer expected) {
+    int reached = Integers.parse(value, 0);
+    if (!page.isHtml()) {
+      page.text.item(NodeAttributeFormatter.text(name, value, expected));
+    } else if (expected == null) {
+      page.text.item(name + ": " + value);
+    } else if (reached >= Math.max(1, expected)) {
+      page.item(List.of(Span.plain(name + ": " + value)));
+    } else {
+      String state = reached <= 0 ? "lost)" : "degraded -- expected " + expected;
+      page.item(List.of(Span.plain(name + ": " + value), Span.bold("(connectivity is " + state)));
+    }
   }
 
   private static boolean runsPing(Node node) {

@@ -3,7 +3,9 @@ package io.rulemaker.tools.status;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The destination of the status: text, in which empty lines separate sections, and XML. */
 public final class Page {
@@ -25,6 +27,24 @@ public final class Page {
     }
     written = true;
     text.begin(title);
+  }
+
+  boolean isHtml() {
+    return text instanceof HtmlOutline;
+  }
+
+  /** Writes an item that consists of styled parts in HTML, and of their text otherwise. */
+  void item(List<Span> spans) {
+    if (text instanceof HtmlOutline html) {
+      html.item(spans);
+    } else {
+      text.item(spans.stream().map(Span::text).collect(Collectors.joining()));
+    }
+  }
+
+  /** Begins the list for a node. */
+  void beginNode(String name) {
+    text.begin(isHtml() ? name + ":" : "Node: " + name);
   }
 
   boolean isWritten() {

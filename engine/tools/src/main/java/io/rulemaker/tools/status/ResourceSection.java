@@ -49,8 +49,9 @@ public record ResourceSection(View view, Page page) {
       String status = ticket.granted() ? "granted" : "revoked";
       String granted = lastGranted(id);
       page.text.item(
-          id,
-          status
+          id
+              + (page.isHtml() ? ":\t" : ": ")
+              + status
               + (ticket.standby() ? " [standby]" : "")
               + (granted == null ? "" : " last-granted=\"" + granted + "\""));
       list.add("ticket")

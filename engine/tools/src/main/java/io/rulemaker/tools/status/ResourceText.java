@@ -14,6 +14,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +60,7 @@ public final class ResourceText {
   /** Writes a resource with its parts as an item of the current list. */
   public void write(Resource resource, OutlineWriter out) {
     if (resource instanceof Primitive primitive) {
-      out.item(line(primitive));
+      item(primitive, line(primitive), out);
     } else if (resource instanceof Group group) {
       writeGroup(group, out);
     } else if (resource instanceof Clone clone) {
@@ -68,6 +69,27 @@ public final class ResourceText {
     } else if (resource instanceof Bundle bundle) {
       writeBundle(bundle, out);
     }
+  }
+
+  private static void item(Primitive resource, String line, OutlineWriter out) {
+    if (out instanceof HtmlOutline html) {
+      html.item(List.of(new Span("rsc-" + style(resource), line)));
+    } else {
+      out.item(line);
+    }
+  }
+
+  private static String style(Primitive resource) {
+    if (!resource.isManaged()) {
+      return "managed";
+    }
+    if (resource.hasFailed() || resource.seen.activeOn.isEmpty()) {
+      return "failed";
+    }
+    if (resource.seen.activeOn.size() > 1) {
+      return "multiple";
+    }
+    return resource.seen.failureIgnored() ? "failure-ignored" : "ok";
   }
 
   /** Returns the status line of a primitive. */
@@ -162,7 +184,10 @@ public final class ResourceText {
         view.parts(replica).forEach(part -> write(part, out));
         out.end();
       } else {
-        out.item(line(replica));
+        item(
+            Objects.requireNonNullElse(replica.instance(), replica.container()),
+            line(replica),
+            out);
       }
     }
     out.end();

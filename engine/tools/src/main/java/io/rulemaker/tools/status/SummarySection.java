@@ -2,7 +2,6 @@ package io.rulemaker.tools.status;
 
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.ResourceListFormatter;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
@@ -11,12 +10,15 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Writes the cluster summary, and the banner that shows that resources are not managed. */
 public record SummarySection(View view, Page page, Set<Section> sections) {
@@ -30,12 +32,10 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
                 part ->
                     sections.contains(part) || (part == Section.DC && view.cluster().dc() == null))
             .toList();
-    if (!parts.isEmpty()) {
-      page.begin("Cluster Summary");
-      XmlNode xml = page.xml.add("summary");
-      parts.forEach(part -> write(part, xml));
-      page.text.end();
-    }
+    XmlNode xml = parts.isEmpty() ? null : page.xml.add("summary");
+    Predicate<Section> apart = part -> page.isHtml() && part == Section.OPTIONS;
+    write("Cluster Summary", parts.stream().filter(apart.negate()).toList(), xml);
+    write("Config Options", parts.stream().filter(apart).toList(), xml);
     if (sections.contains(Section.MAINT_MODE) && writeBanner(view.cluster(), page.text)) {
       page.setWritten(true);
     }
@@ -54,6 +54,14 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
             ? "  The cluster will not attempt to start, stop or recover services"
             : "  The cluster will keep all resources stopped");
     return true;
+  }
+
+  private void write(String title, List<Section> parts, XmlNode xml) {
+    if (!parts.isEmpty()) {
+      page.begin(title);
+      parts.forEach(part -> write(part, xml));
+      page.text.end();
+    }
   }
 
   private void write(Section part, XmlNode xml) {
@@ -79,7 +87,7 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
     Node dc = cluster.dc();
     xml.set("present", dc != null);
     if (dc == null) {
-      page.text.item("Current DC", "NONE");
+      page.item(List.of(Span.bold("Current DC: "), new Span("warning", "NONE")));
       return;
     }
     boolean quorate = Booleans.isTrue(cluster.cib.get("have-quorum"));
@@ -90,14 +98,17 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
                 .distinct()
                 .count()
             > 1;
-    page.text.item(
-        "Current DC",
-        "%s (version %s) - %spartition %s quorum"
-            .formatted(
-                NodeSection.name(view, dc),
-                property("dc-version", "unknown"),
-                mixed ? "MIXED-VERSION " : "",
-                quorate ? "with" : "WITHOUT"));
+    String version = property("dc-version", "unknown");
+    page.item(
+        Stream.of(
+                Span.bold("Current DC: "),
+                Span.plain("%s (version %s) -".formatted(NodeSection.name(view, dc), version)),
+                mixed ? new Span("warning", " MIXED-VERSION") : null,
+                Span.plain(" partition"),
+                quorate ? Span.plain(" with") : new Span("warning", " WITHOUT"),
+                Span.plain(" quorum"))
+            .filter(Objects::nonNull)
+            .toList());
     xml.set("version", property("dc-version", ""))
         .set("name", dc.name)
         .set("id", dc.id)
@@ -112,7 +123,7 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
     xml.add("last_update").set("time", now);
     String written = page.times.calendar(cib.get(CibVersion.WRITTEN, ""));
     XmlNode change = xml.add("last_change").set("time", written);
-    StringBuilder line = new StringBuilder(" " + written);
+    StringBuilder line = new StringBuilder((page.isHtml() ? "" : " ") + written);
     for (List<String> part :
         List.of(List.of("user", "by"), List.of("client", "via"), List.of("origin", "on"))) {
       String value = cib.get("update-" + part.get(0));
@@ -127,18 +138,21 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
   private void writeCounts(XmlNode xml) {
     int nodes = view.cluster().nodes.size();
     InstanceCounts counts = InstanceCounts.of(view.cluster());
-    List<String> flags = new ArrayList<>();
+    List<Span> spans = new ArrayList<>();
+    String text = count(counts.total(), "resource instance") + " configured";
     if (counts.disabled() > 0) {
-      flags.add(counts.disabled() + " DISABLED");
+      spans.addAll(
+          List.of(Span.plain(text + " (" + counts.disabled() + " "), Span.bold("DISABLED")));
+      text = ")";
     }
     if (counts.blocked() > 0) {
-      flags.add(counts.blocked() + " BLOCKED from further action due to failure");
+      String start = spans.isEmpty() ? text + " (" : ", ";
+      spans.addAll(List.of(Span.plain(start + counts.blocked() + " "), Span.bold("BLOCKED")));
+      text = " from further action due to failure)";
     }
-    page.text.item(count(nodes, "node") + " configured");
-    page.text.item(
-        count(counts.total(), "resource instance")
-            + " configured"
-            + ResourceListFormatter.suffix(flags));
+    spans.add(Span.plain(text));
+    page.item(List.of(Span.plain(count(nodes, "node") + " configured")));
+    page.item(spans);
     xml.add("nodes_configured").set("number", nodes);
     xml.add("resources_configured")
         .set("number", counts.total())
@@ -149,6 +163,26 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
   /** Returns a number followed by a noun in the singular or plural. */
   public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** Writes what the banner shows in text. */
+  private void writeManagement(Options options) {
+    String label = "Resource management: ";
+    if (options.maintenanceMode) {
+      page.item(
+          List.of(
+              Span.plain(label),
+              Span.bold("DISABLED"),
+              Span.plain(" (the cluster will not attempt to start, stop, or recover services)")));
+    } else if (options.stopAllResources) {
+      page.item(
+          List.of(
+              Span.plain(label),
+              Span.bold("STOPPED"),
+              Span.plain(" (the cluster will keep all resources stopped)")));
+    } else {
+      page.text.item(label + "enabled");
+    }
   }
 
   private void writeOptions(XmlNode xml) {
@@ -165,6 +199,9 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
               case DEMOTE -> "Demote promotable resources and stop all other resources";
               case FENCE -> "Suicide";
             });
+    if (page.isHtml()) {
+      writeManagement(options);
+    }
     boolean fences = policy == Options.QuorumPolicy.FENCE;
     xml.set("stonith-enabled", options.fencingEnabled)
         .set("symmetric-cluster", options.symmetric)

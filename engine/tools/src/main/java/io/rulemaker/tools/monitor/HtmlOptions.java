@@ -1,0 +1,73 @@
+package io.rulemaker.tools.monitor;
+
+import io.rulemaker.tools.common.XmlNode;
+import io.rulemaker.tools.status.HtmlOutline;
+import picocli.CommandLine.Option;
+
+/** The options of {@code crm_mon} that select and decorate an HTML page. */
+final class HtmlOptions {
+  private static final String PAGE =
+      """
+      <!DOCTYPE html>
+      <html lang="en">
+      <head>
+      <title>%s</title>
+      <meta charset="utf-8">
+      %s<style>.bold { font-weight: bold }
+      .online { color: green }
+      .offline { color: red }
+      .maint { color: blue }
+      .standby { color: blue }
+      .health_red { color: red }
+      .health_yellow { color: GoldenRod }
+      .rsc-failed { color: red }
+      .rsc-failure-ignored { color: DarkGreen }
+      .rsc-managed { color: blue }
+      .rsc-multiple { color: orange }
+      .rsc-ok { color: green }
+      .warning { color: red; font-weight: bold }</style>
+      %s</head>
+      %s
+      </html>
+      """;
+
+  @Option(
+      names = {"-h", "--as-html"},
+      paramLabel = "FILE",
+      description = "Write an HTML page to this file.")
+  String file;
+
+  @Option(
+      names = {"-w", "--web-cgi"},
+      description = "Print an HTML page as a CGI response.")
+  boolean web;
+
+  @Option(names = "--html-cgi", description = "Print a CGI header before an HTML page.")
+  private boolean cgi;
+
+  @Option(
+      names = "--html-stylesheet",
+      paramLabel = "URI",
+      description = "Link an HTML page to this style sheet.")
+  private String stylesheet;
+
+  @Option(
+      names = "--html-title",
+      paramLabel = "TEXT",
+      description = "Set the title of an HTML page.")
+  private String title = "Cluster Status";
+
+  /** Returns a page that a browser reloads at the given interval, unless that is 0. */
+  String page(HtmlOutline body, long refreshSeconds) {
+    String refresh =
+        refreshSeconds == 0
+            ? ""
+            : "<meta http-equiv=\"refresh\" content=\"" + refreshSeconds + "\">\n";
+    String link =
+        stylesheet == null
+            ? ""
+            : "<link rel=\"stylesheet\" href=\"" + XmlNode.quote(stylesheet) + "\">\n";
+    return (cgi || web ? "Content-Type: text/html\n\n" : "")
+        + PAGE.formatted(XmlNode.escape(title), refresh, link, body);
+  }
+}
