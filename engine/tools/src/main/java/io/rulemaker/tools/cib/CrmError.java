@@ -1,13 +1,10 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolOutput;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -73,10 +70,7 @@ public final class CrmError extends Tool {
   }
 
   private Code find(List<Code> known, String text) {
-    if (!text.matches("[-+]?\\d{1,9}")) {
-      throw ExitStatus.USAGE.exception("Invalid code '%s': expected an integer", text);
-    }
-    int number = Integer.parseInt(text);
+    int number = Integers.parse(text, Integer.MIN_VALUE); // which is described as an unknown code
     int key = exitCodes || standardCodes ? number : Math.abs(number);
     return known.stream()
         .filter(code -> code.number() == key)
@@ -112,16 +106,10 @@ public final class CrmError extends Tool {
   }
 
   private List<Code> returnCodes() {
-    try (InputStream table = CrmError.class.getResourceAsStream("return-codes.txt")) {
-      return new String(table.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> line.split(" ", 3))
-          .map(fields -> new Code(Integer.parseInt(fields[0]), fields[1], fields[2]))
-          .filter(code -> standardCodes ? code.number() < LEGACY_BASE : code.number() >= 0)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Tables.read("return-codes.txt").stream()
+        .map(line -> line.split(" ", 3))
+        .map(fields -> new Code(Integer.parseInt(fields[0]), fields[1], fields[2]))
+        .filter(code -> standardCodes ? code.number() < LEGACY_BASE : code.number() >= 0)
+        .toList();
   }
 }

@@ -3,7 +3,7 @@ package io.rulemaker.tools.cib;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
-import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibSchema;
@@ -13,6 +13,7 @@ import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -21,13 +22,6 @@ import picocli.CommandLine.Option;
 /** {@code crm_verify}: checks a CIB against its schema and for configuration errors. */
 public final class CrmVerify extends Tool {
   private static final String INVALID = "Errors found during check: config not valid";
-
-  /** The error of every new cluster, in the words that operators and scripts search for. */
-  private static final String NO_FENCE_DEVICE =
-      """
-      (unpack_resources) \terror: Resource start-up disabled since no STONITH resources have been defined
-      (unpack_resources) \terror: Either configure some or disable STONITH with the stonith-enabled option
-      (unpack_resources) \terror: NOTE: Clusters with shared data need STONITH to ensure data integrity""";
 
   @Mixin private final OutputOptions outputOptions = new OutputOptions();
 
@@ -103,35 +97,24 @@ public final class CrmVerify extends Tool {
   }
 
   private ExitStatus check(Element cib, boolean hasStatus) {
-    List<Problem> problems = ConfigurationVerifier.verify(Cibs.upgraded(cib));
-    List<ConfigurationWarning> warnings =
-        ConfigurationWarning.find(cib, Cibs.observe(cib), hasStatus);
-    // crmsh passes -VV and displays every line as an error, so advice needs -VVV.
-    problems.forEach(problem -> print(isError(problem) ? 1 : 3, describe(problem)));
-    warnings.forEach(warning -> print(2, warning.toString()));
-    if (problems.stream().anyMatch(CrmVerify::isError)) {
+    Cluster cluster = Cibs.observe(cib);
+    List<Finding> findings = new ArrayList<>(FindingSearch.inOptions(cib, cluster));
+    for (Problem problem : ConfigurationVerifier.verify(Cibs.upgraded(cib))) {
+      findings.addAll(ProblemWording.of(problem, cluster.options().fencingEnabled));
+    }
+    findings.addAll(FindingSearch.inObjects(cib, cluster, hasStatus));
+    // crmsh passes -VV and displays every line that it does not know as an error.
+    findings.stream()
+        .filter(finding -> verbose.length >= finding.verbosity())
+        .forEach(finding -> call.process().printError(finding.text() + "\n"));
+    List<Finding.Level> levels = findings.stream().map(Finding::level).toList();
+    if (levels.contains(Finding.Level.ERROR)) {
       throw failure(INVALID);
     }
-    if (!warnings.isEmpty()) {
+    if (levels.contains(Finding.Level.WARNING)) {
       throw failure("Warnings found during check: config may not be valid");
     }
     return ExitStatus.OK;
-  }
-
-  private static boolean isError(Problem problem) {
-    return problem.severity() == Problem.Severity.ERROR;
-  }
-
-  private static String describe(Problem problem) {
-    return FenceDeviceCoverage.NO_DEVICE_REMEDY.equals(problem.remedy())
-        ? NO_FENCE_DEVICE
-        : problem.toString();
-  }
-
-  private void print(int verbosity, String text) {
-    if (verbose.length >= verbosity) {
-      call.process().printError(text + "\n");
-    }
   }
 
   private ToolException failure(String verdict) {
