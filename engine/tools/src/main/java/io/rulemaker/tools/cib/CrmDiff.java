@@ -106,6 +106,11 @@ public final class CrmDiff extends Tool {
     if (unversioned) {
       PatchBuilder.VERSION.forEach(field -> changed.set(field, original.get(field)));
     }
+    if (LegacyPatch.isUsedFor(original)) {
+      Optional<Element> legacy = LegacyPatch.between(original, changed, !unversioned);
+      legacy.map(CibXml::text).ifPresent(output::print);
+      return legacy.isPresent() ? ExitStatus.ERROR : ExitStatus.OK;
+    }
     Element patch = PatchBuilder.between(original, changed, !asCib).orElse(null);
     if (patch == null) {
       return ExitStatus.OK;

@@ -88,6 +88,9 @@ record LiveStore(Admin admin, String tool) implements CibStore {
 
   @Override
   public void patch(Patch patch) {
+    if (patch.isLegacy()) {
+      throw unsupported("A patch in format 1");
+    }
     configure(
         cib -> {
           patch.requireApplicableTo(CibVersion.of(cib), BY_CONFIGURATION);

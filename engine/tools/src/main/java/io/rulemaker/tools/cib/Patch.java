@@ -15,15 +15,22 @@ final class Patch {
   private final Element diff;
 
   Patch(Element diff) {
-    if (!diff.is("diff") || !"2".equals(diff.get("format"))) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("Only patches in format 2 are supported");
+    if (!diff.is("diff") || !diff.get("format", "1").matches("[12]")) {
+      throw ExitStatus.UNIMPLEMENT_FEATURE.exception("Expected a <diff> in format 1 or 2");
     }
     this.diff = diff;
   }
 
+  /** Returns whether this is a {@link LegacyPatch}, which is unsafe without its digest. */
+  boolean isLegacy() {
+    return diff.get("format", "1").equals("1");
+  }
+
   /** Fails unless the patch leads from the given version to a newer one, or names no versions. */
   void requireApplicableTo(CibVersion current, Comparator<CibVersion> order) {
-    if (diff.child("version") == null) {
+    if (isLegacy()
+        ? !new LegacyPatch(diff).part(false).has("epoch")
+        : diff.child("version") == null) {
       return;
     }
     int age = order.compare(version("source"), current);
@@ -36,11 +43,18 @@ final class Patch {
   }
 
   private CibVersion version(String end) {
-    return CibVersion.of(diff.child("version").getOrCreateChild(end));
+    return CibVersion.of(
+        isLegacy()
+            ? new LegacyPatch(diff).part(end.equals("target"))
+            : diff.child("version").getOrCreateChild(end));
   }
 
   /** Changes a document in place. */
   void applyTo(Element document) {
+    if (isLegacy()) {
+      new LegacyPatch(diff).applyTo(document);
+      return;
+    }
     try {
       new XmlPatch(diff).applyToDocument(document);
     } catch (EditException e) {

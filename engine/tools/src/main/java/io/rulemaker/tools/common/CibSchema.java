@@ -103,6 +103,12 @@ public final class CibSchema {
     return copy;
   }
 
+  /** Returns whether an element belongs to a section that only Rulemaker has. */
+  static boolean isInExtension(Element element) {
+    return element != null
+        && (EXTENSIONS.contains(element.name()) || isInExtension(element.parent()));
+  }
+
   /** Returns whether a CIB names a schema. */
   public static boolean isEnabled(Element cib) {
     return !cib.get("validate-with", "none").equals("none");

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 public final class CibXml {
   private static final Pattern COMMENT_OR_APOSTROPHE = Pattern.compile("(?s)<!--.*?-->|'");
 
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
   // The first bytes of compressed data. No XML document starts with either.
   private static final byte GZIP = 0x1f;
   private static final byte BZIP2 = 'B';
@@ -59,14 +61,44 @@ public final class CibXml {
     return path != null && (path.endsWith(".bz2") || path.endsWith(".gz"));
   }
 
-  /** Returns a document as text. Like Pacemaker, escapes apostrophes outside comments. */
+  /**
+   * Returns a document as text. Like Pacemaker, escapes apostrophes outside comments, and replaces
+   * the control characters in values with printable text.
+   */
   public static String text(Element document) {
-    String text = CibWriter.write(document);
+    boolean printable = document.findAll(CibXml::hasControlCharacter).isEmpty();
+    String text = CibWriter.write(printable ? document : printable(document));
     return text.indexOf('\'') < 0
         ? text
         : COMMENT_OR_APOSTROPHE
             .matcher(text)
             .replaceAll(match -> match.group().equals("'") ? "&apos;" : "$0");
+  }
+
+  private static boolean hasControlCharacter(Element element) {
+    for (int i = 0; i < element.attributeCount(); i++) {
+      if (CONTROL.matcher(element.attributeValue(i)).find()) {
+        return !element.isComment() && !CibSchema.isInExtension(element);
+      }
+    }
+    return false;
+  }
+
+  private static Element printable(Element document) {
+    Element copy = document.copy();
+    for (Element element : copy.findAll(CibXml::hasControlCharacter)) {
+      element
+          .copyWithoutChildren()
+          .forEachAttribute((name, value) -> element.set(name, printable(value)));
+    }
+    return copy;
+  }
+
+  private static String printable(String value) {
+    String spelled = value.replace("\n", "\\n").replace("\r", "\\r").replace("\t", "    ");
+    return CONTROL
+        .matcher(spelled)
+        .replaceAll(match -> "\\\\%03o".formatted((int) match.group().charAt(0)));
   }
 
   /** Writes a document to a file. */
@@ -99,7 +131,8 @@ public final class CibXml {
     }
   }
 
-  private static Element counterpart(Element element, Element parent) {
+  /** Returns the child of a parent that corresponds to an element, or null. */
+  public static Element counterpart(Element element, Element parent) {
     return parent.children().stream()
         .filter(child -> correspond(element, child))
         .findFirst()
