@@ -30,8 +30,10 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.simulate.OutputFiles;
+import io.rulemaker.tools.simulate.SchedulerProfiler;
 import io.rulemaker.tools.simulate.SimulateOptions;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -114,8 +116,7 @@ final class SimulateCommand implements Callable<Integer> {
     if (stages.profile != null) {
       checks.alone("--profile", "--repeat", "--policy", "--verbose", "--output-as", "--json");
       Scheduler scheduler = new Scheduler(EffectivePolicies.of(List.of(), input.policies));
-      new SchedulerProfiler(output, stages.profile, stages.repeat)
-          .run(scheduler.forSanitizedInput());
+      profile(new SchedulerProfiler(scheduler.forSanitizedInput(), stages.repeat));
       return ExitCodes.OK;
     }
     if (stages.inPlace && source() == null) {
@@ -196,5 +197,20 @@ final class SimulateCommand implements Callable<Integer> {
       sections.add(Section.FAILED_ACTIONS);
     }
     return sections;
+  }
+
+  private record Timing(String file, double cpuSeconds) {}
+
+  private void profile(SchedulerProfiler profiler) throws CibException {
+    List<Timing> timings = new ArrayList<>();
+    for (Path file : SchedulerProfiler.inputs(stages.profile)) {
+      if (timings.isEmpty()) {
+        output.progress("Timings:");
+      }
+      Timing timing = new Timing(file.toString(), profiler.cpuSeconds(file));
+      timings.add(timing);
+      output.progress(SchedulerProfiler.line(timing.file(), timing.cpuSeconds()));
+    }
+    output.show(timings);
   }
 }

@@ -78,8 +78,8 @@ final class ImplicitDefinitions {
   private static Element operation(String resource, String name, String interval, String timeout) {
     return new Element("op")
         .set("id", resource + "-" + name + "-" + interval)
-        .set("name", name)
         .set("interval", interval)
+        .set("name", name)
         .set("timeout", timeout);
   }
 

@@ -270,9 +270,9 @@ public final class Cluster {
    * Adds a failed operation to the displayed list, once per key and node. Failures on offline nodes
    * are skipped (ST-32).
    */
-  public void addFailedOperation(String key, Node node, Element entry) {
+  public void addFailedOperation(String key, Resource resource, Node node, Element entry) {
     if (node.online() && listedFailures.add(Map.entry(key, node))) {
-      failedOperations.add(new FailedOperationEntry(key, node.name, entry));
+      failedOperations.add(new FailedOperationEntry(key, resource.id, node.name, entry));
     }
   }
 

@@ -49,7 +49,7 @@ final class FailedOperationHandler {
     }
     history.lastFailure = entry;
     if (cluster.options().symmetric || outcome.exitCode() != ExitCode.NOT_INSTALLED) {
-      cluster.addFailedOperation(entry.key(), history.node, entry.xml());
+      cluster.addFailedOperation(entry.key(), history.resource, history.node, entry.xml());
     }
     history.escalate(onFail);
     applyTaskFailure(history, outcome, onFail);
@@ -68,7 +68,8 @@ final class FailedOperationHandler {
   private void treatAsSuccess(ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
     successes.apply(history, outcome.asSuccess());
     history.resource.seen.ignoreFailure();
-    cluster.addFailedOperation(outcome.entry().key(), history.node, outcome.entry().xml());
+    cluster.addFailedOperation(
+        outcome.entry().key(), history.resource, history.node, outcome.entry().xml());
     if (onFail == OnFail.RESTART_CONTAINER && history.reaction.compareTo(OnFail.RESTART) <= 0) {
       history.reaction = OnFail.RESTART_CONTAINER;
     }

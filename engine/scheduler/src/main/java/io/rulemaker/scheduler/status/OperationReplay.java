@@ -77,7 +77,7 @@ final class OperationReplay {
   /** Handles a failed probe that only shows that the resource cannot run on the node (ST-28). */
   private void handleMaskedProbe(ResourceHistory history, OperationEntry entry) {
     history.setRole(Role.STOPPED);
-    cluster.addFailedOperation(entry.key(), history.node, entry.xml());
+    cluster.addFailedOperation(entry.key(), history.resource, history.node, entry.xml());
     NodeScores.ban(cluster, history.banTarget(), history.node, "masked-probe-failure");
   }
 }

@@ -25,7 +25,7 @@ final class ResultClassifier {
   OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {
     int exitCode = normalizeDegradedCode(entry.exitCode());
     if (exitCode != entry.exitCode() && !expired && !hasNodeLeft(history.node)) {
-      cluster.addFailedOperation(entry.key(), history.node, entry.xml());
+      cluster.addFailedOperation(entry.key(), history.resource, history.node, entry.xml());
     }
     boolean masked = isMaskable(history.resource, entry);
     if (masked) {

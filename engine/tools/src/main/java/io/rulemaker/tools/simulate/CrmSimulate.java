@@ -16,16 +16,19 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.CibSchema;
+import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,16 +86,19 @@ public final class CrmSimulate extends Tool {
   @Override
   protected ExitStatus run() {
 
-    call.process().requireOwnProcess();
-    if (stages.profile != null || stages.repeat != 1) {
-      throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
-          "--profile and --repeat are not supported; use 'rulemaker simulate --profile'");
+    Path directory = call.process().requireOwnProcess();
+    if (stages.profile != null) {
+      profile(directory);
+      return ExitStatus.OK;
+    }
+    if (stages.repeat != 1) {
+      throw ExitStatus.USAGE.exception("--repeat requires --profile");
     }
     if (live && call.process().variable("CIB_shadow").isPresent()) {
       file = CibFile.selectedBy(call.process()).orElseThrow();
     }
-    if (stages.inPlace && file == null) {
-      throw ExitStatus.USAGE.exception("--in-place requires --xml-file or a shadow CIB");
+    if (stages.inPlace && file == null && !live) {
+      throw ExitStatus.USAGE.exception("--in-place cannot write to standard input");
     }
     if (live && !call.isOnFile()) {
       Reply.State state = call.admin().state();
@@ -100,6 +106,29 @@ public final class CrmSimulate extends Tool {
     }
     Element cib = live ? call.admin().state().cib() : read();
     return simulate(cib, ConfiguredPolicies.enabled(cib));
+  }
+
+  private void profile(Path workingDirectory) {
+    Scheduler scheduler = new Scheduler(EffectivePolicies.of(List.of())).forSanitizedInput();
+    SchedulerProfiler profiler = new SchedulerProfiler(scheduler, stages.repeat);
+    List<Path> inputs = SchedulerProfiler.inputs(workingDirectory.resolve(stages.profile));
+    if (inputs.isEmpty()) {
+      return;
+    }
+    output.line("Timings:");
+    XmlNode xml = output.xml().add("timings");
+    for (int i = inputs.size() - 1; i >= 0; i--) {
+      String name = stages.profile + "/" + inputs.get(i).getFileName();
+      try {
+        double seconds = profiler.cpuSeconds(inputs.get(i));
+        output.line(SchedulerProfiler.line(name, seconds));
+        xml.add("timing")
+            .set("file", name)
+            .set("duration", String.format(Locale.ROOT, "%f", seconds));
+      } catch (CibException e) {
+        throw ExitStatus.DATAERR.exception(e.getMessage());
+      }
+    }
   }
 
   private Element read() {
@@ -121,8 +150,10 @@ public final class CrmSimulate extends Tool {
     }
     Scheduler scheduler = new Scheduler(EffectivePolicies.of(policies)).forSanitizedInput();
     SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, time);
-    OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, this::write);
     long now = Cibs.nowSeconds();
+    SavedCib saved = new SavedCib(cib, now);
+    OutputFiles outputs =
+        new OutputFiles(files, shown.verbose.length > 0, (path, text) -> write(path, text, saved));
     Times times = output.times();
     SimulationListener report =
         output.isXml()
@@ -131,15 +162,12 @@ public final class CrmSimulate extends Tool {
     try {
       Simulation.Result result =
           new Simulation(
-                  new SchedulerSession(scheduler),
-                  request,
-                  List.of(new SavedCib(cib, now), outputs, report),
-                  now)
+                  new SchedulerSession(scheduler), request, List.of(saved, outputs, report), now)
               .incrementingFailCounts()
               .run(cib);
 
       outputs.finished(
-          result.cib(), stages.inPlace || (live && file != null) ? Path.of(file) : null);
+          result.cib(), file != null && (stages.inPlace || live) ? Path.of(file) : null);
       return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;
     } catch (CibException e) {
       throw ExitStatus.CONFIG.exception(e.getMessage());
@@ -155,8 +183,13 @@ public final class CrmSimulate extends Tool {
         .replaceFirst(" transition_id=\"1\"", " transition_id=\"0\"");
   }
 
-  private void write(Path path, String text) throws IOException {
-    String content = path.equals(files.graph) ? olderGraph(text) : text;
+  private void write(Path path, String text, SavedCib saved) throws IOException {
+    String content = text;
+    if (path.equals(files.graph)) {
+      content = olderGraph(text);
+    } else if (path.equals(files.savedInput) && !path.equals(files.savedOutput)) {
+      content = CibXml.text(saved.savedInput());
+    }
     call.process().writeFile(path.toString(), content.getBytes(StandardCharsets.UTF_8));
   }
 }

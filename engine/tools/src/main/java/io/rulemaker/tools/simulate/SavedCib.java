@@ -1,11 +1,13 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.analysis.report.MaskedProbes;
 import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.tools.common.CibSchema;
 import java.util.ArrayList;
@@ -35,6 +37,9 @@ final class SavedCib implements SimulationListener {
   /** The CIB before the requested change that is being applied; null if there is none. */
   private Element before;
 
+  /** The cluster as it was last read before scheduling. */
+  private Cluster observed;
+
   /** Creates a listener for a CIB that the simulation has not upgraded yet. */
   SavedCib(Element cib, long clockSeconds) {
     this.cib = cib;
@@ -47,6 +52,32 @@ final class SavedCib implements SimulationListener {
       cib.set(
           "validate-with", SchemaUpgrade.LATEST_SCHEMA); // until input(), to avoid a second warning
     }
+  }
+
+  @Override
+  public void current(Cluster cluster, EffectiveTime time) {
+    observed = cluster;
+  }
+
+  @Override
+  public void modificationsDone(Cluster cluster, EffectiveTime time) {
+    observed = cluster;
+  }
+
+  /** Returns a copy of the input in which each listed failure names its node and resource. */
+  Element savedInput() {
+    List<Element> annotated = new ArrayList<>();
+    for (FailedOperationEntry failure : observed.failedOperations) {
+      for (Element entry : failure.xml().parent().children()) {
+        if (entry == failure.xml() || MaskedProbes.isMasked(entry)) {
+          annotated.add(entry.set("uname", failure.node()));
+        }
+      }
+      failure.xml().set("rsc-id", failure.resource());
+    }
+    Element copy = cib.copy();
+    annotated.forEach(entry -> entry.set("uname", null).set("rsc-id", null));
+    return copy;
   }
 
   @Override

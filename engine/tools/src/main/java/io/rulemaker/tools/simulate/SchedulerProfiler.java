@@ -1,4 +1,4 @@
-package io.rulemaker.cli;
+package io.rulemaker.tools.simulate;
 
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
@@ -9,35 +9,25 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cli.console.Output;
 import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Measures the scheduling time for each cluster file in a directory (SO-39). */
-record SchedulerProfiler(Output output, Path directory, int repetitions) {
-  private record Timing(String file, double cpuSeconds) {}
+/** Measures the scheduling time for the cluster files in a directory (SO-39). */
+public record SchedulerProfiler(Scheduler scheduler, int repetitions) {
 
-  void run(Scheduler scheduler) throws CibException {
-    List<Timing> timings = new ArrayList<>();
-    for (Path file : clusters()) {
-      if (timings.isEmpty()) {
-        output.progress("Timings:");
-      }
-      double seconds = time(scheduler, file);
-      timings.add(new Timing(file.toString(), seconds));
-      output.progress(String.format(Locale.ROOT, "  * Testing %s ... %.2f secs", file, seconds));
-    }
-    output.show(timings);
+  /** Returns the line that reports a measurement. */
+  public static String line(String file, double cpuSeconds) {
+    return String.format(Locale.ROOT, "  * Testing %s ... %.2f secs", file, cpuSeconds);
   }
 
-  private List<Path> clusters() {
+  /** Returns the cluster files in a directory, sorted by name. */
+  public static List<Path> inputs(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(Files::isRegularFile)
@@ -50,7 +40,7 @@ record SchedulerProfiler(Output output, Path directory, int repetitions) {
   }
 
   /** Returns the CPU time of all repetitions in seconds, excluding the time to read the file. */
-  private double time(Scheduler scheduler, Path file) throws CibException {
+  public double cpuSeconds(Path file) throws CibException {
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.SCHEDULE, null);
     SimulationListener silent = new SimulationListener() {};
     Element cib = CibReader.read(file);
