@@ -66,6 +66,13 @@ public final class Dates {
     }
   }
 
+  /** Returns a date and time without its offset from UTC, and any other text as it is. */
+  public static String withoutOffset(String text) {
+    Matcher matcher = DATE_TIME.matcher(text.strip());
+    int offset = matcher.matches() ? Math.max(matcher.start("z"), matcher.start("sg")) : -1;
+    return offset < 0 ? text : text.strip().substring(0, offset);
+  }
+
   private static long dateTime(Matcher matcher, ZoneId zone) {
     LocalDate date = date(matcher);
     if (matcher.group("h") == null) {

@@ -9,6 +9,7 @@ import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.Retry;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
+import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -75,11 +76,13 @@ final class AttributeCommand {
       if (defaultValue == null) {
         throw ExitStatus.NOSUCH.exception(NOT_FOUND);
       }
-      print(selector.name(), defaultValue);
+      print(selector.name(), defaultValue)
+          .set("host", selector.node() == null ? null : selector.node().name());
     }
   }
 
-  void print(String name, String value) {
+  /** Prints a value, and returns its element of the XML result. */
+  XmlNode print(String name, String value) {
     String shown = Objects.toString(value, "(null)");
     output.line(
         quiet
@@ -87,7 +90,7 @@ final class AttributeCommand {
             : "scope=%s %s %s value=%s"
                 .formatted(
                     selector.section(), field("id=", selector.id()), field("name=", name), shown));
-    output
+    return output
         .xml()
         .add("attribute")
         .set("name", name)

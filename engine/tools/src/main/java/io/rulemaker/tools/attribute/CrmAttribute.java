@@ -114,12 +114,25 @@ public final class CrmAttribute extends AttributeTool {
     if (!isChange) {
       command.query(names(), command.find(any -> true).isEmpty() ? defaultValue : null);
     } else if (section == Section.STATUS) {
-      command.forNames(names()).forEach(each -> perform(each, null));
+      changeMatches(command);
     } else {
       throw ExitStatus.USAGE.exception(
           "Error: pattern can only be used with query, or with till-reboot update or delete");
     }
     return ExitStatus.OK;
+  }
+
+  /**
+   * In a file, Pacemaker cannot update a node without attributes, and changes none if it has one.
+   */
+  private void changeMatches(AttributeCommand command) {
+    int count = command.find(any -> true).size();
+    if (call.isOnFile() && count == 0 && action == Action.UPDATE) {
+      throw ExitStatus.NOSUCH.exception(AttributeCommand.NOT_FOUND);
+    }
+    if (!call.isOnFile() || count > 1) {
+      command.forNames(names()).forEach(each -> perform(each, null));
+    }
   }
 
   private Predicate<String> names() {

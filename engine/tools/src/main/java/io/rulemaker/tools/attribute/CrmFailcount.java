@@ -8,6 +8,7 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.Event.HistoryCleared;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
+import io.rulemaker.tools.common.ToolException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -66,7 +67,14 @@ public final class CrmFailcount extends AttributeTool {
     String suffix = operation == null ? "" : "#" + operation + "_" + intervalMs();
     String names =
         Pattern.quote(prefix) + (operation == null ? "(#.+_\\d+)?" : Pattern.quote(suffix));
-    AttributeCommand command = command(Section.STATUS);
+    AttributeCommand command;
+    try {
+      command = command(Section.STATUS);
+    } catch (ToolException e) {
+      output.error(errorText(e)); // Like Pacemaker, report an unknown count as empty, not as 0.
+      output.line(quiet ? "" : "scope=status  name=" + prefix + suffix + " value=");
+      return;
+    }
     int count =
         command.find(Pattern.compile(names).asMatchPredicate()).stream()
             .mapToInt(pair -> Score.parse(pair.get("value")).orElse(0))

@@ -66,6 +66,11 @@ public final class Cibadmin extends Tool {
     if (options.accessStyle != null && operation != Operation.QUERY) {
       throw ExitStatus.USAGE.exception("--show-access requires --query.");
     }
+    if (options.accessStyle != null && AccessControl.isExempt(options.user)) {
+      throw ExitStatus.CONFIG.exception(
+          "Could not evaluate access per request (%s, error: Already in requested state)",
+          options.user);
+    }
     if (!call.isOnFile()
         && (options.node != null || (options.user != null && options.accessStyle == null))) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(

@@ -83,7 +83,8 @@ final class CibadminOptions {
       arity = "0..1",
       fallbackValue = "auto",
       paramLabel = "STYLE",
-      description = "Annotate the CIB with the ACL permissions of --user, as text or in color.")
+      description =
+          "Annotate the CIB with the ACL permissions of --user: text, color or namespace.")
   String accessStyle;
 
   @Option(

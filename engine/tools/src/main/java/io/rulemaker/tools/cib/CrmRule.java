@@ -105,7 +105,7 @@ public final class CrmRule extends Tool {
       return e.status();
     }
     ExitStatus status =
-        switch (DateCondition.timing(cluster, expression)) {
+        switch (DateCondition.timing(calendar(cluster, expression), expression)) {
           case EARLY -> ExitStatus.NOT_YET_IN_EFFECT;
           case WITHIN -> ExitStatus.OK;
           case LATE -> ExitStatus.EXPIRED;
@@ -123,6 +123,16 @@ public final class CrmRule extends Tool {
         },
         id);
     return status;
+  }
+
+  /** A {@code date_spec} is compared with {@code --date} as it is written, whatever its offset. */
+  private Cluster calendar(Cluster cluster, Element expression) {
+    if (date == null || expression.child("date_spec") == null) {
+      return cluster;
+    }
+    long written =
+        Dates.parse(Dates.withoutOffset(date), Cibs.nowSeconds(), cluster.zone).orElseThrow();
+    return new Cluster(cluster.cib, written, cluster.policies);
   }
 
   private static Element dateExpression(Element cib, String id) {

@@ -224,11 +224,11 @@ public final class CrmShadow extends Tool {
                     "Could not access shadow instance '%s': No such file or directory", name));
   }
 
-  /** Returns the CIB of which the shadow is a copy. */
+  /** Returns the CIB of which the shadow is a copy. As in Pacemaker, a file is never written. */
   private CibStore original() {
     return call.process()
         .variable("CIB_file")
-        .<CibStore>map(file -> new FileStore(new CibFile(file, call.process())))
+        .<CibStore>map(file -> new FileStore(new CibFile(file, call.process()).inMemory()))
         .orElseGet(() -> new LiveStore(call.live().admin(), call.tool()));
   }
 

@@ -48,6 +48,7 @@ record FileStore(CibFile file) implements CibStore {
     update(
         cib -> {
           requireCurrent(replacement, cib);
+          replacement.getOrCreateChild("status");
           return replacement;
         });
   }

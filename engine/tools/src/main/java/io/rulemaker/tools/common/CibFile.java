@@ -23,6 +23,8 @@ public final class CibFile extends CibBackedCluster {
   /** The content of the file, including comments and the parts that the user may not read. */
   private Element document;
 
+  private boolean inMemory;
+
   /**
    * Opens a CIB file for the user that {@code CIB_user} names.
    *
@@ -63,6 +65,12 @@ public final class CibFile extends CibBackedCluster {
   /** Returns the file that holds the shadow copy with the given name. */
   public static String shadowPath(String name, CallingProcess process) {
     return process.variable("CIB_shadow_dir").orElse(SHADOW_DIRECTORY) + "/shadow." + name;
+  }
+
+  /** Keeps all later changes in memory instead of writing them, and returns this object. */
+  public CibFile inMemory() {
+    inMemory = true;
+    return this;
   }
 
   /** Returns a copy of the part of the CIB that the user may read, including comments. */
@@ -124,7 +132,6 @@ public final class CibFile extends CibBackedCluster {
     if (CibSchema.hasNewerFeatures(changed)) {
       throw ExitStatus.PROTOCOL.exception("Protocol not supported");
     }
-    changed.getOrCreateChild("status");
     if (CibSchema.violation(changed).isPresent()) {
       printNumbered(changed);
       throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
@@ -166,6 +173,8 @@ public final class CibFile extends CibBackedCluster {
 
   @Override
   protected void store() {
-    CibXml.write(document, path, process);
+    if (!inMemory) {
+      CibXml.write(document, path, process);
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.tools.common.ExitStatus;
@@ -202,7 +203,11 @@ final class Attributes {
     }
     if (resource instanceof Clone clone) {
       String child =
-          clone.instances.isEmpty() ? null : Request.configuredId(clone.instances.get(0));
+          clone.instances.stream()
+              .filter(Primitive.class::isInstance)
+              .map(Request::configuredId)
+              .findFirst()
+              .orElse(null);
       if (child != null && isSetOn(child)) {
         request.inform(
             "A value for '%s' already exists in child '%s', performing %s on that instead of '%s'",

@@ -55,7 +55,7 @@ public final class CrmResource extends Tool {
               });
     }
     checkUsage();
-    Request request = new Request(call, output, options);
+    Request request = new Request(call, output, options, mode);
     try {
       dispatch(request);
     } catch (Request.AlreadyReported e) {

@@ -97,11 +97,10 @@ record DigestReport(Request request) {
     Map<String, String> overrides = request.options.overrides();
     // The order in which the names enter the hash table resolves their collisions.
     Map<String, String> configured = new LinkedHashMap<>();
-    resource
-        .config
-        .definition()
-        .childrenOf("instance_attributes", "nvpair")
-        .forEach(pair -> configured.put(pair.get("name"), null));
+    for (Element set :
+        ConstraintTree.reversed(resource.config.definition().children("instance_attributes"))) {
+      set.children("nvpair").forEach(pair -> configured.put(pair.get("name"), null));
+    }
     Map<String, String> digested = DigestedParameters.of(cluster, resource, node);
     configured.keySet().retainAll(digested.keySet());
     configured.putAll(digested);

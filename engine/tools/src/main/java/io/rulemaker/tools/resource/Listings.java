@@ -1,7 +1,6 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.scheduler.model.Bundle;
@@ -10,6 +9,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.XmlNode;
 import io.rulemaker.tools.status.ResourceText;
@@ -99,10 +99,12 @@ record Listings(Request request) {
       definition.findAll(ConfigurationTree::isResource).forEach(part -> part.set("clone", number));
     }
     XmlNode xml = request.output.xml().add("resource_config");
-    String text = CibWriter.write(definition);
+    String text = CibXml.text(definition);
     View view = View.of(request.cluster(), Show.PENDING);
     OutlineWriter out = request.list("Resource Config");
-    new ResourceText(view).write(resource, out);
+    if (!resource.config.internal()) {
+      new ResourceText(view).write(resource, out);
+    }
     new ResourceXml(view).add(resource, xml);
     out.note("Resource XML:");
     out.item(text.stripTrailing());

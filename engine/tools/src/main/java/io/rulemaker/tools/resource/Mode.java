@@ -81,4 +81,23 @@ enum Mode {
   String word() {
     return names.split(" ", -1)[0].replaceFirst("^-+", "");
   }
+
+  /** Returns whether {@code -r} may name a member of a unique clone without an instance number. */
+  boolean acceptsBaseName() {
+    return switch (this) {
+      case QUERY_XML,
+              QUERY_RAW_XML,
+              GET,
+              SET,
+              UNSET,
+              GET_PROPERTY,
+              SET_PROPERTY,
+              DELETE,
+              FAIL,
+              ACTIVE_OPERATIONS,
+              ALL_OPERATIONS ->
+          true;
+      default -> false;
+    };
+  }
 }

@@ -34,9 +34,11 @@ final class Request {
   final Invocation call;
   final ToolOutput output;
   final ResourceOptions options;
+  private final Mode mode;
   private Cluster cluster;
 
-  Request(Invocation call, ToolOutput output, ResourceOptions options) {
+  Request(Invocation call, ToolOutput output, ResourceOptions options, Mode mode) {
+    this.mode = mode;
     this.call = call;
     this.output = output;
     this.options = options;
@@ -100,6 +102,7 @@ final class Request {
       throw ExitStatus.USAGE.exception("Must supply a resource id with -r");
     }
     return find(cluster(), id)
+        .filter(found -> mode.acceptsBaseName() || !found.isUnique() || id.equals(found.id))
         .orElseThrow(() -> ExitStatus.NOSUCH.exception("Resource '%s' not found", id));
   }
 

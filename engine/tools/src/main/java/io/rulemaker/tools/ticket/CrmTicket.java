@@ -60,6 +60,12 @@ public final class CrmTicket extends Tool {
       description = "Accepted for compatibility; the output is the same.")
   boolean[] verbosity;
 
+  @Option(
+      names = {"-n", "--set-name", "-i", "--nvpair"},
+      paramLabel = "ID",
+      description = "Accepted for compatibility; a ticket has no sets or pairs.")
+  String[] obsoleteIds;
+
   private Supplier<ExitStatus> command;
   private Element cib;
   private TicketView tickets;

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  * <p>A case file has one case per line; see {@link Step}. The line {@code files CIB [FILE]...}
  * selects the files from the same directory for the following cases. The first becomes {@code
  * cib.xml}, which {@code CIB_file} names. The line {@code differs REASON} marks the last command of
- * the next case as a known difference: it must fail or leave the same files. The line {@code defect
- * REASON} also allows other files, for a defect of Pacemaker that we do not reproduce.
+ * the next case as a known difference: it must fail or leave the same files.
  *
  * @param place the file name and line number
  * @param difference the line with the reason why the results differ, or null if they must be
@@ -43,7 +42,7 @@ record Case(String place, String line, List<Path> files, String difference) {
       number++;
       if (line.startsWith("files ")) {
         files = List.of(line.split(" +")).stream().skip(1).map(file::resolveSibling).toList();
-      } else if (line.startsWith("differs ") || line.startsWith("defect ")) {
+      } else if (line.startsWith("differs ")) {
         difference = line;
       } else if (!line.isBlank() && !line.startsWith("#")) {
         cases.add(new Case(file.getFileName() + ":" + number, line, files, difference));
@@ -51,10 +50,6 @@ record Case(String place, String line, List<Path> files, String difference) {
       }
     }
     return cases;
-  }
-
-  boolean showsDefect() {
-    return difference != null && difference.startsWith("defect ");
   }
 
   List<Step> steps() {

@@ -90,6 +90,13 @@ class DifferentialTest {
   }
 
   @Test
+  void atMostTwoPercentOfTheCasesDiffer() throws IOException {
+    List<Case> cases = Case.all();
+    long differing = cases.stream().filter(test -> test.difference() != null).count();
+    assertTrue(differing * 50 <= cases.size(), differing + " of " + cases.size() + " cases differ");
+  }
+
+  @Test
   void everyOptionHasACaseOrAReasonForHavingNone() throws Exception {
     assertEquals(List.of(), new OptionCoverage(Case.all()).problems(scratch));
   }
@@ -100,7 +107,7 @@ class DifferentialTest {
     } else {
       assertSameLines(theirs.preparation().transcript(), ours.preparation().transcript());
       assertNotEquals(theirs.transcript(), ours.transcript(), "No longer differs");
-      if (ours.lastSucceeded() && !test.showsDefect()) {
+      if (ours.lastSucceeded()) {
         assertSameLines(theirs.effect(), ours.effect());
       }
     }

@@ -41,7 +41,9 @@ record Outcome(List<Result> results, Map<String, String> files) {
   }
 
   private static String withoutTimes(String text) {
-    return text.replaceAll("(Last updated: |<last_update time=\")[^\"\n]*", "$1TIME")
+    return text.replaceAll(
+            "(Last updated: (</span><span>)?|<last_update time=\")[^\"<\n]*", "$1TIME")
+        .replaceAll("(\\* Testing \\S+ \\.{3} |<timing .* duration=\")[\\d.]+", "$1TIME")
         .replaceAll("(last-rc-change=\"|last-failure-[^=\n]*=)\\d{10}", "$1TIME")
         .replaceAll("(name=\"last-failure-[^\"]*\" value=\")\\d{10}", "$1TIME")
         .replaceAll("cib-last-written=\"[^\"]*\"", "cib-last-written=\"TIME\"");
