@@ -20,11 +20,12 @@ import java.util.Locale;
 
 /** Renders the status of the running cluster as JSON, and as XML in the format of crm_mon. */
 public final class StatusDocuments {
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
   private StatusDocuments() {}
 
   static ObjectNode json(Reply.State state, Cluster cluster, Uncertainty unknown) {
-    ObjectMapper mapper = new ObjectMapper();
-    ObjectNode json = mapper.createObjectNode();
+    ObjectNode json = MAPPER.createObjectNode();
     json.put("cluster", cluster.options().clusterName)
         .put("node", state.node())
         .put("leader", state.leader())
@@ -50,18 +51,18 @@ public final class StatusDocuments {
     json.set("instances", status.get("instances"));
     json.set("nodes", status.get("nodes"));
     json.set("resources", status.get("resources"));
-    json.set("tickets", mapper.valueToTree(TicketState.of(cluster)));
+    json.set("tickets", MAPPER.valueToTree(TicketState.of(cluster)));
     ArrayNode failures = json.putArray("failures");
     for (Element failure : StatusXml.failures(cluster).children()) {
       failure.forEachAttribute(failures.addObject()::put);
     }
-    json.set("fencings", mapper.valueToTree(state.fencings()));
+    json.set("fencings", MAPPER.valueToTree(state.fencings()));
     PolicyRecord policies = PolicyRecord.of(state.cib());
     json.put("undecided", policies.undecided());
-    json.set("disabledPolicies", mapper.valueToTree(policies.disabled()));
-    json.set("policiesUnusableBy", mapper.valueToTree(policies.unusableBy()));
+    json.set("disabledPolicies", MAPPER.valueToTree(policies.disabled()));
+    json.set("policiesUnusableBy", MAPPER.valueToTree(policies.unusableBy()));
     state.notes().forEach(json.putArray("notes")::add);
-    json.set("voting", mapper.valueToTree(state.voting()));
+    json.set("voting", MAPPER.valueToTree(state.voting()));
     json.set("links", LinkStatus.of(state).document());
     ResilienceSummary survival = Survival.summary(state);
     if (survival != null) {
@@ -69,7 +70,7 @@ public final class StatusDocuments {
           .put("version", survival.version())
           .put("simulatedFailures", survival.simulatedFailures())
           .put("unsurvivedFailures", survival.unsurvivedFailures())
-          .set("verdict", mapper.valueToTree(survival.verdict()));
+          .set("verdict", MAPPER.valueToTree(survival.verdict()));
     }
     return json;
   }
