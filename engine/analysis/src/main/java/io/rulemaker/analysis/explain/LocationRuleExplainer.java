@@ -2,13 +2,12 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.config.CibRuleEvaluator;
-import io.rulemaker.scheduler.config.Parameters;
-import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.place.ResourcePattern;
+import io.rulemaker.scheduler.place.LocationRule;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Explains why the rule of a location constraint does or does not match a node. */
@@ -18,91 +17,83 @@ record LocationRuleExplainer(Cluster cluster, Resource resource, Node node) {
    * value of its attribute. Returns an empty list if the source is not a constraint with a rule.
    */
   List<String> decidingConditions(String source) {
-    List<String> conditions = new ArrayList<>();
-    for (Element location : locations()) {
-      if (source.equals(location.id()) && location.child("rule") != null) {
-        addRule(location.child("rule"), input(location), conditions);
-      }
-    }
-    return conditions;
+    // A constraint on one member of a group also contributes to the group.
+    return LocationRule.of(cluster, location -> source.equals(location.id())).stream()
+        .filter(rule -> rule.resource().rootIncludingBundle() == resource.rootIncludingBundle())
+        .min(Comparator.comparing(rule -> !concerns(rule)))
+        .map(this::decidingConditions)
+        .orElse(List.of());
   }
 
   /** Returns the deciding conditions as a clause such as " because 'x lt 1' is true (…)". */
   String because(String source) {
-    List<String> conditions = decidingConditions(source);
+    return because(decidingConditions(source));
+  }
+
+  private static String because(List<String> conditions) {
     return conditions.isEmpty() ? "" : " because " + String.join(" and ", conditions);
   }
 
   /** Explains each of the resource's constraints whose rule does not match the node. */
   List<String> unmatchedRules() {
-    return locations().stream()
-        .filter(location -> FiredRules.concerns(location.get("rsc"), resource))
-        .filter(location -> location.child("rule") != null)
-        .filter(each -> !CibRuleEvaluator.passes(cluster, each.child("rule"), input(each)))
-        .filter(each -> !each.child("rule").get("score", "").startsWith("-"))
-        .map(each -> "'%s' does not apply to %s%s".formatted(each.id(), node, because(each.id())))
+    return LocationRule.of(cluster, location -> true).stream()
+        .filter(each -> concerns(each) && !each.passes(each.rule(), node))
+        .filter(each -> !each.rule().get("score", "").startsWith("-"))
+        .map(
+            each ->
+                "'%s' does not apply to %s%s"
+                    .formatted(each.constraint().id(), node, because(decidingConditions(each))))
         .toList();
   }
 
-  private void addRule(Element written, RuleInput input, List<String> conditions) {
-    Element rule = cluster.document.resolve(written);
-    if (rule == null) {
-      return;
+  private boolean concerns(LocationRule rule) {
+    return FiredRules.concerns(rule.resource().id, resource);
+  }
+
+  private List<String> decidingConditions(LocationRule rule) {
+    List<String> conditions = new ArrayList<>();
+    addConditions(rule, rule.rule(), conditions);
+    Node source = rule.scoreSource(node);
+    if (rule.scoreAttribute() != null && source != null && rule.passes(rule.rule(), node)) {
+      String value = value(source, rule.scoreAttribute());
+      conditions.add("its score is taken from a node attribute (" + value + ")");
     }
-    boolean result = CibRuleEvaluator.passes(cluster, rule, input);
-    for (Element child : rule.children()) {
+    return conditions;
+  }
+
+  private void addConditions(LocationRule rule, Element part, List<String> conditions) {
+    boolean result = rule.passes(part, node);
+    for (Element child : part.children()) {
       Element alone = new Element("rule");
       alone.add(child.copy());
-      if (CibRuleEvaluator.passes(cluster, alone, input) != result) {
+      if (rule.passes(alone, node) != result) {
         continue;
       }
       // A nested reference is not followed, because references may form a cycle.
       if (child.is("rule") && !child.has("id-ref")) {
-        addRule(child, input, conditions);
+        addConditions(rule, child, conditions);
       } else if (!"#uname".equals(child.get("attribute"))) {
-        conditions.add(describe(child, input, result));
+        conditions.add(describe(child, rule.matches(), result));
       }
-    }
-    if (result && rule.has("score-attribute")) {
-      String attribute = CibRuleEvaluator.substitute(rule.get("score-attribute"), input.matches());
-      conditions.add("its score is taken from a node attribute (" + value(attribute) + ")");
     }
   }
 
-  private String describe(Element condition, RuleInput input, boolean result) {
+  private String describe(Element condition, List<String> matches, boolean result) {
     if (!condition.is("expression")) {
       String kind = condition.is("date_expression") ? "time condition" : "condition";
       return "the %s '%s' is %s".formatted(kind, condition.get("id-ref", condition.id()), result);
     }
-    String attribute = CibRuleEvaluator.substitute(condition.get("attribute"), input.matches());
+    String attribute = CibRuleEvaluator.substitute(condition.get("attribute"), matches);
     String operation = condition.get("operation");
     String text =
         condition.has("value")
             ? attribute + " " + operation + " " + condition.get("value")
             : operation + " " + attribute;
-    return "'%s' is %s (%s)".formatted(text, result, value(attribute));
+    return "'%s' is %s (%s)".formatted(text, result, value(node, attribute));
   }
 
-  private String value(String attribute) {
-    String value = node.attribute(attribute);
-    return attribute + (value == null ? " is not set" : " is '" + value + "'") + " on " + node.name;
-  }
-
-  private RuleInput input(Element location) {
-    String text = location.get("rsc-pattern");
-    ResourcePattern pattern = text == null ? null : ResourcePattern.compile(text);
-    return new RuleInput(
-        node.attributes::get,
-        name -> Parameters.of(cluster, resource, node).get(name),
-        resource.config.meta()::get,
-        resource.config.agent(),
-        null,
-        null,
-        pattern == null ? null : pattern.match(resource.rootIncludingBundle().id));
-  }
-
-  private List<Element> locations() {
-    Element section = cluster.document.configuration("constraints");
-    return section == null ? List.of() : section.children("rsc_location");
+  private static String value(Node on, String attribute) {
+    String value = on.attribute(attribute);
+    return attribute + (value == null ? " is not set" : " is '" + value + "'") + " on " + on.name;
   }
 }

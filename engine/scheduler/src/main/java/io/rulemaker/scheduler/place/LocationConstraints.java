@@ -4,9 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.rules.place.LocationConstraint;
 import io.rulemaker.rules.place.ProbeMode;
 import io.rulemaker.rules.place.RoleFilter;
-import io.rulemaker.scheduler.config.CibRuleEvaluator;
-import io.rulemaker.scheduler.config.Parameters;
-import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
@@ -15,17 +12,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /** Parses {@code <rsc_location>} (PL-7, PL-8) into one fact per referenced resource. */
 final class LocationConstraints {
   private final Cluster cluster;
   private final ConstraintIdResolver names;
   private final PlaceFacts facts;
+  private final Consumer<LocationRule> rules;
 
   LocationConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
     this.cluster = cluster;
     this.names = names;
     this.facts = facts;
+    this.rules = this::addRule;
+  }
+
+  /** Creates a reader that only passes each rule to a consumer. */
+  LocationConstraints(Cluster cluster, Consumer<LocationRule> rules) {
+    this.cluster = cluster;
+    this.names = new ConstraintIdResolver(cluster);
+    this.facts = new PlaceFacts(cluster);
+    this.rules = rules;
   }
 
   void read(Element constraint) {
@@ -99,7 +107,7 @@ final class LocationConstraints {
     Element rule = constraint.child("rule");
     rule = rule == null ? null : cluster.document.resolve(rule);
     if (rule != null) {
-      addRule(constraint, resource, rule, matches);
+      rules.accept(new LocationRule(cluster, constraint, resource, rule, matches));
     }
   }
 
@@ -116,42 +124,28 @@ final class LocationConstraints {
     add(constraint, resource, Map.of(node.name, cluster.score(constraint, score)), role);
   }
 
-  private void addRule(Element constraint, Resource resource, Element rule, List<String> matches) {
-    String attribute = CibRuleEvaluator.substitute(rule.get("score-attribute"), matches);
-    OptionalInt fixed = OptionalInt.of(cluster.options().score(rule.get("score")).orElse(0));
+  private void addRule(LocationRule rule) {
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (Node node : cluster.nodes) {
-      if (CibRuleEvaluator.passes(cluster, rule, input(resource, node, matches))) {
-        OptionalInt score = attribute == null ? fixed : attributeScore(resource, node, attribute);
-        score.ifPresent(value -> scores.put(node.name, value));
+      if (rule.passes(rule.rule(), node)) {
+        score(rule, node).ifPresent(value -> scores.put(node.name, value));
       }
     }
     // Keep a constraint with resource-discovery=exclusive even if its rule matches no node, because
     // it then bans the resource from all nodes (PL-7).
-    if (!scores.isEmpty() || probes(constraint) == ProbeMode.EXCLUSIVE) {
-      add(constraint, resource, scores, rule.get("role"));
+    if (!scores.isEmpty() || probes(rule.constraint()) == ProbeMode.EXCLUSIVE) {
+      add(rule.constraint(), rule.resource(), scores, rule.rule().get("role"));
     }
   }
 
-  /**
-   * Returns the score stored in a node attribute, or empty if the attribute is unset or invalid
-   * (PL-8).
-   */
-  private OptionalInt attributeScore(Resource resource, Node node, String attribute) {
-    boolean onHost = node.isGuest() && NodeAttributeResolver.hasHostTarget(resource);
-    Node where = onHost ? node.connection().launcher().currentNode() : node;
-    return cluster.options().score(where == null ? null : where.attribute(attribute));
-  }
-
-  private RuleInput input(Resource resource, Node node, List<String> matches) {
-    return new RuleInput(
-        node.attributes::get,
-        name -> Parameters.of(cluster, resource, node).get(name),
-        resource.config.meta()::get,
-        resource.config.agent(),
-        null,
-        null,
-        matches);
+  /** Returns a rule's score, or empty if its node attribute is unset or invalid (PL-8). */
+  private OptionalInt score(LocationRule rule, Node node) {
+    String attribute = rule.scoreAttribute();
+    if (attribute == null) {
+      return OptionalInt.of(cluster.options().score(rule.rule().get("score")).orElse(0));
+    }
+    Node source = rule.scoreSource(node);
+    return cluster.options().score(source == null ? null : source.attribute(attribute));
   }
 
   private void add(

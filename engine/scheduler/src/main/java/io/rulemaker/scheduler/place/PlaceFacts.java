@@ -25,7 +25,7 @@ final class PlaceFacts {
   private final List<Object> facts = new ArrayList<>();
   private int positions;
 
-  private PlaceFacts(Cluster cluster) {
+  PlaceFacts(Cluster cluster) {
     this.cluster = cluster;
   }
 
