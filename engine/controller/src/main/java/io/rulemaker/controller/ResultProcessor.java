@@ -225,11 +225,13 @@ final class ResultProcessor {
   private void fencingFailed(GraphAction action, FencingResult result, Step step) {
     int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
     boolean deviceFound = result.outcome() == FencingResult.Outcome.FAILED;
-    controller.transition().fail(action.id());
     String text = "fencing of " + action.node() + " failed: " + result.reason();
     if (deviceFound && attempts < controller.settings().maxFencingAttempts()) {
+      controller.transition().fail(action.id());
       controller.requestDecision(text);
     } else {
+      // No decision follows, so an abort would leave unrelated work, such as a stop, half done.
+      controller.transition().giveUp(action.id());
       step.add(new Effect.Note(text + "; it is not retried until the next decision"));
       failedFencings.remove(action.node());
     }

@@ -266,6 +266,31 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
+  void finishesIndependentActionsAfterGivingUpFencing() {
+    cluster(true);
+    Element configuration = controller.cib().child("configuration").copy();
+    Element db = configuration.child("resources").children("primitive").get(0);
+    db.child("meta_attributes").addPair("requires", "requires", "quorum");
+    step(new Event.ConfigurationChanged(configuration, "db does not wait for fencing", null));
+    run();
+    String node = nodesWithMonitor().get(0);
+    Effect.FenceNode first =
+        step(lost(node.equals("n1") ? "n2" : "n1")).of(Effect.FenceNode.class).get(0);
+    run();
+    parameter("port", "1");
+    FencingResult noDevice = new FencingResult(FencingResult.Outcome.NO_DEVICE, "none", null);
+    Effect.FenceNode second =
+        step(new Event.FencingFinished(first.key(), first.request(), noDevice))
+            .of(Effect.FenceNode.class)
+            .get(0);
+
+    step(new Event.FencingFinished(second.key(), second.request(), noDevice));
+    answer(open("stop", "db"), OperationResult.done(0));
+
+    assertEquals(node, open("start", "db").node());
+  }
+
+  @Test
   void doesNotWaitForActionsOnLostNode() {
     cluster(false);
     assertFalse(controller.idle());

@@ -191,6 +191,12 @@ public final class TransitionRun {
     abort(Score.add(item.priority, 1));
   }
 
+  /** Like {@link #fail}, but the actions that do not depend on the failed one still run. */
+  public void giveUp(int action) {
+    finish(remove(action), false);
+    aborted = true;
+  }
+
   private Item remove(int action) {
     Item item = inProgress.remove(action);
     limits.release(item.action);
