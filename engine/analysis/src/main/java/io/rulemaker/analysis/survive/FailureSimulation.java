@@ -5,6 +5,7 @@ import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.Decision;
@@ -18,6 +19,7 @@ import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -100,40 +102,83 @@ final class FailureSimulation implements SimulationListener {
     return services;
   }
 
+  /** When an action begins and ends, in seconds since the failure. */
+  private record Span(double begin, double end) {}
+
   @Override
   public void decided(Decision decision) {
-
-    Map<Integer, List<ActionHead>> inputs = new HashMap<>();
-    for (Synapse synapse : decision.graph().synapses()) {
-      inputs.put(synapse.action().id(), synapse.inputs());
-    }
     listener.accept(decision);
-    Map<Integer, Double> ends = new HashMap<>();
-    double begun = clock;
+    TransitionGraph graph = executable(decision, decision.graph());
+    Map<Integer, Span> spans = schedule(graph);
     TransitionRun.walk(
-        executable(decision, decision.graph()),
+        graph,
         action -> {
-          double begin = begun;
-          for (ActionHead input : inputs.get(action.id())) {
-            begin = Math.max(begin, ends.getOrDefault(input.id(), begun));
-          }
-          double end = begin + durations.of(action, failure);
-          ends.put(action.id(), end);
-          clock = Math.max(clock, end);
+          Span span = spans.get(action.id());
+          clock = Math.max(clock, span.end());
           boolean succeeds = !fails(action);
           // The service is down whether or not its stop succeeded.
           if (succeeds || action.is(Task.STOP)) {
-            record(action, begin, end, decision.cluster());
+            record(action, span.begin(), span.end(), decision.cluster());
           }
           return succeeds;
         });
   }
 
+  /** Returns when each action would run if none failed, by action ID. */
+  private Map<Integer, Span> schedule(TransitionGraph graph) {
+    Map<Integer, List<ActionHead>> inputs = new HashMap<>();
+    graph.synapses().forEach(synapse -> inputs.put(synapse.action().id(), synapse.inputs()));
+    Map<Integer, Span> spans = new HashMap<>();
+    TransitionRun.walk(
+        graph,
+        action -> {
+          double begin =
+              inputs.get(action.id()).stream()
+                  .mapToDouble(input -> spans.get(input.id()).end())
+                  .reduce(clock, Math::max);
+          spans.put(action.id(), new Span(begin, begin + durations.of(action, failure)));
+          return true;
+        });
+    return spans;
+  }
+
+  @Override
+  public TransitionGraph executable(Decision decision, TransitionGraph graph) {
+    TransitionGraph possible = withoutImpossibleFencing(decision, graph);
+    return possible.actions().stream().anyMatch(this::fails) ? untilFailure(possible) : possible;
+  }
+
+  /**
+   * Keeps the actions that begin before the first failure aborts the transition. A real cluster
+   * runs them in parallel with the failing action. The simulation is sequential, so they get the
+   * priority that survives an abort.
+   */
+  private TransitionGraph untilFailure(TransitionGraph graph) {
+    Map<Integer, Span> spans = schedule(graph);
+    Optional<Span> first =
+        graph.actions().stream()
+            .filter(action -> fails(action) && spans.containsKey(action.id()))
+            .map(action -> spans.get(action.id()))
+            .min(Comparator.comparingDouble(Span::end));
+    if (first.isEmpty()) {
+      return graph;
+    }
+    List<Synapse> started = new ArrayList<>();
+    for (Synapse synapse : graph.synapses()) {
+      Span span = spans.get(synapse.action().id());
+      if (synapse.action().isPseudo() || synapse.priority() >= Score.INFINITY) {
+        started.add(synapse);
+      } else if (span != null && (span.equals(first.get()) || span.begin() < first.get().end())) {
+        started.add(new Synapse(Score.INFINITY, synapse.action(), synapse.inputs()));
+      }
+    }
+    return new TransitionGraph(graph.options(), started);
+  }
+
   /**
    * Removes the fencings that cannot succeed, so that the actions which wait for them never run.
    */
-  @Override
-  public TransitionGraph executable(Decision decision, TransitionGraph graph) {
+  private TransitionGraph withoutImpossibleFencing(Decision decision, TransitionGraph graph) {
     FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());
     List<Synapse> possible = new ArrayList<>();
     for (Synapse synapse : graph.synapses()) {

@@ -98,6 +98,22 @@ class FailureReportTest {
   }
 
   @Test
+  void otherActionsRunWhileStopHangs() throws CibException {
+    String text =
+        FENCED.replace("fence_x", "fence_x params pcmk_host_list=n2,n3")
+            + """
+              primitive a ocf:heartbeat:Dummy op monitor interval=10s on-fail=standby
+              primitive pinned ocf:heartbeat:Dummy
+              location l a 100: n1
+              location m web 100: n1
+              location only-n1 pinned rule -inf: #uname ne n1
+              """;
+    FailureForecast failure = of(report(text).singles(), "resource a fails and its stop hangs");
+    assertEquals(List.of("a", "pinned"), failure.stopped());
+    assertEquals(Set.of("web"), failure.downtimeSeconds().keySet());
+  }
+
+  @Test
   void suggestsMonitorWhenFailureWouldGoUndetected() throws CibException {
     String text =
         FENCED
