@@ -32,9 +32,15 @@ public final class FailCountAttributes {
   }
 
   /** Returns whether a resource is recorded as unable to start on a node. */
-  public static boolean isStartImpossible(Element nodeState, String resource) {
+  private static boolean isStartImpossible(Element nodeState, String resource) {
     String count = StatusDocument.transientAttribute(nodeState, COUNT + resource + "#start_0");
     return Score.text(Score.INFINITY).equals(count);
+  }
+
+  /** Returns whether a leader has marked an executor as lost, so that it cannot be connected. */
+  public static boolean isMarkedLost(Element cib, String executor) {
+    return StatusDocument.statesOf(cib).stream()
+        .anyMatch(state -> isStartImpossible(state, executor));
   }
 
   /** Records a failed operation; the policies determine how much the fail count increases. */

@@ -37,13 +37,26 @@ final class ServiceTracker {
   /** The running instances that became unknown only because their node was lost. */
   private final Set<Instance> interrupted = new HashSet<>();
 
+  /** The nodes without a vote. They report only to a leader that has quorum. */
+  private final Set<String> executors = new HashSet<>();
+
+  /**
+   * The instances that count as running only because their executor has reported nothing else, with
+   * the time since which it may have been out of contact.
+   */
+  private final Map<Instance, Long> presumedMs = new HashMap<>();
+
   ServiceTracker(ServiceStates states) {
     this.states = states;
   }
 
+  void addExecutor(String node) {
+    executors.add(node);
+  }
+
   /** Records that the cluster was not observed during a period. */
   void unobserved(long fromMs, long toMs) {
-    states.activeOn(null).forEach(instance -> states.doubt(instance, fromMs));
+    states.activeOn(null).forEach(instance -> doubt(instance, fromMs));
     states.set(Instance.EVERYTHING, fromMs, UNKNOWN);
     states.set(Instance.EVERYTHING, toMs, STOPPED);
     interrupted.clear();
@@ -54,18 +67,51 @@ final class ServiceTracker {
   /** Records the quorum. Without it, another partition may be running any service. */
   void quorum(long atMs, boolean quorate) {
     states.set(Instance.EVERYTHING, atMs, quorate ? STOPPED : UNKNOWN);
-    if (!quorate) {
-      interrupted.clear();
+    if (quorate) {
+      resumePresumed();
+      return;
     }
+    interrupted.clear();
+    for (Instance instance : states.activeOn(null)) {
+      if (executors.contains(instance.node()) && states.current(instance) == RUNNING) {
+        states.doubt(instance, presumedMs.computeIfAbsent(instance, key -> atMs));
+      }
+    }
+  }
+
+  /** Records that the restored history of an executor is its last one before it was lost. */
+  void disconnected(String executor, long fromMs) {
+    lostMs.put(executor, fromMs);
+    probing.remove(executor);
+    for (Instance instance : states.activeOn(executor)) {
+      states.doubt(instance, presumedMs.getOrDefault(instance, fromMs));
+    }
+  }
+
+  /** Lets the presumed instances on connected executors count as running again. */
+  private void resumePresumed() {
+    presumedMs.keySet().stream()
+        .filter(instance -> !lostMs.containsKey(instance.node()))
+        .forEach(instance -> states.set(instance, states.sinceMs(instance), RUNNING));
+  }
+
+  private boolean isQuorate() {
+    return states.current(Instance.EVERYTHING) == STOPPED;
+  }
+
+  /** Makes an instance unknown since the given time, or since its executor was last in contact. */
+  private void doubt(Instance instance, long fromMs) {
+    states.doubt(instance, Math.min(fromMs, presumedMs.getOrDefault(instance, fromMs)));
+    presumedMs.remove(instance);
   }
 
   /** Records that a node may have failed at any time since {@code fromMs}. */
   void lost(String node, long fromMs) {
     for (Instance instance : states.activeOn(node)) {
-      if (states.current(instance) == RUNNING && states.current(Instance.EVERYTHING) == STOPPED) {
+      if (states.current(instance) == RUNNING && isQuorate() && !presumedMs.containsKey(instance)) {
         interrupted.add(instance);
       }
-      states.doubt(instance, fromMs);
+      doubt(instance, fromMs);
     }
     states.set(Instance.anyOn(node), fromMs, UNKNOWN);
     lostMs.putIfAbsent(node, fromMs);
@@ -75,7 +121,7 @@ final class ServiceTracker {
   /** Records that a node runs nothing. It may have been powered off since {@code fromMs}. */
   void down(String node, long fromMs, long atMs) {
     for (Instance instance : states.activeOn(node)) {
-      states.doubt(instance, fromMs);
+      doubt(instance, fromMs);
       states.set(instance, atMs, STOPPED);
     }
     states.set(Instance.anyOn(node), atMs, STOPPED);
@@ -97,6 +143,9 @@ final class ServiceTracker {
   void idle(long atMs) {
     probing.forEach(node -> states.set(Instance.anyOn(node), atMs, STOPPED));
     probing.clear();
+    if (isQuorate()) {
+      presumedMs.keySet().removeIf(instance -> !lostMs.containsKey(instance.node()));
+    }
   }
 
   /**
@@ -105,7 +154,6 @@ final class ServiceTracker {
    * @param fromMs the time since which the node's operations may have been missed
    */
   void restore(String node, Element nodeState, long fromMs, long atMs) {
-
     Set<Instance> absent = new HashSet<>(states.activeOn(node));
     for (Element history : StatusDocument.historiesOf(nodeState)) {
       if (!"stonith".equals(history.get("class"))) {
@@ -150,6 +198,9 @@ final class ServiceTracker {
       states.doubt(instance, missedMs);
       states.set(instance, Math.max(sinceMs, unknownMs), state);
     }
+    if (state == RUNNING && executors.contains(instance.node())) {
+      presumedMs.put(instance, unknownMs);
+    }
   }
 
   /** Returns the entries of a history in order, without recurring operations that are pending. */
@@ -180,6 +231,11 @@ final class ServiceTracker {
     if (seen.service() == null || "stonith".equals(request.agent().standard())) {
       return;
     }
+    boolean connects = request.is(Task.START) && executors.contains(request.resource());
+    if (connects && seen.service() == RUNNING && lostMs.remove(request.resource()) != null) {
+      probing.add(request.resource());
+      resumePresumed();
+    }
     Instance service = Observation.serviceOf(request.resource(), request.node());
     Instance promoted = Observation.promotedOf(request.resource(), request.node());
     // A monitor detects a change that happened at any time since its previous run.
@@ -203,9 +259,12 @@ final class ServiceTracker {
   private void apply(Instance instance, State state, boolean probe, long changedMs, long toMs) {
     // Only this cluster starts services, so one that runs before and after a loss never stopped.
     boolean survived = interrupted.remove(instance) && probe && state == RUNNING;
-    if (state != RUNNING) {
+    if (state == UNKNOWN) {
+      doubt(instance, changedMs); // The leader may have given up on an executor.
+    } else if (state == STOPPED) {
       states.doubt(instance, changedMs);
     }
+    presumedMs.remove(instance);
     states.set(instance, survived ? states.sinceMs(instance) : toMs, state);
     // A result can arrive after the loss of its node.
     Long failedMs = lostMs.getOrDefault(instance.node(), downMs.get(instance.node()));

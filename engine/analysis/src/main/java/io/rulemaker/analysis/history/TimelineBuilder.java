@@ -12,6 +12,7 @@ import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.FailCountAttributes;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
@@ -63,6 +64,17 @@ public final class TimelineBuilder {
   /** The last time until which no message was missed; -1 if the recording is not live. */
   private long confirmedMs = -1;
 
+  /**
+   * The last long period without a confirmation. The leader may have been paused, and then needs
+   * another detection interval to notice the failures of that period.
+   */
+  private long pausedMs;
+
+  private long resumedMs = Long.MIN_VALUE;
+
+  /** When the current segment began. */
+  private long segmentMs;
+
   /** When the gap before the current segment began; -1 after the first step of the segment. */
   private long gapMs = -1;
 
@@ -88,11 +100,20 @@ public final class TimelineBuilder {
    * @param idle whether it also has no actions in progress
    */
   public void confirm(long atMs, boolean idle) {
+    if (atMs - Math.max(confirmedMs, segmentMs) > detectionMs + POLL_INTERVAL_MS) {
+      pausedMs = Math.max(confirmedMs, segmentMs);
+      resumedMs = atMs;
+    }
     confirmedMs = atMs;
     gapMs = -1;
     if (idle) {
-      services.idle(atMs);
+      idle(atMs);
     }
+  }
+
+  /** Records that the leader has no actions in progress, so that all nodes have been probed. */
+  public void idle(long atMs) {
+    services.idle(atMs);
   }
 
   /** Returns the last time until which the timeline is known to be complete. */
@@ -136,29 +157,38 @@ public final class TimelineBuilder {
     long atMs = beginning.atMs();
     long missedMs = earliestFailureMs(completeMs() + detectionMs);
     gapMs = fromMs < 0 ? atMs : Math.min(atMs, missedMs);
+    segmentMs = atMs;
     extendTo(atMs);
     if (term != beginning.controller().term()) {
       term = beginning.controller().term();
       addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
     }
     services.unobserved(gapMs, atMs);
-    quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     configured(atMs, beginning.cib().child("configuration"));
-    for (Element state : StatusDocument.statesOf(beginning.cib())) {
-      String node = state.get("uname", "");
-      // A new leader's CIB has only absent members; the others join in its first step.
-      boolean member = "member".equals(state.get("join")) && beginning.transitions() > 0;
-      boolean executor = !state.has("join") || Booleans.isTrue(state.get("remote_node"));
-      if ("down".equals(state.get("expected"))) {
-        services.down(node, gapMs, atMs);
-      } else if (member || executor) {
-        services.restore(node, state, gapMs, atMs);
-      } else {
-        services.lost(node, gapMs);
-      }
-    }
+    StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state));
+    quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     if (beginning.transitions() > 0) {
       gapMs = -1; // The leader has not changed, so its CIB shows every loss during the gap.
+    }
+  }
+
+  private void restoreNode(Recording.SegmentBegun beginning, Element state) {
+    String node = state.get("uname", "");
+    // A new leader's CIB has only absent members; the others join in its first step.
+    boolean member = "member".equals(state.get("join")) && beginning.transitions() > 0;
+    boolean executor = !state.has("join") || Booleans.isTrue(state.get("remote_node"));
+    if (executor) {
+      services.addExecutor(node);
+    }
+    if ("down".equals(state.get("expected"))) {
+      services.down(node, gapMs, beginning.atMs());
+    } else if (member || executor) {
+      services.restore(node, state, gapMs, beginning.atMs());
+      if (executor && FailCountAttributes.isMarkedLost(beginning.cib(), node)) {
+        services.disconnected(node, gapMs);
+      }
+    } else {
+      services.lost(node, gapMs);
     }
   }
 
@@ -167,8 +197,8 @@ public final class TimelineBuilder {
    * report is late if the leader itself was lost, paused or busy since the last confirmation.
    */
   private long earliestFailureMs(long atMs) {
-    long lateMs =
-        confirmedMs < 0 ? atMs : confirmedMs - Math.max(0, detectionMs - POLL_INTERVAL_MS);
+    long watchedMs = atMs <= resumedMs + detectionMs ? pausedMs : confirmedMs;
+    long lateMs = confirmedMs < 0 ? atMs : watchedMs - Math.max(0, detectionMs - POLL_INTERVAL_MS);
     return gapMs >= 0 ? gapMs : Math.min(atMs - detectionMs, lateMs);
   }
 
@@ -224,6 +254,7 @@ public final class TimelineBuilder {
     } else if (event instanceof Event.RemoteLost lost) {
       lost(atMs, lost.node());
     } else if (event instanceof Event.RemoteJoined joined) {
+      services.addExecutor(joined.node());
       joined(atMs, joined.node(), null);
     } else if (event instanceof Event.OperationFinished end) {
       operation(atMs, end.request(), end.result());
@@ -363,7 +394,6 @@ public final class TimelineBuilder {
   }
 
   public Timeline build() {
-
     return new Timeline(
         fromMs, toMs, events, actions, states.runPeriods(), states.unknownPeriods());
   }

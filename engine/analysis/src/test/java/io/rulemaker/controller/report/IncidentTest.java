@@ -270,6 +270,34 @@ class IncidentTest {
   }
 
   @Test
+  void datesLossBeforePauseOfLeaderThatReportsItAfterwards() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    builder.confirm(BEGIN_MS + 1_000, true);
+    builder.confirm(BEGIN_MS + 2_000, true);
+    builder.confirm(BEGIN_MS + 30_000, true);
+    loss(30_500, "s1");
+
+    assertEquals(BEGIN_MS + 2_000, incidents().get(0).outages().get(0).fromMs());
+  }
+
+  @Test
+  void serviceOnExecutorIsUnknownOnlyWhileQuorumIsLost() {
+    builder.take(BEGIN_MS, new Event.RemoteJoined("x1"));
+    operation(1_000, "start", "web", "x1", 0, 10);
+    builder.take(
+        BEGIN_MS + 60_000,
+        new Event.MembershipChanged("s3", List.of(), List.of("s1", "s2"), List.of(), false));
+    assertEquals(
+        "s1 was lost: ONGOING: web possibly down since 11:07:39Z (no quorum)",
+        incidents().get(0).account());
+
+    builder.take(
+        BEGIN_MS + 65_000,
+        new Event.MembershipChanged("s3", List.of("s1"), List.of(), List.of(), true));
+    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
   void reportsBoundsForTotalOutage() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     TimelineBuilder restarted = new TimelineBuilder(1_000);

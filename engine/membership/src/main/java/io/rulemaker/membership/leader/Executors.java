@@ -3,7 +3,6 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.FailCountAttributes;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -130,7 +129,7 @@ public final class Executors {
     if (!missed) {
       acknowledge.run();
     }
-    boolean markedLost = before == null && isMarkedLost(node);
+    boolean markedLost = before == null && FailCountAttributes.isMarkedLost(control.cib(), node);
     boolean reprobe =
         (registered.clearLost(node) && !restarted)
             || missed
@@ -174,12 +173,6 @@ public final class Executors {
     for (String node : registered.reconnected()) {
       out.send(node, new MemberMessage.Resign(term.number(), "the executor was disconnected"));
     }
-  }
-
-  /** Returns whether an earlier leader has marked an executor as lost. */
-  private boolean isMarkedLost(String node) {
-    return StatusDocument.statesOf(control.cib()).stream()
-        .anyMatch(state -> FailCountAttributes.isStartImpossible(state, node));
   }
 
   /** Reports the executors that are no longer connected, in a single batch of events. */
