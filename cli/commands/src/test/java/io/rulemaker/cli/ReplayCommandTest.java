@@ -88,6 +88,16 @@ class ReplayCommandTest {
   }
 
   @Test
+  void endsUnknownPeriodOfJoinedNodeOnceItIsProbed() throws IOException {
+    Path page = directory.resolve("replay.html");
+    assertEquals(ExitCodes.OK, run("n1", "--html", page.toString()));
+    String data = Files.readString(page).split("id=\"timeline\">", 2)[1];
+    JsonNode unknown = new ObjectMapper().readTree(data).at("/timeline/unknownPeriods");
+    assertTrue(unknown.findValuesAsText("service").contains(""), unknown::toString);
+    unknown.forEach(each -> assertTrue(each.get("toMs").asLong() < 60_000, unknown::toString));
+  }
+
+  @Test
   void showsNoDowntimeForServicesOfAResumedCluster() throws IOException {
     String status =
         """

@@ -10,8 +10,10 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.recording.RecordingHeader;
 import io.rulemaker.scenarios.recording.RecordingWriter;
@@ -67,7 +69,8 @@ class ReplayRecordingTest {
     Recording.SegmentBegun beginning = controller.checkpoint(NOW_MS);
     List<Event> events =
         List.of(new Event.MembershipChanged("n1", List.of("n1", "n2"), List.of(), List.of(), true));
-    Effect.Decided decided = controller.step(events, NOW_MS).of(Effect.Decided.class).get(0);
+    Effects effects = controller.step(events, NOW_MS);
+    Effect.Decided decided = effects.of(Effect.Decided.class).get(0);
     Recording.Decided decision =
         new Recording.Decided(
             decided.transition(),
@@ -80,6 +83,13 @@ class ReplayRecordingTest {
     try (RecordingWriter writer = RecordingWriter.create(recording, header)) {
       writer.write(
           "n1", List.of(beginning, new Recording.StepTaken(NOW_MS, events, List.of(decision))));
+      for (Effect.PerformOperation probe : effects.of(Effect.PerformOperation.class)) {
+        Event result =
+            new Event.OperationFinished(
+                probe.key(), probe.node(), probe.request(), OperationResult.done(7));
+        writer.write(
+            "n1", List.of(new Recording.StepTaken(NOW_MS + 500, List.of(result), List.of())));
+      }
     }
   }
 
@@ -117,6 +127,16 @@ class ReplayRecordingTest {
     assertTrue(out.toString().contains("replayed: Start"), out::toString);
     assertTrue(Files.readString(page).contains("r.jsonl.gz"));
     assertEquals(ExitCodes.PROBLEM_FOUND, exitCode);
+  }
+
+  @Test
+  void timelineKnowsStateOfNodesOnceTheyAreProbed() throws Exception {
+    assertEquals(
+        List.of("n1", "n2"),
+        ReplayTimeline.ofRecording(recording).unknownPeriods().stream()
+            .filter(period -> !period.node().isEmpty() && period.toMs() == NOW_MS + 500)
+            .map(period -> period.node())
+            .toList());
   }
 
   @Test
