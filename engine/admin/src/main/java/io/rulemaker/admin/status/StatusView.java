@@ -57,9 +57,14 @@ public record StatusView(Reply.State state, Cluster cluster) {
     Uncertainty recorded = uncertainty(state);
     Set<String> nodes = new TreeSet<>(recorded.nodes());
     cluster.nodes.stream()
-        .filter(node -> node.unclean() && !node.online())
+        .filter(node -> node.online() ? isUnreachableExecutor(node) : node.unclean())
         .forEach(node -> nodes.add(node.name));
     return new Uncertainty(recorded.stale(), nodes);
+  }
+
+  /** Executors report only to a leader that has quorum. */
+  private boolean isUnreachableExecutor(Node node) {
+    return node.isRemoteNode() && !state.members().isEmpty() && !state.quorate();
   }
 
   /** Like {@link #uncertainty()}, but cheap, because it considers only members. */

@@ -116,7 +116,8 @@ final class ClientHandler {
       leader = self.name();
       term = leading.term().number();
       settled = leading.loop().isSettled();
-    } else if (following != null) {
+    } else if (following != null && replica.term() == following.term()) {
+      // Until the leader has sent its status, this member's copy is as stale as without a leader.
       leader = following.leader();
       term = following.term();
       settled = replica.settled();
