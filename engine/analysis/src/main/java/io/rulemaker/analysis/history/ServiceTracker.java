@@ -46,12 +46,19 @@ final class ServiceTracker {
    */
   private final Map<Instance, Long> presumedMs = new HashMap<>();
 
+  /** When an operation last found each running instance running. */
+  private final Map<Instance, Long> seenMs = new HashMap<>();
+
   ServiceTracker(ServiceStates states) {
     this.states = states;
   }
 
   void addExecutor(String node) {
     executors.add(node);
+  }
+
+  boolean isExecutor(String node) {
+    return executors.contains(node);
   }
 
   /** Records that the cluster was not observed during a period. */
@@ -195,8 +202,10 @@ final class ServiceTracker {
   private void restore(Instance instance, State state, long sinceMs, long missedMs) {
     long unknownMs = states.current(instance) == UNKNOWN ? states.sinceMs(instance) : missedMs;
     if (states.current(instance) != state) {
+      // If the history ends with an operation that was already seen, nothing has happened since.
+      boolean seen = state == RUNNING && sinceMs < seenMs.getOrDefault(instance, 0L) + 1000;
       states.doubt(instance, missedMs);
-      states.set(instance, Math.max(sinceMs, unknownMs), state);
+      states.set(instance, seen ? unknownMs : Math.max(sinceMs, unknownMs), state);
     }
     if (state == RUNNING && executors.contains(instance.node())) {
       presumedMs.put(instance, unknownMs);
@@ -265,6 +274,7 @@ final class ServiceTracker {
       states.doubt(instance, changedMs);
     }
     presumedMs.remove(instance);
+    seenMs.compute(instance, (key, before) -> state == RUNNING ? toMs : null);
     states.set(instance, survived ? states.sinceMs(instance) : toMs, state);
     // A result can arrive after the loss of its node.
     Long failedMs = lostMs.getOrDefault(instance.node(), downMs.get(instance.node()));

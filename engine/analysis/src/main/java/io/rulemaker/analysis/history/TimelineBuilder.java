@@ -25,6 +25,7 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -167,19 +168,24 @@ public final class TimelineBuilder {
     configured(atMs, beginning.cib().child("configuration"));
     StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state));
     quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
-    if (beginning.transitions() > 0) {
+    if (isAfterFirstStep(beginning)) {
       gapMs = -1; // The leader has not changed, so its CIB shows every loss during the gap.
     }
+  }
+
+  /** Returns whether a checkpoint includes the leader's first step, even if its decision failed. */
+  private static boolean isAfterFirstStep(Recording.SegmentBegun beginning) {
+    return beginning.transitions() > 0 || !beginning.causes().isEmpty();
   }
 
   private void restoreNode(Recording.SegmentBegun beginning, Element state) {
     String node = state.get("uname", "");
     // A new leader's CIB has only absent members; the others join in its first step.
-    boolean member = "member".equals(state.get("join")) && beginning.transitions() > 0;
-    boolean executor = !state.has("join") || Booleans.isTrue(state.get("remote_node"));
-    if (executor) {
+    boolean member = "member".equals(state.get("join")) && isAfterFirstStep(beginning);
+    if (!state.has("join") || Booleans.isTrue(state.get("remote_node"))) {
       services.addExecutor(node);
     }
+    boolean executor = services.isExecutor(node);
     if ("down".equals(state.get("expected"))) {
       services.down(node, gapMs, beginning.atMs());
     } else if (member || executor) {
@@ -208,8 +214,9 @@ public final class TimelineBuilder {
     cib.add(configuration.copy());
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
-    states.require(
-        atMs, ServiceLocations.wanted(new Scheduler(PolicySet.builtIn()).observe(snapshot)));
+    Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
+    cluster.nodes.stream().filter(node -> node.remote).forEach(n -> services.addExecutor(n.name));
+    states.require(atMs, ServiceLocations.wanted(cluster));
   }
 
   /** Returns whether the cluster has quorum after the given events. */

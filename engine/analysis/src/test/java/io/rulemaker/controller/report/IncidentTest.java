@@ -298,6 +298,16 @@ class IncidentTest {
   }
 
   @Test
+  void reportsNoDowntimeIfHistoryEndsWithOperationThatWasSeenBeforeGap() throws CibException {
+    operation(59_100, "start", "web", "s2", 0, 10);
+    builder.confirm(BEGIN_MS + 59_200, true);
+    newLeader(builder, 62_000);
+    joinWithHistory(builder, 62_000, 59_100, "s1");
+
+    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
   void reportsBoundsForTotalOutage() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     TimelineBuilder restarted = new TimelineBuilder(1_000);
