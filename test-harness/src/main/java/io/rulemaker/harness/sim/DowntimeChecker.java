@@ -166,10 +166,12 @@ final class DowntimeChecker {
     }
     for (Period real : truth.periods(outage.service(), node, fromMs - marginMs, toMs + marginMs)) {
       long upMs = Math.min(real.toMs(), toMs) - Math.max(real.fromMs(), fromMs);
-      boolean began = real.fromMs() > fromMs - marginMs;
+      long changedMs =
+          Math.max(real.fromMs(), truth.roleChangedMs(outage.service(), node, toMs + marginMs));
+      boolean began = changedMs > fromMs - marginMs;
       boolean ended = real.toMs() < toMs + marginMs;
       // The operation history has only the last operation, and a lost node reports nothing.
-      boolean missedStart = began && hasGap(real.fromMs() - marginMs, toMs + marginMs);
+      boolean missedStart = began && hasGap(changedMs - marginMs, toMs + marginMs);
       boolean followed =
           ended ? wasObserved(fromMs - marginMs, real.toMs()) : node.equals(outage.to());
       if (real.state() == UP && upMs > marginMs && !missedStart && followed) {

@@ -45,6 +45,9 @@ final class ServiceTruth implements Watcher {
   /** When a resource was probed or an operation on it failed, by resource and node. */
   private final Map<List<String>, TreeSet<Long>> doubts = new HashMap<>();
 
+  /** When a resource was promoted or demoted, by resource and node. */
+  private final Map<List<String>, TreeSet<Long>> roleChanges = new HashMap<>();
+
   /** Whether all nodes were up and connected, over time. */
   private final NavigableMap<Long, Boolean> connected = new TreeMap<>(Map.of(0L, false));
 
@@ -67,6 +70,11 @@ final class ServiceTruth implements Watcher {
 
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
+    if (request.is(Task.PROMOTE) || request.is(Task.DEMOTE)) {
+      roleChanges
+          .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
+          .add(cluster.time().nowMs());
+    }
     if (request.probes() || request.isUnexpectedExitCode(result.exitCode())) {
       doubts
           .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
@@ -162,6 +170,12 @@ final class ServiceTruth implements Watcher {
     Long atMs =
         doubts.getOrDefault(List.of(service.split(" ")[0], node), new TreeSet<>()).ceiling(fromMs);
     return atMs != null && atMs <= toMs;
+  }
+
+  /** Returns when a resource was last promoted or demoted on a node before a time; -1 if never. */
+  long roleChangedMs(String resource, String node, long beforeMs) {
+    Long atMs = roleChanges.getOrDefault(List.of(resource, node), new TreeSet<>()).floor(beforeMs);
+    return atMs == null ? -1 : atMs;
   }
 
   @Override

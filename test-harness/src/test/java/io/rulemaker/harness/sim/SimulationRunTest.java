@@ -19,6 +19,14 @@ class SimulationRunTest {
     assertClean(COUNT, seed -> SimulationRun.run(seed, false, false, null));
   }
 
+  /** Each of these runs once showed a false status or timeline. */
+  @Test
+  void statusAndDowntimeAreTrueAfterLossOfContact() {
+    assertClean(
+        LongStream.of(248, 351, 481, 560, 1100, 1250, 1471, 1632),
+        seed -> SimulationRun.run(seed, null));
+  }
+
   @Test
   @Tag("long")
   void statusAndDowntimeAgreeWithWhatReallyRuns() {
@@ -32,8 +40,12 @@ class SimulationRunTest {
   }
 
   private static void assertClean(long count, LongFunction<SimulationVerdict> simulation) {
+    assertClean(LongStream.range(FIRST, FIRST + count), simulation);
+  }
+
+  private static void assertClean(LongStream seeds, LongFunction<SimulationVerdict> simulation) {
     List<String> failed =
-        LongStream.range(FIRST, FIRST + count)
+        seeds
             .parallel()
             .mapToObj(simulation)
             .filter(verdict -> !verdict.clean())
