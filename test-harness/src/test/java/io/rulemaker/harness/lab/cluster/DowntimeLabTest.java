@@ -48,6 +48,8 @@ class DowntimeLabTest {
             new WebMonitor(
                 cluster.lab(), cluster.address(), 50, WebMonitor.LONG_REQUEST_TIMEOUT_MS)) {
       cluster.configure(WebConfiguration.web(cluster.address(), true));
+      // Without stickiness, the loss of a passive host could move the service.
+      cluster.command(hosts.get(0), "configure", "rsc_defaults", "resource-stickiness=100");
       for (int i = 0; i < FAULTS; i++) {
         results.add(inject(Fault.values()[i % Fault.values().length], cluster, client));
         System.out.println(results.get(i));
@@ -93,7 +95,6 @@ class DowntimeLabTest {
         maxMs = Math.max(maxMs, outage.get("durationMs").asLong());
       }
     }
-    cluster.command(observer, "resource", "cleanup");
     return new Result(fault, victim.equals(active), clientMs, minMs, maxMs);
   }
 
