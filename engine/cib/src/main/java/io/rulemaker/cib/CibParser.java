@@ -3,6 +3,8 @@ package io.rulemaker.cib;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
+import java.util.HashSet;
+import java.util.Set;
 import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
@@ -57,6 +59,10 @@ final class CibParser {
   }
 
   private Element document(XMLStreamReader reader) throws XMLStreamException, CibException {
+    if ("1.1".equals(reader.getVersion())) {
+      // It allows names that would be invalid in the XML 1.0 that is stored and replicated.
+      throw rejected(reader, "XML 1.1 is not supported; declare version=\"1.0\"");
+    }
     Element root = null;
     Element open = null;
     int depth = 0;
@@ -106,11 +112,27 @@ final class CibParser {
     }
     int count = reader.getAttributeCount();
     String[] attributes = new String[2 * count];
+    boolean prefixed = false;
     for (int i = 0; i < count; i++) {
       attributes[2 * i] = reader.getAttributeLocalName(i);
       attributes[2 * i + 1] = texts.of(reader.getAttributeValue(i));
+      prefixed |= !reader.getAttributePrefix(i).isEmpty();
+    }
+    if (prefixed) {
+      requireDistinctNames(reader);
     }
     return new Element(reader.getLocalName(), attributes);
+  }
+
+  /** Prefixes are dropped, so names that differ only in them would be written as duplicates. */
+  private void requireDistinctNames(XMLStreamReader reader) throws CibException {
+    Set<String> names = new HashSet<>();
+    for (int i = 0; i < reader.getAttributeCount(); i++) {
+      String attribute = reader.getAttributeLocalName(i);
+      if (!names.add(attribute)) {
+        throw rejected(reader, "attribute '" + oneLine(attribute) + "' occurs twice; remove one");
+      }
+    }
   }
 
   private CibException rejected(XMLStreamReader reader, String problem) {

@@ -8,6 +8,9 @@ import java.io.UncheckedIOException;
  * {@code <x/>} for empty elements.
  */
 public final class CibWriter {
+  /** Exceeds the depth of a real CIB, and keeps hostile input from growing a hundredfold. */
+  private static final int MAX_INDENTED_LEVELS = 20;
+
   private CibWriter() {}
 
   /** Returns the element as XML text, with a trailing newline and no XML declaration. */
@@ -27,7 +30,8 @@ public final class CibWriter {
   }
 
   private static void write(Element element, int level, Appendable out) throws IOException {
-    out.append("  ".repeat(level));
+    String indentation = "  ".repeat(Math.min(level, MAX_INDENTED_LEVELS));
+    out.append(indentation);
     if (element.isComment()) {
       out.append("<!--").append(element.get("text")).append("-->\n");
       return;
@@ -46,7 +50,7 @@ public final class CibWriter {
     for (Element child : element.children()) {
       write(child, level + 1, out);
     }
-    out.append("  ".repeat(level));
+    out.append(indentation);
     out.append("</").append(element.name()).append(">\n");
   }
 

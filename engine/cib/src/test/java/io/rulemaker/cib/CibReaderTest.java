@@ -108,6 +108,19 @@ class CibReaderTest {
   }
 
   @Test
+  void rejectsDocumentsThatCouldNotBeReadBackAfterWriting() {
+    assertTrue(rejection("<cib a:x='1' b:x='2'/>").contains("attribute 'x' occurs twice"));
+    assertTrue(rejection("<cib x='1' b:x='2'/>").contains("attribute 'x' occurs twice"));
+    assertTrue(rejection("<?xml version='1.1'?><cib><\u2070/></cib>").contains("XML 1.1"));
+  }
+
+  @Test
+  void limitsTheIndentationOfDeeplyNestedElements() throws CibException {
+    String text = "<cib>" + "<a>".repeat(190) + "<b/>".repeat(1000) + "</a>".repeat(190) + "</cib>";
+    assertTrue(CibWriter.write(CibReader.parse(text, "in.xml")).length() < 15 * text.length());
+  }
+
+  @Test
   void rejectsExcessiveNesting() {
     int depth = CibReader.MAX_DEPTH + 1;
     assertTrue(rejection("<cib>" + "<a>".repeat(depth)).contains("deeper than 200 levels"));
