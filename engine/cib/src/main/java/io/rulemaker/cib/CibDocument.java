@@ -83,7 +83,8 @@ public final class CibDocument {
 
   /**
    * Returns the element itself or, if it has an {@code id-ref}, the unique element with the same
-   * tag and that ID (CF-16). Returns null if there is no such element, or more than one.
+   * tag and that ID (CF-16). Returns null if there is no such element, or more than one. The status
+   * section is not searched, because any node can choose the IDs in it.
    */
   public Element resolve(Element element) {
     Element current = element;
@@ -112,7 +113,9 @@ public final class CibDocument {
       ofTag.put(id, ofTag.containsKey(id) ? null : element);
     }
     for (Element child : element.children()) {
-      index(child);
+      if (!child.is("status")) {
+        index(child);
+      }
     }
   }
 }

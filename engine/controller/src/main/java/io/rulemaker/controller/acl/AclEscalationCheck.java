@@ -1,5 +1,7 @@
 package io.rulemaker.controller.acl;
 
+import io.rulemaker.cib.CibDocument;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.SecretReference;
 import io.rulemaker.controller.acl.AclPermission.Kind;
@@ -7,7 +9,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Detects privilege escalation through elements that a user is allowed to write. A change escalates
@@ -41,11 +46,16 @@ final class AclEscalationCheck {
     if (!same(aclSections(before), aclSections(after))) {
       return "/cib/configuration/acls";
     }
-    List<Element> commands = commands(after);
-    if (!same(commands(before), commands)) {
+    List<String> commands = commands(after);
+    if (!commands(before).equals(commands)) {
       return commands.isEmpty()
           ? "/cib/configuration/crm_config"
-          : AclChanges.path(commands.get(commands.size() - 1));
+          : commands.get(commands.size() - 1).lines().findFirst().orElseThrow();
+    }
+    List<String> misplaced = misplacedSections(after);
+    misplacedSections(before).forEach(misplaced::remove);
+    if (!misplaced.isEmpty()) {
+      return misplaced.get(0);
     }
     String[] found = new String[1];
     after.walk(
@@ -66,27 +76,49 @@ final class AclEscalationCheck {
   }
 
   /**
-   * Returns copies of the attribute sets that contain a setting named in {@code COMMANDS}. Each
-   * copy keeps its score and rules but omits all other settings.
+   * Describes the attribute sets that contain a setting named in {@code COMMANDS}, directly or by
+   * reference. Each description has the path of the set on its first line, followed by its score,
+   * its rules and those settings.
    */
-  private static List<Element> commands(Element cib) {
-    List<Element> found = new ArrayList<>();
-    Element configuration = cib.child("configuration");
-    if (configuration != null) {
-      configuration.walk(
-          element -> {
-            if (element.children("nvpair").stream().anyMatch(AclEscalationCheck::isCommand)) {
-              Element set = element.copy();
-              set.removeChildren(child -> child.is("nvpair") && !isCommand(child));
-              found.add(set);
-            }
-          });
+  private static List<String> commands(Element cib) {
+    CibDocument document = new CibDocument(cib);
+    List<String> found = new ArrayList<>();
+    for (Element element : configured(cib)) {
+      Element set = document.resolve(element);
+      if (set != null && set.children("nvpair").stream().anyMatch(it -> isCommand(it, document))) {
+        StringBuilder text = new StringBuilder(AclChanges.path(element)).append('\n');
+        text.append(CibWriter.write(set.copyWithoutChildren()));
+        set.children().stream()
+            .filter(child -> !child.is("nvpair") || isCommand(child, document))
+            .map(child -> Objects.requireNonNullElse(document.resolve(child), child))
+            .forEach(child -> text.append(CibWriter.write(child)));
+        found.add(text.toString());
+      }
     }
     return found;
   }
 
-  private static boolean isCommand(Element pair) {
-    return COMMANDS.contains(pair.get("name", ""));
+  /**
+   * Returns the paths of the sections that are nested or repeated. A section that occurs twice is
+   * ignored as a whole, so adding a second {@code crm_config} would disable the ACLs.
+   */
+  private static List<String> misplacedSections(Element cib) {
+    return configured(cib).stream()
+        .filter(element -> CibDocument.SECTIONS.contains(element.name()))
+        .filter(it -> it.is("status") || it != cib.child("configuration").child(it.name()))
+        .map(AclChanges::path)
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static List<Element> configured(Element cib) {
+    Element configuration = cib.child("configuration");
+    return configuration == null ? List.of() : configuration.findAll(element -> true);
+  }
+
+  private static boolean isCommand(Element pair, CibDocument document) {
+    Element resolved = document.resolve(pair);
+    return Stream.of(pair, Objects.requireNonNullElse(resolved, pair))
+        .anyMatch(each -> COMMANDS.contains(each.get("name", "")));
   }
 
   private static boolean same(List<Element> left, List<Element> right) {

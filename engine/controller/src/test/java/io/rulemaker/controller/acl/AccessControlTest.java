@@ -81,6 +81,47 @@ class AccessControlTest {
     return who.refused(read(CIB), read(change.apply(CIB)));
   }
 
+  /** Checks a change by a user who may write everything except the ACLs. */
+  private static Optional<String> refusedForOperator(String cib, String from, String to) {
+    String permissions =
+        "<acl_permission id='b1' kind='write' xpath='/cib'/>"
+            + "<acl_permission id='b3' kind='read' xpath='//acls'/>";
+    String before = cib.replaceFirst("(?s)<acl_permission id='b1'.*?nvpair\\['/>", permissions);
+    assertTrue(before.contains(from), from);
+    return AccessControl.of(read(before), "eve", List.of())
+        .refused(read(before), read(before.replace(from, to)));
+  }
+
+  @Test
+  void refusesToDisableAclsByMovingOrHidingTheirOption() {
+    String set = CIB.substring(CIB.indexOf("<cluster_property_set"), CIB.indexOf("</crm_config>"));
+    String wrapped = "<cluster_property_set id='w'>" + set + "</cluster_property_set>";
+    String secondSection = "<constraints><crm_config/></constraints>";
+
+    assertTrue(refusedForOperator(CIB, "value='x'", "value='y'").isEmpty());
+    assertTrue(refusedForOperator(CIB, set, wrapped).isPresent());
+    assertTrue(refusedForOperator(CIB, "<constraints/>", secondSection).isPresent());
+  }
+
+  @Test
+  void refusesToApplyAFencingRequestToAnotherNode() {
+    String request =
+        "<instance_attributes id='t'><nvpair id='t1' name='terminate' value='1'/>"
+            + "</instance_attributes>";
+    String nodes = "<node id='1' uname='a'>" + request + "</node><node id='2' uname='b'></node>";
+    String cib = CIB.replace("<nodes/>", "<nodes>" + nodes + "</nodes>");
+
+    for (String changed :
+        List.of(
+            nodes.replace(request, "").replace("'b'>", "'b'>" + request),
+            nodes.replace("'b'>", "'b'><instance_attributes id-ref='t'/>"),
+            nodes.replace(
+                "'b'>",
+                "'b'><instance_attributes id='u'><nvpair id-ref='t1'/></instance_attributes>"))) {
+      assertTrue(refusedForOperator(cib, nodes, changed).isPresent(), changed);
+    }
+  }
+
   @Test
   void hidesEverythingFromUserWithoutValidPermissions() {
     assertEquals(Optional.empty(), of("joe").readable(read(CIB)));
