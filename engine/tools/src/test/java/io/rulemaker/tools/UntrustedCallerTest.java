@@ -45,6 +45,11 @@ class UntrustedCallerTest implements CallingProcess {
   }
 
   @Test
+  void comparesDocumentsInTheCallersProcess() {
+    assertStartsOver("crm_diff -O <a/> -N <b/>");
+  }
+
+  @Test
   void interpretsACibFileInTheCallersProcess() {
     assertStartsOver("crm_mon -x cib.xml");
     environment.put("CIB_file", "cib.xml");

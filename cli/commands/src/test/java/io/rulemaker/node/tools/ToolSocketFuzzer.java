@@ -49,7 +49,7 @@ class ToolSocketFuzzer {
   @FuzzTest(maxDuration = "10m")
   void stream(byte[] data) {
     Client client = new Client(Channels.newChannel(new ByteArrayInputStream(data)));
-    try (RemoteProcess process = new RemoteProcess(client, new Semaphore(1 << 20))) {
+    try (RemoteProcess process = new RemoteProcess(client, "nobody", new Semaphore(1 << 20))) {
       List<String> words = process.receiveCommandLine();
       if (Tools.names().contains(words.get(0))) {
         Cluster cluster = new Cluster(new Admin(new FakeCluster(), Caller.local()), "n1");

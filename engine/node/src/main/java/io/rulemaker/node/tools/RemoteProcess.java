@@ -2,6 +2,7 @@ package io.rulemaker.node.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.tools.common.CallingProcess;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -47,6 +48,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
 
   private final DataInputStream in;
   private final DataOutputStream out;
+  private final String user;
   private final Semaphore inputBudget;
   private final Map<String, String> environment = new HashMap<>();
   private int reservedBytes;
@@ -69,7 +71,8 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   }
 
   /** Creates a caller that holds one permit of the budget for each byte received, until closed. */
-  RemoteProcess(ByteChannel channel, Semaphore inputBudget) {
+  RemoteProcess(ByteChannel channel, String user, Semaphore inputBudget) {
+    this.user = user;
     this.in = new DataInputStream(Channels.newInputStream(channel));
     this.out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)));
     this.inputBudget = inputBudget;
@@ -139,6 +142,13 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
       throw new IllegalStateException("cannot start over after input or output");
     }
     throw new OwnProcessRequired();
+  }
+
+  @Override
+  public void requireOwnProcessUnlessRoot() {
+    if (!user.equals(LocalSockets.ROOT)) {
+      requireOwnProcess();
+    }
   }
 
   @Override

@@ -96,7 +96,7 @@ public final class ToolServer implements AutoCloseable {
         new DaemonThread(() -> serve(channel, user), "tool-call").start();
         return;
       }
-      new RemoteProcess(channel, inputBudget(user)).startOver();
+      new RemoteProcess(channel, user, inputBudget(user)).startOver();
     } catch (IOException | RuntimeException e) {
       LOG.debug("Cannot admit a tool call: {}", e.toString());
     }
@@ -117,7 +117,7 @@ public final class ToolServer implements AutoCloseable {
     Future<?> deadline =
         deadlines.schedule(
             () -> expire(channel, user, thread), timeout.toMillis(), TimeUnit.MILLISECONDS);
-    try (RemoteProcess process = new RemoteProcess(channel, inputBudget(user))) {
+    try (RemoteProcess process = new RemoteProcess(channel, user, inputBudget(user))) {
       if (server.isOpen()) { // During shutdown, the call would have no deadline.
         call(user, process);
       }

@@ -70,7 +70,8 @@ public final class CrmDiff extends Tool {
 
   @Override
   protected ExitStatus run() {
-
+    // A patch repeats the path of each change, so its size can be quadratic in that of the input.
+    call.process().requireOwnProcessUnlessRoot();
     if (standardInput
         || Stream.of(originalFile, newFile, patchFile).anyMatch(CibXml::isCompressed)) {
       call.process().requireOwnProcess(); // This is impossible after reading the first file.

@@ -37,4 +37,12 @@ public interface CallingProcess {
    * @return the working directory
    */
   Path requireOwnProcess();
+
+  /**
+   * Like {@link #requireOwnProcess}, but lets a call by root continue inside the node service. For
+   * work that is cheap on real input, and that hostile input could make expensive.
+   */
+  default void requireOwnProcessUnlessRoot() {
+    requireOwnProcess();
+  }
 }
