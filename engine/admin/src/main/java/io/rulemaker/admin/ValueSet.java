@@ -2,6 +2,7 @@ package io.rulemaker.admin;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationTree;
@@ -56,7 +57,8 @@ public enum ValueSet {
   static String describe(Map<String, String> values) {
     List<String> parts = new ArrayList<>();
     values.forEach(
-        (name, value) -> parts.add(value == null ? name + " unset" : name + "=" + value));
+        (name, value) ->
+            parts.add(value == null ? name + " unset" : name + "=" + Secrets.shown(name, value)));
     return String.join(", ", parts);
   }
 

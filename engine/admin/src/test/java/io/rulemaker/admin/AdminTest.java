@@ -68,6 +68,12 @@ class AdminTest {
   }
 
   @Test
+  void changeDescriptionHidesPasswordsInAttributes() {
+    assertEquals("rack=7", ValueSet.describe(Map.of("rack", "7")));
+    assertFalse(ValueSet.describe(Map.of("ipmi_password", "s3cret")).contains("s3cret"));
+  }
+
+  @Test
   void changeDescriptionOmitsParameterValues() {
     String xml =
         "<primitive id='vault' class='ocf' provider='heartbeat' type='Dummy'>"

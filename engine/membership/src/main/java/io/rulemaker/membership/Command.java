@@ -137,7 +137,7 @@ public sealed interface Command extends Message {
   /** Makes the leader evaluate a disabled policy file again. */
   record EnablePolicy(String file) implements Command {
     public EnablePolicy {
-      Require.present(file, "file");
+      Require.name(file, "file");
     }
   }
 

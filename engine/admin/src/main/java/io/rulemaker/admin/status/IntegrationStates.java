@@ -1,6 +1,7 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -16,23 +17,21 @@ public final class IntegrationStates {
 
   /**
    * Returns the state of each integration by ID. If several leaders have recorded a state, the
-   * newest one is used.
+   * newest one is used. The attributes of executors are ignored.
    */
   public static Map<String, String> of(Element cib) {
     Map<String, String> states = new LinkedHashMap<>();
-    cib.getOrCreateChild("status")
-        .walk(
-            pair -> {
-              String name = pair.get("name", "");
-              if (pair.is("nvpair")
-                  && name.startsWith(ATTRIBUTE_PREFIX)
-                  && pair.parent().is("private_attributes")) {
+    cib.getOrCreateChild("status").children("node_state").stream()
+        .filter(node -> node.has("join") && !Booleans.isTrue(node.get("remote_node")))
+        .flatMap(member -> member.descendants("private_attributes").stream())
+        .flatMap(attributes -> attributes.children("nvpair").stream())
+        .filter(pair -> pair.get("name", "").startsWith(ATTRIBUTE_PREFIX))
+        .forEach(
+            pair ->
                 states.merge(
-                    name.substring(ATTRIBUTE_PREFIX.length()),
+                    pair.get("name").substring(ATTRIBUTE_PREFIX.length()),
                     pair.get("value", ""),
-                    IntegrationStates::newer);
-              }
-            });
+                    IntegrationStates::newer));
     return states;
   }
 
