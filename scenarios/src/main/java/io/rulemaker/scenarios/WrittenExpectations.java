@@ -146,6 +146,9 @@ record WrittenExpectations(
     if (within != null) {
       all.add(new Within(yaml.line(at + "/within"), within.toMillis()));
     }
+    if (notBefore != null && notBefore.isZero()) {
+      throw yaml.invalid(at + "/not-before", "is 0, so it cannot fail; increase it or remove it");
+    }
     if (notBefore != null) {
       all.add(new NotBefore(yaml.line(at + "/not-before"), notBefore.toMillis()));
     }

@@ -5,6 +5,7 @@ import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.scenarios.ActionPattern;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
+import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.Set;
  */
 final class KnownNames {
   private final Set<String> resources = new HashSet<>();
+  private final Set<String> promotable = new HashSet<>();
   private final Set<String> nodes = new HashSet<>();
 
   void addAll(Cluster cluster) {
@@ -30,6 +32,9 @@ final class KnownNames {
                 resources.add(resource.id);
               }
               resources.add(InstanceIds.stripInstanceNumber(resource.id));
+              if (resource.isInPromotableClone() || resource.top() instanceof Bundle) {
+                promotable.add(InstanceIds.stripInstanceNumber(resource.id));
+              }
             });
   }
 
@@ -37,6 +42,9 @@ final class KnownNames {
     if (expectation instanceof Expectation.Placement e) {
       requireResource(e.resource());
       requireNodes(e.nodes());
+      if (e instanceof Expectation.Promoted || e instanceof Expectation.Unpromoted) {
+        requirePromotable(e.resource());
+      }
     } else if (expectation instanceof Expectation.NodeState e) {
       requireNode(e.node());
     } else if (expectation instanceof Expectation.Fenced e) {
@@ -62,6 +70,9 @@ final class KnownNames {
   void check(ActionPattern pattern) throws InapplicableStepException {
     if (!pattern.resource().equals(ActionPattern.ANY)) {
       requireResource(pattern.resource());
+      if (pattern.task().equals("promote") || pattern.task().equals("demote")) {
+        requirePromotable(pattern.resource());
+      }
     }
     if (!pattern.node().equals(ActionPattern.ANY)) {
       requireNode(pattern.node());
@@ -71,6 +82,13 @@ final class KnownNames {
   /** Throws unless the resource is known or null. */
   void requireResource(String id) throws InapplicableStepException {
     require("resource", id, resources);
+  }
+
+  private void requirePromotable(String id) throws InapplicableStepException {
+    if (!promotable.contains(InstanceIds.stripInstanceNumber(id))) {
+      throw new InapplicableStepException(
+          "resource '" + id + "' is not promotable; specify a promotable clone or its primitive");
+    }
   }
 
   /** Throws unless the node is known or null. */

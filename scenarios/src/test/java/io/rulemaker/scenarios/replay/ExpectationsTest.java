@@ -61,6 +61,9 @@ class ExpectationsTest {
           expect: {fail-count: {wbe: {n1: 0}}}        | unknown resource 'wbe'
           expect: {fail-count: {web: {n9: 0}}}        | unknown node 'n9'
           expect: {because: {web: ''}}                | 'web' has no text
+          expect: {not-done: promote web}             | 'web' is not promotable
+          expect: {promoted: {shop: []}}              | 'shop' is not promotable
+          expect: {not-before: 0s}                    | 'not-before' is 0
           expect: {order: []}                         | 'order' is empty
           wait: 1s, expect: {}                        | 'expect' checks nothing
           repair: wbe                                 | unknown resource 'wbe'
