@@ -87,7 +87,10 @@ final class UnmetConditions {
     }
     return List.of(
         word != null && matches.containsKey(new Derivation(file, rule))
-            ? "all conditions are met, but no conclusion mentions '" + word + "'"
+            ? "all conditions are met, but no conclusion mentions '"
+                + word
+                + "', or the rule"
+                + " repeats the conclusion of another rule"
             : "all conditions are met, but the rule is outside its dates, inserts nothing, loses a"
                 + " conflict, or repeats the conclusion of another rule");
   }

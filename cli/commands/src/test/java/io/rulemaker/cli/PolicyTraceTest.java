@@ -180,8 +180,22 @@ class PolicyTraceTest {
 
     String aboutDb = traceOf(ORDER_OVERRIDE, "db");
     assertTrue(
-        aboutDb.contains("mandatory\n    all conditions are met, but no conclusion mentions 'db'"),
+        aboutDb.contains("mandatory\n    all conditions are met, but no conclusion mentions 'db',"),
         aboutDb);
+  }
+
+  @Test
+  void showsUnmetQueryCallWithSeveralArguments() throws IOException {
+    String trace =
+        traceOf(
+            """
+            import io.rulemaker.rules.fact.*;
+            import io.rulemaker.rules.place.NodeBan;
+            query has( String n, String v ) NodeAttribute( node == n, value == v ) end
+            rule "r" when ClusterNode( $n : name ) has( $n, "nothing"; )
+            then insertLogical( new NodeBan( "db", $n, "" ) ); end
+            """);
+    assertTrue(trace.contains("not met, line 4: has( $n, \"nothing\"; )"), trace);
   }
 
   @Test

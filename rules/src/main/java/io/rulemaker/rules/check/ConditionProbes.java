@@ -108,7 +108,9 @@ public final class ConditionProbes {
       boolean plain = open > start && IntStream.range(start, open).noneMatch(this::isQuantifier);
       // With 'from' or 'or', probe only the whole condition. A probe with only some of the
       // constraints would match different facts.
+      // Positional arguments, which end with a semicolon, cannot be shortened either.
       if (plain
+          && IntStream.range(open, close).noneMatch(at -> is(at, ";"))
           && IntStream.range(close + 1, end)
               .noneMatch(at -> is(at, "from") || is(at, "or") || is(at, "||"))) {
         addConstraints(start, open, close);

@@ -8,12 +8,14 @@ import com.github.javaparser.ast.expr.UnaryExpr;
 import io.rulemaker.rules.check.RuleAnalysis.Match;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.ConfiguredResource;
+import io.rulemaker.rules.fact.Running;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.BehaviorDescr;
@@ -31,6 +33,10 @@ final class PatternLint {
   private static final int MAX_COMPARISONS = 100;
 
   private static final Map<Character, Long> SECONDS_PER_UNIT = Map.of('d', 86_400L, 'h', 3600L);
+
+  private static final Pattern PARTIAL_NAME_TEST =
+      Pattern.compile(
+          "(?<![\\w$])resource(\\(\\))?(\\s+(not\\s+)?|\\.)(matches|contains|str|startsWith|endsWith)");
 
   private final RuleAnalysis rule;
   private final Match match;
@@ -50,6 +56,7 @@ final class PatternLint {
     }
     lint.checkNegations();
     lint.checkWindows();
+    lint.checkPartialNames();
   }
 
   private void checkPair(Comparison earlier, Comparison later) {
@@ -200,6 +207,21 @@ final class PatternLint {
           field,
           word,
           WordSuggester.proposal(word, words, "use one of " + String.join(" ", words)));
+    }
+  }
+
+  /** Warns about a test of part of a name, which does not find the implied facts of a group. */
+  private void checkPartialNames() {
+    List<String> constraints = match.tests().stream().map(Expressions::source).toList();
+    if (match.type().raw() == Running.class
+        && constraints.stream().anyMatch(each -> PARTIAL_NAME_TEST.matcher(each).find())
+        && ImpliedFacts.restrictions("Running", constraints).contains("!implied")
+        && constraints.stream().noneMatch(each -> each.contains("implied"))) {
+      rule.warn(
+          match.pattern().getLine(),
+          "tests the names of primitives only; to match groups and clones, bind"
+              + " ConfiguredResource( $id : id, … ) and write Running( resource == $id ), or else"
+              + " add !implied");
     }
   }
 
