@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.invariant;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.scenarios.Invariant.NoOscillation;
 import io.rulemaker.scenarios.virtual.VirtualTime;
@@ -50,16 +51,30 @@ final class OscillationCheck implements Watcher {
 
   @Override
   public void called(String node, OperationRequest request) {
-    boolean arrives =
-        request.is(Task.START) || request.is(Task.PROMOTE) || request.is(Task.MIGRATE_FROM);
-    if (onlyWaiting && arrives) {
-      String action = request.task() + " " + request.resource() + " on " + node;
+    if (onlyWaiting && isArrival(request)) {
+      String action = request.task() + subject(node, request);
       Long previousMs = lastStartMs.put(action, time.nowMs());
       if (previousMs != null && time.nowMs() - previousMs < PERIOD_MS) {
         long seconds = (time.nowMs() - previousMs) / 1000;
         violated("no oscillation", action + " was repeated after " + seconds + " s of waiting");
       }
     }
+  }
+
+  /** Forgets the attempts on a node after a failure, because their repetition is a recovery. */
+  @Override
+  public void ended(String node, OperationRequest request, OperationResult result) {
+    if (isArrival(request) && result.exitCode() != 0) {
+      lastStartMs.keySet().removeIf(action -> action.endsWith(subject(node, request)));
+    }
+  }
+
+  private static boolean isArrival(OperationRequest request) {
+    return request.is(Task.START) || request.is(Task.PROMOTE) || request.is(Task.MIGRATE_FROM);
+  }
+
+  private static String subject(String node, OperationRequest request) {
+    return " " + request.resource() + " on " + node;
   }
 
   private void violated(String expected, String actual) {

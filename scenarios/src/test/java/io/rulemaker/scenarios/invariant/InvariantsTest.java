@@ -281,6 +281,18 @@ class InvariantsTest {
   }
 
   @Test
+  void retryOfAFailedStartIsNotOscillation() throws Exception {
+    String delayed =
+        """
+        primitive late ocf:heartbeat:Dummy
+        location not-yet late rule -inf: #uname ne n1 or date lt 2026-01-01T00:01:00Z
+        property start-failure-is-fatal=false cluster-recheck-interval=20s
+        """;
+    String startFailsOnce = "operation-fails: {resource: late, operation: start, times: 1}";
+    assertEquals(List.of(), failures(delayed + FENCE, "", startFailsOnce, "wait: 2m"));
+  }
+
+  @Test
   void rejectsInvariantsThatCannotFail() {
     assertRejected("max-downtme: {web: 5s}", "key 'max-downtme' (did you mean 'max-downtime'?)");
     assertRejected("max-downtime: {wep: 5s}", "resource 'wep' (did you mean 'web'?)");
