@@ -8,8 +8,10 @@ import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.LabRequirements;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,8 +66,39 @@ final class BareHosts {
     }
   }
 
+  /**
+   * Prepares all hosts for {@code apt install}: puts the Rulemaker package in root's home
+   * directory, and distribution packages in the cache, because the hosts have no Internet access.
+   */
+  static void offerPackages(Lab lab, List<String> names) throws LabException, IOException {
+    Path downloads = Files.createDirectories(shared(lab).resolve("debs/partial")).getParent();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "apt-get", "--yes", "--download-only", "--reinstall", "--no-install-recommends"));
+    command.addAll(List.of("-o", "Dir::Cache::archives=" + downloads, "install"));
+    command.addAll(names);
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assumeTrue(process.onExit().join().exitValue() == 0, output);
+    share(lab, packaged(), packaged().getFileName().toString());
+    for (LabHost host : lab.plan().hosts()) {
+      lab.script(
+          host.name(),
+          """
+          rm -f /usr/sbin/policy-rc.d /etc/apt/apt.conf.d/docker-clean
+          cp /shared/debs/*.deb /var/cache/apt/archives
+          ln -s /shared/rulemaker_*.deb /root
+          """);
+    }
+  }
+
+  private static Path shared(Lab lab) {
+    return lab.hostDirectory("").resolveSibling("shared");
+  }
+
   /** Copies a file to {@code /shared}, which all hosts see. */
   static void share(Lab lab, Path file, String name) throws IOException {
-    Files.copy(file, lab.hostDirectory("").resolveSibling("shared").resolve(name));
+    Files.copy(file, shared(lab).resolve(name));
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Extracts commands such as {@code s1# rulemaker status} from a documentation page. */
 final class DocumentedCommands {
@@ -17,6 +18,18 @@ final class DocumentedCommands {
    * @param text the command line, without any trailing comment
    */
   record HostCommand(String host, String text) {}
+
+  /** Returns all tutorials, including translations. */
+  static List<Path> tutorials() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("..", "docs", "tutorials"))) {
+      return files.filter(file -> file.toString().endsWith(".md")).sorted().toList();
+    }
+  }
+
+  /** Returns the English version of a page: {@code page.md} for {@code page.ja.md}. */
+  static Path original(Path page) {
+    return page.resolveSibling(page.getFileName().toString().replaceFirst("\\..*", ".md"));
+  }
 
   /** Returns the lines of all code blocks of a document, without indentation. */
   static List<String> blocks(Path document) throws IOException {

@@ -1,23 +1,17 @@
 package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.cluster.DocumentedCommands.HostCommand;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands of docs/tutorials/first-cluster.md, and the equivalent commands for Pacemaker,
@@ -62,8 +56,6 @@ class FirstClusterLabTest {
         op monitor interval=10s --group web
       """;
 
-  @TempDir Path downloads;
-
   private Lab lab;
 
   @AfterEach
@@ -75,12 +67,7 @@ class FirstClusterLabTest {
 
   @Test
   void buildsClusterFromPackageWithTutorialCommands() throws LabException, IOException {
-    Path packaged = BareHosts.packaged();
     boot();
-    for (LabHost host : HOSTS) {
-      lab.write(
-          host.name(), "/root/" + packaged.getFileName(), "644", Files.readAllBytes(packaged));
-    }
     // Skip the witness steps, so that both stacks are measured without fencing.
     List<HostCommand> commands =
         DocumentedCommands.of(Path.of("..", "docs", "tutorials", "first-cluster.md"));
@@ -94,37 +81,14 @@ class FirstClusterLabTest {
   }
 
   private void boot() throws LabException, IOException {
-    download();
     lab = BareHosts.boot("first", HOSTS);
-    try (Stream<Path> files = Files.list(downloads)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".deb")).toList()) {
-        BareHosts.share(lab, file, file.getFileName().toString());
-      }
-    }
+    BareHosts.offerPackages(lab, PACKAGES);
     for (LabHost host : HOSTS) {
       lab.write(host.name(), "/var/www/html/index.html", "644", "hello " + host.name() + "\n");
       lab.script(
           host.name(),
-          """
-          rm -f /usr/sbin/policy-rc.d /etc/apt/apt.conf.d/docker-clean
-          cp /shared/*.deb /var/cache/apt/archives
-          dpkg --purge pcs crmsh pacemaker pacemaker-resource-agents corosync pacemaker-cli-utils
-          """);
+          "dpkg --purge pcs crmsh pacemaker pacemaker-resource-agents corosync pacemaker-cli-utils");
     }
-  }
-
-  /** Downloads packages before the measurement: the lab's hosts have no Internet access. */
-  private void download() throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "apt-get", "--yes", "--download-only", "--reinstall", "--no-install-recommends"));
-    command.addAll(List.of("-o", "Dir::Cache::archives=" + downloads, "install"));
-    command.addAll(PACKAGES);
-    Files.createDirectory(downloads.resolve("partial"));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assumeTrue(process.onExit().join().exitValue() == 0, output);
   }
 
   private void measure(String what, List<HostCommand> commands) throws LabException {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.cluster.DocumentedCommands.HostCommand;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Runs documented commands on the hosts of a lab, filling in invitation codes and keys, and
@@ -56,6 +58,10 @@ final class LabTerminal {
           return invitation.matches("(?s).*(Waiting for the hosts|ended).*");
         });
     assertTrue(invitation.matches("(?s).*(Waiting for the hosts|ended 0).*"), invitation);
+    Matcher enroll = Pattern.compile("witness enroll (\\S+)").matcher(invitation);
+    if (enroll.find()) {
+      key = enroll.group(1);
+    }
   }
 
   /**
