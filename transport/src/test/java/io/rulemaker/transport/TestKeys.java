@@ -3,12 +3,14 @@ package io.rulemaker.transport;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 
@@ -35,6 +37,14 @@ public final class TestKeys {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns member a or b of a cluster whose keys are golden files, and so never change. */
+  public static NodeIdentity golden(String node, Path directory) throws Exception {
+    Path key = Files.copy(new GoldenFile(node + ".key").path(), directory.resolve(node + ".key"));
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+    Files.write(directory.resolve(KeyFiles.LIST), new GoldenFile(KeyFiles.LIST).bytes());
+    return NodeIdentity.open(key, node);
   }
 
   private static void delete(Path directory) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
@@ -30,6 +32,7 @@ import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
@@ -345,6 +348,27 @@ class WireFormatTest {
     Stream.concat(messages(), withDocuments())
         .forEach(message -> tested.add(message.getClass().getSimpleName()));
     assertEquals(new TreeSet<>(WireFormat.TYPES.keySet()), tested);
+  }
+
+  /** Compares trees, because the order of the keys of a map differs between runs. */
+  @Test
+  void readsAndWritesGoldenMessages() throws Exception {
+    List<String> written =
+        Stream.concat(messages(), withDocuments())
+            .map(message -> wire.write(new Envelope("web2", 9, message)))
+            .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+            .toList();
+    GoldenFile file = new GoldenFile("messages.jsonl");
+    file.rewriteIfRequested(String.join("\n", written) + "\n");
+    List<String> golden = file.text().lines().toList();
+    assertEquals(golden.size(), written.size(), GoldenFile.CHANGED);
+    ObjectMapper json = new ObjectMapper();
+    for (int i = 0; i < golden.size(); i++) {
+      JsonNode expected = json.readTree(golden.get(i));
+      assertEquals(expected, json.readTree(written.get(i)), GoldenFile.CHANGED);
+      Envelope read = wire.read(bytes(golden.get(i))).orElseThrow();
+      assertEquals(expected, json.readTree(wire.write(read)));
+    }
   }
 
   private static byte[] bytes(String json) {

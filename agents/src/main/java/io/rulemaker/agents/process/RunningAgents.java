@@ -1,5 +1,6 @@
 package io.rulemaker.agents.process;
 
+import io.rulemaker.cib.value.FormatVersion;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RunningAgents {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAgents.class);
+  private static final FormatVersion FORMAT = new FormatVersion("agent PID file", 1);
   private static final String RESOURCE_VARIABLE = "OCF_RESOURCE_INSTANCE";
 
   /** The index of the process start time in the result of {@link ProcessGroup#status}. */
@@ -43,14 +45,15 @@ public final class RunningAgents {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[0-9]*")) {
       for (Path file : files) {
         long pid = Long.parseLong(file.getFileName().toString());
-        String[] fields = Files.readString(file).split(" ", 3);
-        if (fields.length == 3 && fields[0].equals(startTime(pid))) {
+        String[] fields = Files.readString(file).split(" ", 4);
+        if (fields.length == 4 && fields[0].equals(startTime(pid))) {
+          FORMAT.check(fields[1]);
           LOG.warn(
               "Agent process {} was started before Rulemaker restarted and is still running;"
                   + " operations on resource '{}' wait until it exits",
               pid,
-              fields[2]);
-          orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
+              fields[3]);
+          orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[2]), fields[3]));
         } else {
           Files.delete(file);
         }
@@ -86,7 +89,8 @@ public final class RunningAgents {
     }
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(spec.timeoutMs());
     try {
-      Files.writeString(file(pid), startTime(pid) + " " + deadlineNanos + " " + resource);
+      Files.writeString(
+          file(pid), startTime(pid) + " " + FORMAT.number() + " " + deadlineNanos + " " + resource);
     } catch (IOException e) {
       LOG.warn(
           "Cannot write the PID file for the agent of resource '{}'; if Rulemaker restarts, it"

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.store.DocumentFile;
 import io.rulemaker.node.archive.ArchiveReader;
 import io.rulemaker.node.archive.ArchiveWriter;
@@ -475,6 +476,27 @@ class ClusterCommandTest {
 
     assertEquals(ExitCodes.OK, run("s1", "restore", archive, "--allow", outside.toString()));
     assertEquals("replaced", Files.readString(victim));
+  }
+
+  @Test
+  void backupHasGoldenLayout() throws Exception {
+    Path archive = directory.resolve("backup.tar.gz");
+    assertEquals(ExitCodes.OK, run("s1", "backup", archive.toString()), err::toString);
+    StringBuilder layout = new StringBuilder();
+    ArchiveReader.read(
+        archive,
+        (name, size, modifiedMs, in) -> {
+          // The other entries have formats of their own.
+          boolean own = List.of("format", "config").contains(name);
+          layout.append(name + (own ? "=" + new String(in.readAllBytes(), UTF_8) : "") + "\n");
+        });
+    new GoldenFile("backup.txt").assertMatches(layout.toString().replace(directory.toString(), ""));
+  }
+
+  @Test
+  void restoreRejectsUnknownVersion() throws Exception {
+    assertNothingIsRestored(craftedBackup("format", "2"), ExitCodes.BAD_INPUT);
+    assertTrue(err.toString().contains("unsupported backup format 2: expected 1"), err::toString);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.rulemaker.fencing.watchdog;
 
+import io.rulemaker.cib.value.FormatVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -9,11 +10,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Stores the {@link WatchdogState} in the runtime directory, as one line: boot ID, timeout and
- * deadline. The line has a fixed length and is overwritten in place, which also works on a full
- * file system.
+ * Stores the {@link WatchdogState} in the runtime directory, as one line: boot ID, format version,
+ * timeout and deadline. The line has a fixed length and is overwritten in place, which also works
+ * on a full file system.
  */
 public final class WatchdogStateFile implements WatchdogState.Store {
+  private static final FormatVersion FORMAT = new FormatVersion("watchdog state", 1);
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private final Path file;
@@ -41,7 +43,8 @@ public final class WatchdogStateFile implements WatchdogState.Store {
       return Optional.empty();
     }
     try {
-      return Optional.of(new WatchdogState(Long.parseLong(fields[1]), Long.parseLong(fields[2])));
+      FORMAT.check(fields[1]);
+      return Optional.of(new WatchdogState(Long.parseLong(fields[2]), Long.parseLong(fields[3])));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
       throw new IOException("watchdog state '" + file + "' is corrupt; reboot this machine", e);
     }
@@ -56,7 +59,12 @@ public final class WatchdogStateFile implements WatchdogState.Store {
   public void save(WatchdogState state) throws IOException {
     String line =
         String.format(
-            Locale.ROOT, "%s %20d %20d\n", bootId, state.timeoutMs(), state.feedUntilMs());
+            Locale.ROOT,
+            "%s %d %20d %20d\n",
+            bootId,
+            FORMAT.number(),
+            state.timeoutMs(),
+            state.feedUntilMs());
     Files.write(
         file,
         line.getBytes(StandardCharsets.US_ASCII),

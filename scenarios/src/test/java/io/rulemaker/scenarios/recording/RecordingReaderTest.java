@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.StepTaken;
+import io.rulemaker.fixtures.GoldenFile;
 import java.io.File;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -36,7 +37,12 @@ class RecordingReaderTest {
   private Path write(String name, int steps) throws Exception {
     Path file = directory.resolve(name);
     RecordingHeader header =
-        new RecordingHeader(RecordingHeader.FORMAT, 1, "demo", "2026-01-01T00:00:00Z", "a test");
+        new RecordingHeader(
+            RecordingHeader.FORMAT,
+            RecordingHeader.SCHEMA,
+            "demo",
+            "2026-01-01T00:00:00Z",
+            "a test");
     try (RecordingWriter writer = RecordingWriter.create(file, header)) {
       for (int i = 0; i < steps; i++) {
         writer.write("s1", List.of(STEP));
@@ -65,6 +71,13 @@ class RecordingReaderTest {
     assertEquals(3, count(file));
     assertEquals(List.of(), notices);
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+  }
+
+  @Test
+  void readsAndWritesGoldenFile() throws Exception {
+    GoldenFile golden = new GoldenFile("recording.jsonl");
+    golden.assertMatches(Files.readAllBytes(write("r.jsonl", 1)));
+    assertEquals(1, count(golden.path()));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.rulemaker.transport.identity;
 
+import io.rulemaker.cib.value.FormatVersion;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.Members;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -25,6 +27,9 @@ public record EnrolledKey(
     State state,
     Instant expires) {
   public static final int EXECUTOR = -1;
+
+  /** Each entry begins with the version, because the witness receives entries one at a time. */
+  private static final FormatVersion FORMAT = new FormatVersion("key list", 1);
 
   /**
    * Orders the entries of one node, so that all hosts choose the same one. No renewal supersedes a
@@ -101,24 +106,32 @@ public record EnrolledKey(
   }
 
   /** Parses the output of {@link #toString}; throws {@link IllegalArgumentException} otherwise. */
-  static EnrolledKey parse(String line) {
-    if (!line.matches("\\S+ \\d{1,18} \\d{1,18} (-1|\\d{1,9}) [A-Z]+ -?\\d{1,12}")) {
+  static EnrolledKey parse(String line) throws UnsupportedFormatException {
+    String[] words = line.split(" ", -1);
+    FORMAT.check(words[0]);
+    if (!line.matches("\\d+ \\S+ \\d{1,18} \\d{1,18} (-1|\\d{1,9}) [A-Z]+ -?\\d{1,12}")) {
       throw new IllegalArgumentException("malformed entry");
     }
-    String[] words = line.split(" ");
     return new EnrolledKey(
-        PublicNodeKey.parse(words[0])
+        PublicNodeKey.parse(words[1])
             .orElseThrow(() -> new IllegalArgumentException("malformed key")),
-        Long.parseLong(words[1]),
         Long.parseLong(words[2]),
-        Integer.parseInt(words[3]),
-        State.valueOf(words[4]),
-        Instant.ofEpochSecond(Long.parseLong(words[5])));
+        Long.parseLong(words[3]),
+        Integer.parseInt(words[4]),
+        State.valueOf(words[5]),
+        Instant.ofEpochSecond(Long.parseLong(words[6])));
   }
 
   @Override
   public String toString() {
-    return Stream.of(key, enrollment, generation, memberNumber, state, expires.getEpochSecond())
+    return Stream.of(
+            FORMAT.number(),
+            key,
+            enrollment,
+            generation,
+            memberNumber,
+            state,
+            expires.getEpochSecond())
         .map(String::valueOf)
         .collect(Collectors.joining(" "));
   }

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.identity;
 
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -113,6 +114,8 @@ public final class KeyExchange implements AutoCloseable {
       if (body.isPresent() && identity.isMember(sender)) {
         identity.learn(KeyList.parse(new String(body.get(), StandardCharsets.UTF_8)));
       }
+    } catch (UnsupportedFormatException e) {
+      LOG.warn("Ignoring the keys from member '{}': {}", sender, e.getMessage());
     } catch (IllegalArgumentException e) {
       LOG.warn("Ignoring the malformed key list of member '{}'", sender);
     }

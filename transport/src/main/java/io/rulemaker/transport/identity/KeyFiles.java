@@ -1,5 +1,6 @@
 package io.rulemaker.transport.identity;
 
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.transport.Certificates;
@@ -82,6 +83,8 @@ public record KeyFiles(Path key) {
   public static KeyList readList(Path file) throws IOException {
     try {
       return KeyList.parse(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (UnsupportedFormatException e) {
+      throw new IOException("cannot read '" + file + "': " + e.getMessage(), e);
     } catch (NoSuchFileException | IllegalArgumentException e) {
       throw new IOException(
           "key list '" + file + "' is missing or corrupt; copy it from another node", e);

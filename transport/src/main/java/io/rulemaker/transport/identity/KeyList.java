@@ -1,9 +1,11 @@
 package io.rulemaker.transport.identity;
 
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.Members;
 import io.rulemaker.transport.identity.EnrolledKey.State;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +30,12 @@ public record KeyList(Map<String, EnrolledKey> entries) {
   }
 
   /** Parses the output of {@link #text}; throws {@link IllegalArgumentException} otherwise. */
-  public static KeyList parse(String text) {
-    return EMPTY.merge(text.lines().map(EnrolledKey::parse));
+  public static KeyList parse(String text) throws UnsupportedFormatException {
+    List<EnrolledKey> parsed = new ArrayList<>();
+    for (String line : text.lines().toList()) {
+      parsed.add(EnrolledKey.parse(line));
+    }
+    return EMPTY.merge(parsed.stream());
   }
 
   /** Returns one line for each node. */

@@ -1,11 +1,11 @@
 package io.rulemaker.transport.jgroups;
 
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
-import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.KeyExchange;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
@@ -49,13 +49,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   private static final long POLL_INTERVAL_MS = 2_000;
 
-  /** The first byte of a frame with a length-prefixed authentication tag and a message. */
-  private static final byte MESSAGE = 0;
-
-  /** The first byte of a frame with an announcement of the {@link KeyExchange}. */
-  private static final byte KEYS = 1;
-
-  private static final String PURPOSE = "jgroups";
+  static final String PURPOSE = "jgroups";
   private static final int MAX_REPORTED_SENDERS = 1_000;
 
   private final LinkSettings settings;
@@ -71,7 +65,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   /** The addresses of the members, by name. */
   private volatile Map<String, List<String>> peers;
 
-  private final Set<String> forgedSenders = ConcurrentHashMap.newKeySet();
+  private final Set<String> rejectedSenders = ConcurrentHashMap.newKeySet();
   private Consumer<Arrival> arrivalListener;
   private volatile ViewTracker.Members members = ViewTracker.EMPTY;
   private final ViewTracker tracker = new ViewTracker();
@@ -259,12 +253,16 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void receive(Message message) {
     String sender = NodeAddress.name(message.getSrc());
     try {
-      ByteBuffer frame =
-          ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength());
-      if (frame.get() == KEYS) {
-        keys.receive(sender, Bytes.rest(frame));
+      Frame frame =
+          Frame.read(ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
+      if (frame.isAnnouncement()) {
+        keys.receive(sender, frame.body());
       } else {
-        receive(sender, Bytes.readWithLength(frame), Bytes.rest(frame));
+        receive(sender, frame.tag(), frame.body());
+      }
+    } catch (UnsupportedFormatException e) {
+      if (isFirstRejection(sender)) {
+        LOG.warn("Dropping messages from '{}': {}", sender, e.getMessage());
       }
     } catch (BufferUnderflowException e) {
       reject(sender);
@@ -280,9 +278,13 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     }
   }
 
+  private boolean isFirstRejection(String sender) {
+    return rejectedSenders.size() < MAX_REPORTED_SENDERS && rejectedSenders.add(sender);
+  }
+
   private void reject(String sender) {
     keys.requestAnnouncement(); // The sender may have missed a renewal.
-    if (forgedSenders.size() < MAX_REPORTED_SENDERS && forgedSenders.add(sender)) {
+    if (isFirstRejection(sender)) {
       LOG.warn(
           "Dropping messages that claim to come from '{}' but are not authenticated with its"
               + " current key",
@@ -306,12 +308,11 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     }
     authenticator
         .tag(name, PURPOSE, body)
-        .map(tag -> Bytes.concat(new byte[] {MESSAGE}, Bytes.withLength(tag), body))
-        .ifPresent(frame -> sendFrame(name, address, frame));
+        .ifPresent(tag -> sendFrame(name, address, new Frame(tag, body).bytes()));
   }
 
   private void announce(byte[] announcement) {
-    byte[] frame = Bytes.concat(new byte[] {KEYS}, announcement);
+    byte[] frame = Frame.announcement(announcement).bytes();
     Map<String, Address> others = new HashMap<>(members.addresses());
     others.remove(settings.node());
     others.forEach((name, address) -> sendFrame(name, address, frame));

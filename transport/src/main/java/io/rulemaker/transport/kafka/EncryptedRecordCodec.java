@@ -104,13 +104,19 @@ final class EncryptedRecordCodec {
   ProducerRecord<byte[], byte[]> announcement(byte[] signed) {
     String topic = settings.executor() ? settings.executorsTopic() : settings.presenceTopic();
     ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, 0, node, signed);
+    put(record, "format", FORMAT);
     put(record, KEYS, settings.node());
     return record;
   }
 
   /** Returns the node that claims to have written a key announcement; empty for other records. */
   static Optional<String> announcer(ConsumerRecord<byte[], byte[]> record) {
-    return Optional.of(header(record, KEYS)).filter(it -> !it.isEmpty() && record.value() != null);
+    return Optional.of(header(record, KEYS))
+        .filter(it -> !it.isEmpty() && record.value() != null && hasKnownFormat(record));
+  }
+
+  private static boolean hasKnownFormat(ConsumerRecord<byte[], byte[]> record) {
+    return header(record, "format").equals(FORMAT);
   }
 
   /**
@@ -237,7 +243,7 @@ final class EncryptedRecordCodec {
   }
 
   private Optional<byte[]> open(ConsumerRecord<byte[], byte[]> record, Label label) {
-    if (!header(record, "format").equals(FORMAT)) {
+    if (!hasKnownFormat(record)) {
       warnings.warn(
           "Ignoring a record in topic '{}' with format '{}', because this version reads"
               + " format '{}'; upgrade this node, or restrict write access to the topic",

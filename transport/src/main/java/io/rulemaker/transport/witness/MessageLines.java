@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
@@ -67,7 +68,7 @@ final class MessageLines {
           return kind.cast(message);
         }
       } catch (WireFormat.WireException e) {
-        throw new IOException(e.getMessage(), e);
+        throw new ProtocolException(e.getMessage());
       }
     }
     return null;

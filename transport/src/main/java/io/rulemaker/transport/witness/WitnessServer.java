@@ -1,5 +1,6 @@
 package io.rulemaker.transport.witness;
 
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
@@ -12,6 +13,7 @@ import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.cert.CertificateException;
@@ -110,6 +112,8 @@ public final class WitnessServer implements AutoCloseable {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(IDLE_TIMEOUT_MS);
       session.serve(socket);
+    } catch (ProtocolException | UnsupportedFormatException e) {
+      LOG.warn("Disconnected member host {}: {}", raw.getInetAddress(), e.getMessage());
     } catch (IOException | UncheckedIOException | CertificateException e) {
       LOG.debug(
           "Lost the connection from member host {}: {}", raw.getInetAddress(), e.getMessage());

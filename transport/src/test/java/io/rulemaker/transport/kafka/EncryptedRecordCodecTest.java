@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.Bytes;
@@ -14,11 +15,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
@@ -199,7 +203,43 @@ class EncryptedRecordCodecTest {
   }
 
   @Test
+  void readsAndWritesGoldenRecords(@TempDir Path directory) throws Exception {
+    EncryptedRecordCodec writer = records("a", "a1", TestKeys.golden("a", directory));
+    Presence presence = new Presence("a", "a1", -1, false, true, 20);
+    List<ProducerRecord<byte[], byte[]>> written =
+        List.of(
+            writer.message("b", "b1", ACTION).orElseThrow(),
+            writer.action("b", "b1", ACTION).orElseThrow(),
+            writer.executorPresence(presence),
+            writer.announcement(ACTION));
+    new GoldenFile("kafka-records.txt")
+        .assertMatches(written.stream().map(it -> describe(it)).collect(Collectors.joining("\n")));
+
+    EncryptedRecordCodec reader = records("b", "b1", TestKeys.golden("b", directory));
+    assertTrue(reader.message(read(written.get(0))).isPresent());
+    assertTrue(reader.action(read(written.get(1))).isPresent());
+    assertEquals(Optional.of(presence), reader.executorPresence(read(written.get(2))));
+    assertEquals(Optional.of("a"), EncryptedRecordCodec.announcer(read(written.get(3))));
+
+    // A signature is random, so a member's golden heartbeat can only be read.
+    byte[] signed = new GoldenFile("kafka-heartbeat.hex").bytes();
+    ProducerRecord<byte[], byte[]> beat = writer.presence(presence);
+    assertEquals(Optional.of(presence), reader.presence(read(beat, signed, beat.headers())));
+  }
+
+  private static String describe(ProducerRecord<byte[], byte[]> record) {
+    StringBuilder text = new StringBuilder(record.topic()).append('\n');
+    for (Header header : record.headers()) {
+      text.append(header.key() + "=" + new String(header.value(), StandardCharsets.UTF_8) + "\n");
+    }
+    return text + HexFormat.of().formatHex(record.value()) + "\n";
+  }
+
+  @Test
   void ignoresUnsupportedFormatAndGarbage() {
+    ProducerRecord<byte[], byte[]> keys = a.announcement(ACTION);
+    keys.headers().remove("format").add("format", new byte[] {'4'});
+    assertEquals(Optional.empty(), EncryptedRecordCodec.announcer(read(keys)));
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION).orElseThrow();
     message.headers().remove("format").add("format", new byte[] {'1'});
     assertTrue(b.message(read(message)).isEmpty());

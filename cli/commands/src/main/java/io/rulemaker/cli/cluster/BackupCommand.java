@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -40,6 +41,11 @@ import picocli.CommandLine.ParentCommand;
             + " contains the cluster configuration, policies, certificates, and all files in the directory of node.yaml except the private key of this node."
             + " Keep the archive secret: it contains passwords. Only its owner can read the file.")
 public final class BackupCommand implements Callable<Integer> {
+  static final FormatVersion FORMAT = new FormatVersion("backup", 1);
+
+  /** The name of the archive entry that holds the format version. */
+  static final String VERSION = "format";
+
   /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";
 
@@ -64,6 +70,7 @@ public final class BackupCommand implements Callable<Integer> {
     NodeConfig config = cluster.config();
     Path file = cluster.file().toAbsolutePath().normalize();
     try (ArchiveWriter out = new ArchiveWriter(archive)) {
+      out.add(VERSION, String.valueOf(FORMAT.number()));
       out.add(CONFIG, file.toString());
       LocalDirectory stored = new LocalDirectory(config.data().resolve("cib"));
       Optional<MemberDocument> document =

@@ -5,7 +5,9 @@ import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.node.https.ServerCertificate;
 import io.rulemaker.transport.AcceptLoop;
@@ -78,6 +80,9 @@ final class Invitation implements AutoCloseable {
 
   private static final Welcome REJECTION =
       rejection("the code was already used or has expired; request a new invitation");
+
+  /** The first byte of a request. A rejection looks the same in all versions. */
+  static final FormatVersion FORMAT = new FormatVersion("join request", 1);
 
   static final ObjectMapper JSON = new ObjectMapper();
 
@@ -169,11 +174,7 @@ final class Invitation implements AutoCloseable {
         SSLSocket socket =
             (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true)) {
       socket.setUseClientMode(false);
-      InputStream in = socket.getInputStream();
-      byte[] secret = in.readNBytes(JoinCode.SECRET_BYTES);
-      byte[] publicKey = in.readNBytes(PUBLIC_KEY_BYTES);
-      Offer offer = redeem(secret);
-      welcome = offer == null ? REJECTION : welcome(offer, publicKey);
+      welcome = respond(socket.getInputStream());
       socket.getOutputStream().write(JSON.writeValueAsBytes(welcome));
       socket.getOutputStream().flush();
     } catch (IOException e) {
@@ -183,6 +184,19 @@ final class Invitation implements AutoCloseable {
     if (welcome.guest() != null) {
       joined.add(welcome.guest());
     }
+  }
+
+  /** Reads a join request, and enrolls the host if its code is valid. */
+  Welcome respond(InputStream request) throws IOException {
+    try {
+      FORMAT.check(request.read());
+    } catch (UnsupportedFormatException e) {
+      return rejection(e.getMessage());
+    }
+    byte[] secret = request.readNBytes(JoinCode.SECRET_BYTES);
+    byte[] publicKey = request.readNBytes(PUBLIC_KEY_BYTES);
+    Offer offer = redeem(secret);
+    return offer == null ? REJECTION : welcome(offer, publicKey);
   }
 
   private Welcome welcome(Offer offer, byte[] publicKey) {

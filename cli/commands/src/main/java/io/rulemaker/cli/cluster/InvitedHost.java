@@ -45,7 +45,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
             PeerTls.context(chain -> check(chain[0], code)).getSocketFactory().createSocket()) {
       socket.connect(where, CONNECT_TIMEOUT_MS);
       socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
-      socket.getOutputStream().write(Bytes.concat(code.secret(), key.getEncoded()));
+      socket.getOutputStream().write(request(code, key));
       socket.getOutputStream().flush();
       byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
       Invitation.Welcome welcome = parse(answer);
@@ -56,6 +56,11 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
     } catch (IOException e) {
       throw INVALID_INPUT.exception(e, "'%s' %s", host, describe(e));
     }
+  }
+
+  static byte[] request(JoinCode code, PublicKey key) {
+    byte[] version = {(byte) Invitation.FORMAT.number()};
+    return Bytes.concat(version, code.secret(), key.getEncoded());
   }
 
   static Invitation.Welcome parse(byte[] response) throws IOException {

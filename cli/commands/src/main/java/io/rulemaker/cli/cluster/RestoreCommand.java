@@ -5,6 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
@@ -103,10 +104,10 @@ public final class RestoreCommand implements Callable<Integer> {
         ServerCertificate.make(certificate, config.certificateNames());
         output.progress("Created a self-signed HTTPS certificate for this host: " + certificate);
       }
+    } catch (DocumentFile.CorruptFileException | UnsupportedFormatException e) {
+      throw INVALID_INPUT.exception(e, "'%s' is corrupt: %s", archive, e.getMessage());
     } catch (IOException e) {
       throw CANNOT_WRITE.exception(e, "Cannot restore the backup: %s", e);
-    } catch (DocumentFile.CorruptFileException e) {
-      throw INVALID_INPUT.exception(e, "'%s' is corrupt: %s", archive, e.getMessage());
     }
     HostKeys keys = new HostKeys(config);
     keys.create(Certificates.newKeyPair(), keys.list());
@@ -139,16 +140,25 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw AdminException.cannotRead(archive, e);
     }
-    if (!entries.containsKey(BackupCommand.CONFIG)) {
-      throw INVALID_INPUT.exception("'%s' was not created by 'rulemaker cluster backup'.", archive);
+    try {
+      BackupCommand.FORMAT.check(text(entries, BackupCommand.VERSION));
+    } catch (NumberFormatException e) {
+      throw INVALID_INPUT.exception(
+          e, "'%s' was not created by 'rulemaker cluster backup'.", archive);
+    } catch (UnsupportedFormatException e) {
+      throw INVALID_INPUT.exception(e, "Cannot restore '%s': %s.", archive, e.getMessage());
     }
-    String original = new String(entries.get(BackupCommand.CONFIG), UTF_8);
+    String original = text(entries, BackupCommand.CONFIG);
     if (!original.equals(file.toString())) {
       throw INVALID_INPUT.exception(
           "'%s' is a backup of '%s', not of '%s'. Specify that path with --config.",
           archive, original.replaceAll("\\p{Cc}", "?"), file);
     }
     return entries;
+  }
+
+  private static String text(Map<String, byte[]> entries, String name) {
+    return new String(entries.getOrDefault(name, new byte[0]), UTF_8);
   }
 
   /** Returns the files to write. The operator, not the archive, decides where they may go. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.store.FileConfigurationStore;
 import io.rulemaker.node.config.LocalDirectory;
 import java.io.IOException;
@@ -136,6 +137,25 @@ class FileConfigurationStoreTest {
       Files.write(newest(), flipped);
       assertEquals("1", epoch(store().load().orElseThrow()), "bit " + bit);
     }
+  }
+
+  @Test
+  void readsAndWritesGoldenFile() throws Exception {
+    store().store(document(129, 2).restored());
+    new GoldenFile("cib-1-129.xml").assertMatches(Files.readAllBytes(newest()));
+    assertEquals("cib-1-129.xml", newest().getFileName().toString());
+    MemberDocument loaded = store().load().orElseThrow();
+    assertEquals(
+        List.of(129L, true, "2"), List.of(loaded.promised(), loaded.recovering(), epoch(loaded)));
+  }
+
+  @Test
+  void doesNotFallBackFromFileOfUnknownVersion() throws Exception {
+    store().store(document(64, 1));
+    store().store(document(64, 2));
+    Files.writeString(newest(), "rulemaker-document 2 anything\n");
+    String message = assertThrows(StoreException.class, () -> store().load()).getMessage();
+    assertTrue(message.contains("unsupported stored configuration format 2: expected 1"), message);
   }
 
   @Test

@@ -65,7 +65,8 @@ class ToolSocketFuzzer {
   @FuzzTest(maxDuration = "10m")
   void cibadminPatch(byte[] data) {
     byte[] words = "cibadmin\0--patch\0--xml-pipe".getBytes(UTF_8);
-    ByteBuffer frames = ByteBuffer.allocate(15 + words.length + data.length);
+    ByteBuffer frames = ByteBuffer.allocate(16 + words.length + data.length);
+    frames.put((byte) 1); // the protocol version
     frames.put((byte) 'A').putInt(words.length).put(words).put((byte) 'V').putInt(0);
     stream(frames.put((byte) 'D').putInt(data.length).put(data).array());
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import java.io.IOException;
@@ -38,11 +39,11 @@ class KeyFuzzer {
   }
 
   @FuzzTest(maxDuration = "10m")
-  void keyList(byte[] data) {
+  void keyList(byte[] data) throws UnsupportedFormatException {
     KeyList list;
     try {
       list = KeyList.parse(new String(data, StandardCharsets.UTF_8));
-    } catch (IllegalArgumentException malformed) {
+    } catch (IllegalArgumentException | UnsupportedFormatException rejected) {
       return;
     }
     list.stream().forEach(entry -> entry.key().id());

@@ -4,6 +4,8 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.FormatVersion;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.port.MemberDocument;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +13,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The on-disk format of a member's persistent state. The first line holds the digest of the rest of
@@ -18,7 +22,9 @@ import java.util.HexFormat;
  * written, and the recovering flag. The configuration, if any, follows as XML.
  */
 public final class DocumentFile {
-  private static final String MAGIC = "rulemaker-document 1 sha256 ";
+  private static final FormatVersion FORMAT = new FormatVersion("stored configuration", 1);
+  private static final String MAGIC = "rulemaker-document " + FORMAT.number() + " sha256 ";
+  private static final Pattern ANY_FORMAT = Pattern.compile("rulemaker-document (\\d{1,9}) .*");
   private static final String RECOVERING = "recovering";
 
   private DocumentFile() {}
@@ -47,15 +53,23 @@ public final class DocumentFile {
   /**
    * Parses the content of a file.
    *
-   * @throws CorruptFileException if the file is incomplete, was modified, or has an unknown format
+   * @throws CorruptFileException if the file is incomplete or was modified
+   * @throws UnsupportedFormatException if a later release wrote it
    */
-  public static MemberDocument read(byte[] file) throws CorruptFileException {
+  public static MemberDocument read(byte[] file)
+      throws CorruptFileException, UnsupportedFormatException {
     int headEnd = lineEnd(file);
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
+    byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
     if (!head.startsWith(MAGIC)) {
+      // The digest does not cover the version. Later formats must include it, so that a digest of
+      // the content alone identifies a file whose version number is damaged.
+      Matcher other = ANY_FORMAT.matcher(head);
+      if (other.matches() && !head.endsWith(digest(content))) {
+        FORMAT.check(other.group(1));
+      }
       throw new CorruptFileException("the file does not begin with '" + MAGIC.strip() + "'", null);
     }
-    byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
     if (!head.substring(MAGIC.length()).equals(digest(content))) {
       throw new CorruptFileException("checksum mismatch", null);
     }
@@ -71,8 +85,7 @@ public final class DocumentFile {
       return new MemberDocument(
           Long.parseLong(words[1]), Long.parseLong(words[3]), cib, recovering);
     } catch (CibException | RuntimeException e) {
-      throw new CorruptFileException(
-          "unsupported format, possibly written by another version: " + e.getMessage(), e);
+      throw new CorruptFileException("malformed content: " + e.getMessage(), e);
     }
   }
 

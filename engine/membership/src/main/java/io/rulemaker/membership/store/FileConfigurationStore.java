@@ -2,6 +2,7 @@ package io.rulemaker.membership.store;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.port.ConfigurationStore;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Reply;
@@ -64,6 +65,9 @@ public final class FileConfigurationStore implements ConfigurationStore {
                 document.writtenIn(),
                 document.cib(),
                 document.recovering() || rolledBack));
+      } catch (UnsupportedFormatException e) {
+        // An older version would silently undo the changes that a later release has stored.
+        throw new StoreException("cannot load '" + path(version) + "': " + e.getMessage(), e);
       } catch (DocumentFile.CorruptFileException | IOException e) {
         warnings.accept("configuration file '" + path(version) + "' is corrupt: " + e.getMessage());
       }

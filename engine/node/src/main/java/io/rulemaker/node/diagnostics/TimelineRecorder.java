@@ -1,12 +1,13 @@
 package io.rulemaker.node.diagnostics;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.analysis.RemedyAnalysis;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.FormatVersion;
+import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.common.PrivateFiles;
@@ -21,6 +22,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.ThreadPriority;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.transport.VersionedJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,8 @@ public final class TimelineRecorder implements AutoCloseable {
   /** The file with the end of the timeline, which shows what ran before this member went down. */
   private static final String CHECKPOINT = "timeline.checkpoint";
 
+  static final VersionedJson JSON = new VersionedJson(new FormatVersion("timeline", 1));
+
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
   private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
   private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
@@ -64,7 +68,6 @@ public final class TimelineRecorder implements AutoCloseable {
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
-  private final ObjectMapper json = new ObjectMapper();
   private final Thread thread = ThreadPriority.computeThread(this::run, "timeline");
   private long term;
   private long lastStep;
@@ -157,7 +160,7 @@ public final class TimelineRecorder implements AutoCloseable {
     Path checkpoint = directory.resolve(CHECKPOINT);
     try {
       if (Files.exists(checkpoint)) {
-        saved = json.readValue(checkpoint.toFile(), Timeline.class);
+        saved = JSON.read(Files.readAllBytes(checkpoint), Timeline.class);
       }
     } catch (IOException e) {
       LOG.warn(
@@ -330,7 +333,7 @@ public final class TimelineRecorder implements AutoCloseable {
   private synchronized void write(Path file, Object content) throws IOException {
     DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
     try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
-      durable.write(json.writeValueAsBytes(content)).commit();
+      durable.write(JSON.write(content)).commit();
     }
   }
 
@@ -358,8 +361,8 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private Incidents read(Path file) throws IOException {
-    Incidents report = json.readValue(file.toFile(), Incidents.class);
-    if (report == null || report.incidents().isEmpty()) {
+    Incidents report = JSON.read(Files.readAllBytes(file), Incidents.class);
+    if (report.incidents().isEmpty()) {
       throw new IOException("it contains no incident");
     }
     return report;
@@ -392,6 +395,8 @@ public final class TimelineRecorder implements AutoCloseable {
     for (Path file : files()) {
       try {
         read(file).incidents().forEach(each -> incidents.put(each.id(), each));
+      } catch (UnsupportedFormatException e) {
+        warnings.add("Skipped '" + file.getFileName() + "': " + e.getMessage() + ".");
       } catch (IOException e) {
         warnings.add("Skipped the unreadable incident report '" + file.getFileName() + "'.");
       }

@@ -28,7 +28,8 @@ import java.util.concurrent.Semaphore;
  * tool never does that with the privileges of the service.
  *
  * <p>A frame is a type letter, a 32-bit length and that many bytes, in which NUL separates fields.
- * The client sends its command line (A) and environment (V). Then the service sends:
+ * The client sends a version byte, its command line (A) and environment (V). Then the service
+ * sends:
  *
  * <ul>
  *   <li>O or E: print to standard output or standard error
@@ -42,6 +43,7 @@ import java.util.concurrent.Semaphore;
  * mistake the failure for a problem with a file.
  */
 final class RemoteProcess implements CallingProcess, AutoCloseable {
+  private static final int VERSION = 1;
   private static final String SEPARATOR = "\0";
   private static final String ENOENT = "2";
   private static final String EACCES = "13";
@@ -80,6 +82,14 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
 
   /** Receives the start of a call, and returns the name of the tool followed by its arguments. */
   List<String> receiveCommandLine() {
+    try {
+      if (in.readUnsignedByte() != VERSION) {
+        // The client is newer than this service between a package upgrade and the restart.
+        throw new OwnProcessRequired();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     List<String> words = receive("A").fields();
     for (String assignment : receive("V").fields()) {
       String[] parts = assignment.split("=", 2);

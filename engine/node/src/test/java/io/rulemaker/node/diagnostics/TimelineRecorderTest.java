@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.Element;
@@ -15,6 +14,7 @@ import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.nio.file.Files;
@@ -114,11 +114,20 @@ class TimelineRecorderTest {
   }
 
   @Test
+  void readsAndWritesGoldenReport() throws Exception {
+    GoldenFile golden = new GoldenFile("incident.json");
+    Path reports = Files.createDirectories(directory.resolve("incidents"));
+    Files.write(reports.resolve("2026-01-01T00:00:00Z.json"), golden.bytes());
+    Incidents report = incidents(timelineRecorder(), "2026-01-01T00:00:00Z");
+    golden.assertMatches(TimelineRecorder.JSON.write(report));
+  }
+
+  @Test
   void skipsUnreadableReportsWithWarning() throws Exception {
     Path reports = Files.createDirectories(directory.resolve("incidents"));
     Incidents intact = cluster.account;
-    Files.write(
-        reports.resolve("2026-01-03T00:00:00Z.json"), new ObjectMapper().writeValueAsBytes(intact));
+    Files.write(reports.resolve("2026-01-03T00:00:00Z.json"), TimelineRecorder.JSON.write(intact));
+    Files.writeString(reports.resolve("2026-01-04T00:00:00Z.json"), "{\"format\":2}");
     Files.writeString(reports.resolve("2026-01-02T00:00:00Z.json"), "{\"timeline\":{\"fro");
     Files.writeString(reports.resolve("2026-01-01T00:00:00Z.json"), "null");
 
@@ -127,6 +136,7 @@ class TimelineRecorderTest {
     assertEquals(intact.incidents(), listed.incidents());
     assertEquals(
         List.of(
+            "Skipped '2026-01-04T00:00:00Z.json': unsupported timeline format 2: expected 1; use the release that wrote it, or a later one.",
             "Skipped the unreadable incident report '2026-01-02T00:00:00Z.json'.",
             "Skipped the unreadable incident report '2026-01-01T00:00:00Z.json'."),
         listed.warnings());
@@ -144,8 +154,8 @@ class TimelineRecorderTest {
       }
     }
     Timeline saved =
-        new ObjectMapper()
-            .readValue(directory.resolve("incidents/timeline.checkpoint").toFile(), Timeline.class);
+        TimelineRecorder.JSON.read(
+            Files.readAllBytes(directory.resolve("incidents/timeline.checkpoint")), Timeline.class);
     assertEquals(completeMs, saved.toMs());
 
     TimelineRecorder restarted = timelineRecorder();

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.fixtures.GoldenFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ class StartedFilesTest {
     files.keep(web);
     files.keep(new OperationRequest("db", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 0));
     files.forget("db");
+    new GoldenFile("started.json")
+        .assertMatches(Files.readAllBytes(directory.resolve("started/web%3A0.json")));
     assertEquals(List.of(web), new StartedFiles(directory.resolve("started"), "n1").load());
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.LocalSockets;
 import io.rulemaker.node.channel.MemberClient;
@@ -14,6 +15,7 @@ import io.rulemaker.tools.common.CallingProcess;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -137,6 +139,30 @@ class ToolServerTest {
     for (int call = 0; call < 2; call++) {
       assertEquals("read " + large, run("head -c " + large + " /dev/zero | cibadmin").out());
     }
+  }
+
+  @Test
+  void answersGoldenRequest() throws Exception {
+    start(
+        ToolServer.CALL_TIMEOUT,
+        (user, words, process) -> {
+          process.print(words + process.variable("A").orElseThrow());
+          return 105;
+        });
+    byte[] request = new GoldenFile("tool-request.hex").bytes();
+    try (SocketChannel client = connect()) {
+      client.write(ByteBuffer.wrap(request));
+      byte[] response = Channels.newInputStream(client).readAllBytes();
+      new GoldenFile("tool-response.hex").assertMatches(response);
+    }
+  }
+
+  @Test
+  void clientOfUnknownVersionRunsInOwnProcess() throws Exception {
+    Path client = directory.resolve("tools/tool-client");
+    Files.writeString(client, Files.readString(client).replace("_VERSION = 1;", "_VERSION = 2;"));
+    start(process -> process.print("service"));
+    assertEquals(new Result(0, "own tool cibadmin -Q\n", ""), run("cibadmin -Q"));
   }
 
   @Test

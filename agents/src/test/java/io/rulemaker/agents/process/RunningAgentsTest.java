@@ -1,0 +1,37 @@
+package io.rulemaker.agents.process;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.rulemaker.cib.value.UnsupportedFormatException;
+import io.rulemaker.fixtures.GoldenFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the PID file of an agent against a golden file. This process stands in for the agent. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+class RunningAgentsTest {
+  private static final long PID = ProcessHandle.current().pid();
+  private static final ProcessSpec AGENT =
+      new ProcessSpec(List.of("agent"), Map.of("OCF_RESOURCE_INSTANCE", "db"), "", 60_000);
+
+  @TempDir Path directory;
+
+  @Test
+  void writesGoldenFileAndRejectsUnknownVersion() throws IOException {
+    new RunningAgents(directory).add(PID, AGENT);
+    Path file = directory.resolve(Long.toString(PID));
+    String line = Files.readString(file);
+    new GoldenFile("agent-pid")
+        .assertMatches(line.replaceFirst("^\\d+ (\\d+) -?\\d+ ", "START $1 DEADLINE "));
+
+    Files.writeString(file, line.replace(" 1 ", " 2 "));
+    assertThrows(UnsupportedFormatException.class, () -> new RunningAgents(directory));
+  }
+}
