@@ -355,6 +355,33 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>2.44.5</version>
         </plugin>
+        <!-- Only ./package runs the next two. The "provided" scope covers the libraries of the
+             integrations and of the console, which the packages include. -->
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <projectType>application</projectType>
+            <outputFormat>json</outputFormat>
+            <outputName>sbom.cdx</outputName>
+            <outputReactorProjects>false</outputReactorProjects>
+            <excludeArtifactId>rulemaker-fixtures</excludeArtifactId>
+            <skipAttach>true</skipAttach>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.7.1</version>
+          <configuration>
+            <excludedScopes>test</excludedScopes>
+            <excludedGroups>^io\.rulemaker</excludedGroups>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+            <failOnMissing>true</failOnMissing>
+            <force>true</force>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

@@ -6,6 +6,9 @@ License: not stated
 AutoReqProv: no
 Requires: bash coreutils grep /usr/bin/perl perl(strict) util-linux
 Recommends: resource-agents fence-agents
+%global _buildhost localhost
+%global use_source_date_epoch_as_buildtime 1
+%global clamp_mtime_to_source_date_epoch 1
 %global debug_package %{nil}
 %global _binary_payload w6.gzdio
 %global _build_id_links none
