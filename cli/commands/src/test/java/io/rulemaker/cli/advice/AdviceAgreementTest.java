@@ -18,6 +18,7 @@ import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.StepAction;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.io.PrintWriter;
@@ -49,6 +50,12 @@ class AdviceAgreementTest {
     check(0, 2);
   }
 
+  /** Here, lifting the ban already starts the resource on the node, so that a move would fail. */
+  @Test
+  void suggestsNoCommandThatIsRejected() throws Exception {
+    check(216, 1);
+  }
+
   @Test
   @Tag("long")
   void agreesWithReplayOnManyClusters() throws Exception {
@@ -61,9 +68,13 @@ class AdviceAgreementTest {
     for (int seed = firstSeed; seed < firstSeed + count; seed++) {
       setup = new RandomSetup(seed);
       int known = mismatches.size();
-      ReplayedSetup started = replay(List.of());
-      checkForecasts(started);
-      checkSuggestions(seed, started);
+      try {
+        ReplayedSetup started = replay(List.of());
+        checkForecasts(started);
+        checkSuggestions(seed, started);
+      } catch (AssertionError | ScenarioException e) {
+        mismatches.add(e.getMessage()); // Report it with its cluster, and check the others too.
+      }
       if (mismatches.size() > known) {
         mismatches.add("in cluster " + seed + ":\n" + setup.text());
       }

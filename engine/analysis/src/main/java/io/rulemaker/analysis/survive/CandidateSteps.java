@@ -123,19 +123,25 @@ final class CandidateSteps {
     for (Resource top : nodes.size() == 1 ? related : Set.<Resource>of()) {
       Node node = nodes.get(0);
       boolean promoted = top.config.promotable();
-      boolean isThere =
-          top.primitives().stream()
-              .filter(part -> !promoted || part.role() == Role.PROMOTED)
-              .anyMatch(part -> part.seen.activeOn.contains(node));
       MoveTarget target = new MoveTarget(node.name, promoted ? "Promoted" : "Started", null);
-      if (!isThere) {
+      if (!isOn(top, node.name)) {
         steps.add(
             new Step(
                 "resource move " + top.id + " " + node.name + (promoted ? " --promoted" : ""),
-                edit -> edit.move(top.id, target)));
+                edit -> edit.move(top.id, target),
+                null,
+                state -> isOn(state.resource(top.id), node.name)));
       }
     }
     return steps;
+  }
+
+  /** Returns whether a resource, or its promoted role if it has one, is active on a node. */
+  private static boolean isOn(Resource top, String node) {
+    return top.primitives().stream()
+        .filter(part -> !top.config.promotable() || part.role() == Role.PROMOTED)
+        .flatMap(part -> part.seen.activeOn.stream())
+        .anyMatch(active -> active.name.equals(node));
   }
 
   /** Returns the steps that clear failures, and that undo an operator's standby or stop. */

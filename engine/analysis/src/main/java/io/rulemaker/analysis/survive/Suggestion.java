@@ -89,9 +89,15 @@ public final class Suggestion {
     List<List<Step>> moves = new ArrayList<>(List.of(List.of()));
     candidates.moves().stream().limit(MAX_MOVES).forEach(move -> moves.add(List.of(move)));
     for (List<Step> move : moves) {
-      List<Step> steps = Stream.of(constraints, move, states).flatMap(List::stream).toList();
-      if (!steps.isEmpty() && steps.size() <= MAX_STEPS && works(steps)) {
-        return withoutNeedlessSteps(steps);
+      // An early move avoids a start on another node, but is rejected if the resource is there.
+      Optional<List<Step>> found =
+          Stream.of(List.of(constraints, move, states), List.of(constraints, states, move))
+              .map(parts -> parts.stream().flatMap(List::stream).toList())
+              .distinct()
+              .filter(steps -> !steps.isEmpty() && steps.size() <= MAX_STEPS && works(steps))
+              .findFirst();
+      if (found.isPresent()) {
+        return withoutNeedlessSteps(found.get());
       }
     }
     return List.of();
@@ -118,13 +124,20 @@ public final class Suggestion {
     simulation.submit(new Event.PoliciesChanged(), policies); // Complete the pending actions.
     try {
       for (Step step : steps) {
+        if (step.isRejected().test(observe(simulation))) {
+          return Optional.empty();
+        }
         step.apply(simulation, policies);
       }
     } catch (EditException e) {
       return Optional.empty();
     }
-    Cluster after = new Scheduler(policies).observe(new ClusterSnapshot(simulation.cib(), now));
+    Cluster after = observe(simulation);
     return Optional.of(new Outcome(after, ServiceLocations.of(after), simulation.fenced()));
+  }
+
+  private Cluster observe(ChangeSimulation simulation) {
+    return new Scheduler(policies).observe(new ClusterSnapshot(simulation.cib(), now));
   }
 
   private boolean isReached(Outcome outcome) {
