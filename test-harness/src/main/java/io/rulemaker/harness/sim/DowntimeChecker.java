@@ -161,17 +161,17 @@ final class DowntimeChecker {
     long fromMs = outage.fromMs();
     long toMs = fromMs + outage.durationMs();
     long marginMs = toleranceMs() + TimelineBuilder.POLL_INTERVAL_MS;
-    if (truth.wasDoubted(outage.service(), node, fromMs - marginMs, toMs + marginMs)) {
+    long roleChangedMs = truth.roleChangedMs(outage.service(), node, toMs + marginMs);
+    if (truth.wasDoubted(outage.service(), node, fromMs - marginMs, toMs + marginMs)
+        || (roleChangedMs > toMs - marginMs && wasMissed(roleChangedMs))) {
       return;
     }
     for (Period real : truth.periods(outage.service(), node, fromMs - marginMs, toMs + marginMs)) {
       long upMs = Math.min(real.toMs(), toMs) - Math.max(real.fromMs(), fromMs);
-      long changedMs =
-          Math.max(real.fromMs(), truth.roleChangedMs(outage.service(), node, toMs + marginMs));
-      boolean began = changedMs > fromMs - marginMs;
+      boolean began = real.fromMs() > fromMs - marginMs;
       boolean ended = real.toMs() < toMs + marginMs;
       // The operation history has only the last operation, and a lost node reports nothing.
-      boolean missedStart = began && hasGap(changedMs - marginMs, toMs + marginMs);
+      boolean missedStart = began && hasGap(real.fromMs() - marginMs, toMs + marginMs);
       boolean followed =
           ended ? wasObserved(fromMs - marginMs, real.toMs()) : node.equals(outage.to());
       if (real.state() == UP && upMs > marginMs && !missedStart && followed) {
@@ -184,6 +184,12 @@ final class DowntimeChecker {
   private boolean wasObserved(long fromMs, long toMs) {
     return truth.wasConnected(fromMs, toMs)
         && !confirmedMs.subSet(toMs - TimelineBuilder.POLL_INTERVAL_MS, toMs).isEmpty();
+  }
+
+  /** Returns whether the recording has a gap at a time: it continues only with a new segment. */
+  private boolean wasMissed(long atMs) {
+    Long confirmed = confirmedMs.ceiling(atMs);
+    return confirmed == null || hasGap(atMs - skewMs, confirmed + skewMs + 1);
   }
 
   private boolean hasGap(long fromMs, long toMs) {

@@ -81,8 +81,11 @@ final class ServiceTruth implements Watcher {
           .add(cluster.time().nowMs());
     }
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    // A notification does not detect a silent failure.
-    if (!"stonith".equals(request.agent().standard()) && !request.is(Task.NOTIFY)) {
+    // A silent failure is not detected by a notification, or by a monitor that began before it.
+    boolean passed = request.recurring() && !request.isUnexpectedExitCode(result.exitCode());
+    boolean undetected =
+        request.is(Task.NOTIFY) || (passed && state(request.resource(), node) == State.EITHER);
+    if (!"stonith".equals(request.agent().standard()) && !undetected) {
       sample(request.resource(), node);
     }
     if (request.is(Task.MIGRATE_FROM)) {
