@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.BaseDescr;
@@ -28,6 +30,7 @@ import org.drools.drl.ast.descr.FunctionImportDescr;
 import org.drools.drl.ast.descr.ImportDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.PatternDescr;
+import org.drools.drl.ast.descr.QueryDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 import org.drools.drl.ast.descr.WindowDeclarationDescr;
 import org.drools.mvel.parser.ast.expr.DrlNameExpr;
@@ -48,6 +51,9 @@ final class DrlAdapter {
           Comparisons.class.getName() + ".differsFromPattern",
           Comparisons.class.getName() + ".partsAsList");
 
+  private static final Pattern UNIFICATION =
+      Pattern.compile("\\s*([\\w$]+)\\s*:=\\s*([\\w$.]+(?:\\(\\))?)\\s*");
+
   private final PackageDescr policy;
   private final Set<String> parsedVariables = new HashSet<>();
 
@@ -67,6 +73,7 @@ final class DrlAdapter {
       adapter.rewriteComparisons(code);
       addSemicolons(code);
     }
+    parsed.descriptor().getRules().forEach(adapter::replaceUnifications);
     Conditions.find(parsed.descriptor(), ForallDescr.class).forEach(DrlAdapter::holdIfEmpty);
   }
 
@@ -106,8 +113,7 @@ final class DrlAdapter {
   private void checkQueriesInForall() throws Rejection {
     for (ForallDescr forall : Conditions.find(policy, ForallDescr.class)) {
       for (PatternDescr pattern : Conditions.find(forall, PatternDescr.class)) {
-        if (policy.getRules().stream()
-            .anyMatch(rule -> rule.isQuery() && rule.getName().equals(pattern.getObjectType()))) {
+        if (isQueryCall(pattern)) {
           throw new Rejection(
               new Diagnostic(
                   pattern.getLine(),
@@ -158,6 +164,28 @@ final class DrlAdapter {
         && forall.getSelfJoinConstraint() instanceof ExprConstraintDescr join) {
       join.setExpression(forall.getBasePattern().getIdentifier() + " == this");
     }
+  }
+
+  /**
+   * Replaces {@code $x := field} by a comparison. Drools can evaluate it only if the variable is a
+   * parameter of a query, and otherwise fails when the first fact is matched.
+   */
+  private void replaceUnifications(RuleDescr rule) {
+    List<String> parameters =
+        rule instanceof QueryDescr query ? List.of(query.getParameters()) : List.of();
+    for (PatternDescr pattern : Conditions.find(rule, PatternDescr.class)) {
+      for (BaseDescr each : isQueryCall(pattern) ? List.<BaseDescr>of() : pattern.getDescrs()) {
+        Matcher parts = UNIFICATION.matcher(each.getText());
+        if (parts.matches() && !parameters.contains(parts.group(1))) {
+          ((ExprConstraintDescr) each).setExpression(parts.group(2) + " == " + parts.group(1));
+        }
+      }
+    }
+  }
+
+  private boolean isQueryCall(PatternDescr pattern) {
+    return policy.getRules().stream()
+        .anyMatch(rule -> rule.isQuery() && rule.getName().equals(pattern.getObjectType()));
   }
 
   private boolean isDeclared(PatternDescr pattern) {
