@@ -304,7 +304,9 @@ class IncidentTest {
     newLeader(builder, 62_000);
     joinWithHistory(builder, 62_000, 59_100, "s1");
 
-    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+    assertEquals(
+        List.of(Timeline.ONGOING),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
   }
 
   @Test
