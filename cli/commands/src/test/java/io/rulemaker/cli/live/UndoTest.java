@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that {@code configure undo} reverts the operator's change and nothing else. */
 class UndoTest extends LiveConnectionTest {
@@ -46,10 +48,12 @@ class UndoTest extends LiveConnectionTest {
     assertTrue(section("nodes").contains("n4"));
   }
 
-  @Test
-  void keepsLaterChangesOfAgents() {
+  @ParameterizedTest
+  @ValueSource(strings = {"OCF_RESOURCE_INSTANCE", "DRBD_RESOURCE"})
+  void keepsLaterChangesOfAgents(String variable) {
     ok("resource", "stop", "db");
-    Caller agent = Caller.local().orAgent(variable -> Optional.of("st"));
+    Caller agent =
+        Caller.local().orAgent(name -> Optional.of("st").filter(it -> name.equals(variable)));
     new Admin(cluster, agent)
         .apply(ConfigurationChanges.setProperties(Map.of("primary", "n1")), ChangeOptions.DEFAULT);
     ok("configure", "undo");

@@ -32,12 +32,14 @@ public record Caller(String name, Role role) {
 
   /**
    * Returns the caller of a low-level tool, which is an agent if the environment names a resource.
+   * That includes DRBD's handlers, which the kernel starts.
    *
    * @param environment looks up a variable of the calling process
    */
   public Caller orAgent(Function<String, Optional<String>> environment) {
     return environment
         .apply("OCF_RESOURCE_INSTANCE")
+        .or(() -> environment.apply("DRBD_RESOURCE"))
         .map(resource -> new Caller(AGENT + resource, role))
         .orElse(this);
   }
