@@ -15,6 +15,7 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.IdPreserver;
+import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.edit.ChangeReverter;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.ConfigurationMerger;
@@ -52,6 +53,7 @@ public final class DocumentChanges {
             context.edit(
                 (edit, state) -> {
                   files.addTo(edit.result());
+                  new AgentEntries(Cibs.configuration(state.cib()), edit.result()).addMissing();
                   PolicyChanges.check(
                       context, Cibs.with(state.cib(), edit.result()), files.policies());
                   return "Loaded " + files.name();
@@ -132,6 +134,7 @@ public final class DocumentChanges {
               current.getOrCreateChild(xml.children().get(0).name()).removeChildren(child -> true);
             }
             ConfigurationMerger.into(current, xml);
+            new AgentEntries(Cibs.configuration(state.cib()), current).addMissing();
             return current;
           }
           Element replacement = xml == null ? empty(current) : xml.copy();

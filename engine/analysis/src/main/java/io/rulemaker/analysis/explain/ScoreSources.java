@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.explain;
 
+import io.rulemaker.cib.edit.AgentEntries;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -120,7 +121,7 @@ final class ScoreSources {
     if (HINTS.containsKey(source)) {
       return ": " + HINTS.get(source);
     }
-    if (source.startsWith("drbd-fence-by-handler-")) {
+    if (source.startsWith(AgentEntries.DRBD_FENCE_PREFIX)) {
       return ": DRBD removes the constraint once the data is in sync; do not remove it manually";
     }
     return source.startsWith("cli-ban-") || source.startsWith("cli-prefer-")

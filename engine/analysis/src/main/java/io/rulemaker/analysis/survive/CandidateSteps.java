@@ -2,6 +2,7 @@ package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.verify.Relation;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.edit.MoveTarget;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
@@ -65,7 +66,7 @@ final class CandidateSteps {
       Resource resource = cluster.resource(location.get("rsc", ""));
       if (resource == null
           || !related.contains(resource.rootIncludingBundle())
-          || id.startsWith("drbd-fence-by-handler-")) {
+          || id.startsWith(AgentEntries.DRBD_FENCE_PREFIX)) {
         continue;
       }
       List<Step> steps = new ArrayList<>();

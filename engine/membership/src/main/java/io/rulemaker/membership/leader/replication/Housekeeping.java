@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.edit.ConfigurationMerger;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.controller.Members;
@@ -124,8 +125,8 @@ public final class Housekeeping {
   }
 
   /**
-   * Copies the entries that the cluster maintains into a configuration that is to replace the
-   * current one. The leader then has nothing to add, so a client can compare the two.
+   * Copies the entries that the cluster and its agents maintain into a configuration that is to
+   * replace the current one. The leader then has nothing to add, so a client can compare the two.
    */
   public static void keep(Element current, Element replacement) {
     ConfigurationMerger.keepNodes(replacement, current);
@@ -137,6 +138,7 @@ public final class Housekeeping {
         replacement.getOrCreateChild("resources").add(resource.copy());
       }
     }
+    new AgentEntries(current, replacement).overwrite();
   }
 
   /** Copies the properties that only the leader sets from the current configuration. */

@@ -1,0 +1,132 @@
+package io.rulemaker.cib.edit;
+
+import io.rulemaker.cib.Element;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The configuration entries in which agents and DRBD's fence handler record which copy of the data
+ * is current. If one is lost, or an old value returns, an outdated instance can be promoted.
+ */
+public final class AgentEntries {
+  /** The start of the ID of a constraint that DRBD's fence handler creates. */
+  public static final String DRBD_FENCE_PREFIX = "drbd-fence-by-handler-";
+
+  private static final String SET = "instance_attributes";
+
+  private final Element current;
+  private final Element target;
+
+  /** The resources that exist in both configurations; only their entries are affected. */
+  private final List<Element> resources;
+
+  /**
+   * Prepares to carry entries over.
+   *
+   * @param current the active configuration
+   * @param target the configuration that is to replace it, which is modified in place
+   */
+  public AgentEntries(Element current, Element target) {
+    this.current = current;
+    this.target = target;
+    Set<String> existing =
+        new ConfigurationTree(current)
+            .resources().stream().map(Element::id).collect(Collectors.toSet());
+    this.resources =
+        new ConfigurationTree(target)
+            .resources().stream().filter(resource -> existing.contains(resource.id())).toList();
+  }
+
+  /** Replaces the target's entries, which may be outdated, with the current ones. */
+  public void overwrite() {
+    target.childrenOf("constraints", "rsc_location").stream()
+        .filter(this::isFence)
+        .toList()
+        .forEach(Element::detach);
+    for (Element node : target.childrenOf("nodes", "node")) {
+      node.removeChildren(this::hasOnlyAgentAttributes);
+      node.children(SET).forEach(set -> set.removeChildren(this::isAgentAttribute));
+    }
+    addMissing();
+  }
+
+  /** Adds the current entries that the target lacks. */
+  public void addMissing() {
+    ConfigurationTree tree = new ConfigurationTree(target);
+    for (Element location : current.childrenOf("constraints", "rsc_location")) {
+      if (isFence(location) && tree.find(location.id()) == null) {
+        insertLike(location, target.getOrCreateChild("constraints"), location.copy());
+      }
+    }
+    for (Element node : current.childrenOf("nodes", "node")) {
+      Element other = tree.findNode(node.get("uname", node.id()));
+      for (Element set : node.children(SET)) {
+        for (Element pair : set.children("nvpair")) {
+          if (other != null
+              && isAgentAttribute(pair)
+              && other.pair(SET, pair.get("name")) == null) {
+            insertLike(pair, counterpart(set, other), pair.copy().set("id", unusedId(pair)));
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns the set of a target node that corresponds to a current set, creating it if needed. */
+  private Element counterpart(Element set, Element node) {
+    Element same = node.child(SET, "id", set.id());
+    if (same != null) {
+      return same;
+    }
+    // Files usually omit the IDs of sets, so match a set that they share with agents by content.
+    return node.children(SET).stream()
+        .filter(other -> other.child("rule") == null && sharesName(set, other))
+        .findFirst()
+        .orElseGet(() -> insertLike(set, node, set.copyWithoutChildren().set("id", unusedId(set))));
+  }
+
+  private static boolean sharesName(Element set, Element other) {
+    return set.children("nvpair").stream()
+        .anyMatch(pair -> other.child("nvpair", "name", pair.get("name", "")) != null);
+  }
+
+  /**
+   * Inserts a copy at the position of its original, so that the order does not show as a change.
+   */
+  private static Element insertLike(Element original, Element parent, Element copy) {
+    int position = original.parent().children().indexOf(original);
+    parent.insert(Math.min(position, parent.children().size()), copy);
+    return copy;
+  }
+
+  private String unusedId(Element element) {
+    return new ConfigurationTree(target).unusedId(element.id());
+  }
+
+  private boolean isFence(Element location) {
+    return location.get("id", "").startsWith(DRBD_FENCE_PREFIX)
+        && resources.stream().anyMatch(resource -> resource.id().equals(location.get("rsc")));
+  }
+
+  private boolean hasOnlyAgentAttributes(Element set) {
+    return set.is(SET)
+        && !set.children().isEmpty()
+        && set.children().stream().allMatch(this::isAgentAttribute);
+  }
+
+  private boolean isAgentAttribute(Element pair) {
+    String name = pair.get("name", "");
+    return resources.stream().anyMatch(resource -> maintains(resource, name));
+  }
+
+  private static boolean maintains(Element resource, String attribute) {
+    if (attribute.startsWith("hana_") || attribute.startsWith("lpa_")) {
+      return resource.get("type", "").startsWith("SAPHana");
+    }
+    return attribute.contains(resource.id())
+        && attribute.matches(
+            "master-%1$s(:\\d+)?|%1$s-data-status".formatted(Pattern.quote(resource.id())));
+  }
+}
