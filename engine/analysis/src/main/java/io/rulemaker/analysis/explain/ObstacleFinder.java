@@ -13,14 +13,18 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds why a resource will not run on a node, following its dependencies to the root cause. */
 record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
@@ -201,12 +205,24 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     Map<Node, Role> places = outcome.of(primary);
     String where = " " + primary.id + (by.explicit() ? " (" + by.id() + ")" : "");
     if (by.score() < 0) {
-      obstacles.add("it must not run with" + where + ", which is on " + node.name);
+      List<Node> near =
+          places.keySet().stream()
+              .filter(other -> Objects.equals(value(by, other), value(by, node)))
+              .toList();
+      String names = near.stream().map(other -> other.name).collect(Collectors.joining(", "));
+      obstacles.add(
+          "it must not run with%s, which is on %s%s"
+              .formatted(where, near.isEmpty() ? node.name : names, comparison(by, near, node)));
       return;
     }
     if (by.primaryRole() == Role.PROMOTED && places.containsKey(node)) {
       Clone clone = PlacementOutcomes.promotable(primary);
-      obstacles.add("it requires" + where + " to be promoted on " + node.name);
+      obstacles.add(
+          "it requires"
+              + where
+              + " to be promoted on "
+              + node.name
+              + (isByName(by) ? "" : " or on a node with the same '" + by.attribute() + "'"));
       if (clone == null) {
         obstacles.add(primary.id + " is not promotable");
       } else {
@@ -215,8 +231,39 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
       return;
     }
     obstacles.add(
-        "it is colocated with" + where + ", which is " + PlacementText.text(primary, places));
+        "it is colocated with"
+            + where
+            + ", which is "
+            + PlacementText.text(primary, places)
+            + comparison(by, places.keySet(), node));
     collect(primary, node, visited, obstacles);
+  }
+
+  /** Returns a clause with the attribute values that a colocation compares; empty for names. */
+  private static String comparison(Colocation by, Collection<Node> others, Node node) {
+    if (isByName(by) || others.isEmpty()) {
+      return "";
+    }
+    return Stream.concat(others.stream(), Stream.of(node))
+        .distinct()
+        .map(
+            each ->
+                (value(by, each) == null ? "not set" : "'" + value(by, each) + "'")
+                    + " on "
+                    + each.name)
+        .collect(
+            Collectors.joining(
+                " and ",
+                "; the constraint compares node attribute '" + by.attribute() + "', which is ",
+                ""));
+  }
+
+  private static boolean isByName(Colocation by) {
+    return by.attribute().equals("#uname");
+  }
+
+  private static String value(Colocation by, Node node) {
+    return node.attribute(by.attribute());
   }
 
   /** Returns a "because of" clause naming what lowered the node's score; empty if nothing did. */

@@ -8,6 +8,9 @@ import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.fence.DeviceResources;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.fence.FencingLevel;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -147,17 +150,31 @@ public final class Suggestion {
   }
 
   /**
-   * Returns whether no further node is fenced, no service is lost, no disk is newly mounted twice,
-   * and no instance is promoted against the judgment of its agent.
+   * Returns whether no further node is fenced, fencing works as before, no service is lost, no disk
+   * is newly mounted twice, and no instance is promoted against the judgment of its agent.
    */
   private boolean isSafe(Outcome outcome) {
     return unchanged.fenced().containsAll(outcome.fenced())
+        && fencing(outcome.cluster()).equals(fencing(unchanged.cluster()))
         && outcome.services().keySet().containsAll(unchanged.services().keySet())
         && SharedDisks.of(cluster).stream()
             .allMatch(disk -> mounts(outcome, disk) <= Math.max(1, mounts(unchanged, disk)))
         && outcome.cluster().primitives().stream()
             .filter(instance -> instance.role() == Role.PROMOTED)
             .allMatch(this::isFitForPromotion);
+  }
+
+  /** Describes how each node is fenced, which can depend on node attributes. */
+  private static List<List<Object>> fencing(Cluster cluster) {
+    FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
+    return cluster.nodes.stream()
+        .filter(each -> !each.isGuest())
+        .map(
+            each ->
+                List.<Object>of(
+                    coverage.levels(each).stream().map(FencingLevel::devices).toList(),
+                    coverage.firstUsableDevices(each).stream().map(DeviceResources::id).toList()))
+        .toList();
   }
 
   private static long mounts(Outcome outcome, List<String> disk) {
