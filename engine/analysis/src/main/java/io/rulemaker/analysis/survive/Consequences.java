@@ -19,8 +19,10 @@ import java.util.stream.Collectors;
  * @param cluster the cluster before the failure
  * @param services the nodes of each service before the failure
  * @param disks the ids of the resources that mount each shared disk; see {@link SharedDisks}
+ * @param fencingMs the duration of a fencing operation
  */
-record Consequences(Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks) {
+record Consequences(
+    Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks, long fencingMs) {
 
   /** Returns the forecast for a failure that no monitor detects, so the cluster does not react. */
   FailureForecast undetected(FailureCase failure) {
@@ -115,7 +117,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
           + " in docs/reference/node.md";
     }
     if (failure.name().endsWith(FailureScenarios.FENCE_RACE)) {
-      return FenceRace.REMEDY;
+      return new FenceRace(cluster).remedy(fencingMs);
     }
     if (simulation.unfenceable().isEmpty()) {
       return null;

@@ -83,7 +83,7 @@ public final class FailureReport {
     this.serviceFailures = new ServiceFailures(cluster, services);
     this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
     List<List<String>> disks = SharedDisks.of(cluster);
-    this.consequences = new Consequences(cluster, services, disks);
+    this.consequences = new Consequences(cluster, services, disks, runtimeFacts.fencingMs());
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }

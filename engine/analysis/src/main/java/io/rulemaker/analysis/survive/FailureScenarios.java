@@ -10,10 +10,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Ticket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** Enumerates the failure scenarios of a cluster. */
 record FailureScenarios(
@@ -21,10 +18,6 @@ record FailureScenarios(
   static final String SINGLE_LINK_FAILURE = "the only link between members fails";
 
   static final String FENCE_RACE = " lose contact and fence each other";
-
-  /** Node attributes that describe a node's state rather than its location. */
-  private static final Set<String> STATE_ATTRIBUTES =
-      Set.of("standby", "maintenance", "terminate", "shutdown");
 
   /**
    * Returns the scenarios that need two failures: the loss of both links, and the loss of quorum.
@@ -57,7 +50,8 @@ record FailureScenarios(
           FailureCase.ofNodes(
               "the witness fails", Set.of(SurvivingVotes.WITNESS), (cib, request) -> {}));
     }
-    failureDomains().forEach((domain, all) -> failures.add(powerFailure(domain, all)));
+    FailureDomains.of(cluster.cib.getOrCreateChild("configuration"), nodes)
+        .forEach((domain, all) -> failures.add(powerFailure(domain, all)));
     PingTargets.of(cluster).forEach(targets -> failures.addAll(targets.failures(nodes)));
     fenceDevices().forEach(device -> failures.add(withoutDevice(device)));
     failures.addAll(serviceFailures.all());
@@ -87,30 +81,6 @@ record FailureScenarios(
         ? List.of(
             FailureCase.ofPowerFailure(String.join(" and ", nodes) + FENCE_RACE, Set.copyOf(nodes)))
         : List.of();
-  }
-
-  /**
-   * Returns the nodes of each failure domain, such as a rack or site. A failure domain is a set of
-   * nodes that share an attribute value; it must have at least two nodes, but not all of them.
-   */
-  private Map<String, Set<String>> failureDomains() {
-    Map<String, Set<String>> domains = new TreeMap<>();
-    List<String> online = votes.nodes();
-    Element section = cluster.cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
-    for (Element node : section.children("node")) {
-      for (Element set : node.children("instance_attributes")) {
-        for (Element pair : set.children("nvpair")) {
-          String name = pair.get("name", "");
-          if (!STATE_ATTRIBUTES.contains(name) && online.contains(node.get("uname"))) {
-            domains
-                .computeIfAbsent(name + " " + pair.get("value"), place -> new TreeSet<>())
-                .add(node.get("uname"));
-          }
-        }
-      }
-    }
-    domains.values().removeIf(nodes -> nodes.size() < 2 || nodes.size() == online.size());
-    return domains;
   }
 
   private static FailureCase powerFailure(String subject, Set<String> nodes) {

@@ -17,9 +17,8 @@ import java.util.Optional;
  * one member must wait at least as long as a fencing takes.
  */
 public final class FenceRace {
-  /** How to prevent a fence race. */
-  public static final String REMEDY =
-      "set pcmk_delay_max=15s on the fence devices, or add a witness";
+  /** The shortest random delay that is worth advising. */
+  private static final long MIN_RANDOM_DELAY_MS = 15_000;
 
   private final Cluster cluster;
   private final FenceDeviceCoverage coverage;
@@ -46,7 +45,25 @@ public final class FenceRace {
     String message =
         "fence race: if '%s' and '%s' lose contact, each fences the other at the same time"
             .formatted(members.get(0).name, members.get(1).name);
-    return Optional.of(new Problem(Problem.Severity.WARNING, null, message, REMEDY));
+    return Optional.of(new Problem(Problem.Severity.WARNING, null, message, remedy(0)));
+  }
+
+  /**
+   * Returns how to prevent a fence race. Only the part of {@code pcmk_delay_max} that exceeds
+   * {@code pcmk_delay_base} is random.
+   *
+   * @param fencingMs the duration of a fencing operation
+   */
+  public String remedy(long fencingMs) {
+    long baseMs = 0;
+    for (Node node : cluster.nodes) {
+      for (Primitive device : coverage.firstUsableDevices(node)) {
+        baseMs = Math.max(baseMs, baseDelayMs(device, node));
+      }
+    }
+    long maxMs = baseMs + Math.max(MIN_RANDOM_DELAY_MS, fencingMs);
+    return "set pcmk_delay_max=%ss on the fence devices, or add a witness"
+        .formatted((maxMs + 999) / 1000);
   }
 
   /**

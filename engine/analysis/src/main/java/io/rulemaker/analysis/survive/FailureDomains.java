@@ -1,0 +1,48 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.cib.Element;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Finds failure domains, such as racks or sites: the nodes that share a value of an attribute that
+ * names a location, or that a fencing level or a colocation uses.
+ */
+final class FailureDomains {
+  /** Matches a name in which one word is a location, except promotion scores and time zones. */
+  private static final Pattern LOCATION =
+      Pattern.compile(
+          "(?i)(?!master-|.*time[-_]?zone)(.*[^a-z])?"
+              + "(site|region|(availability)?zone|az|dc|data[-_]?cent(er|re)|location|building"
+              + "|room|row|rack|chassis|enclosure|hypervisor)(id|name)?([^a-z].*)?");
+
+  private FailureDomains() {}
+
+  /** Returns the nodes of each domain that has at least two of the online nodes, but not all. */
+  static Map<String, Set<String>> of(Element configuration, Collection<String> online) {
+    Set<String> used = new HashSet<>();
+    configuration.descendants("fencing-level").forEach(it -> used.add(it.get("target-attribute")));
+    configuration.descendants("rsc_colocation").forEach(it -> used.add(it.get("node-attribute")));
+    Map<String, Set<String>> domains = new TreeMap<>();
+    for (Element node : configuration.childrenOf("nodes", "node")) {
+      for (Element set : node.children("instance_attributes")) {
+        for (Element pair : set.children("nvpair")) {
+          String name = pair.get("name", "");
+          if ((used.contains(name) || LOCATION.matcher(name).matches())
+              && online.contains(node.get("uname"))) {
+            domains
+                .computeIfAbsent(name + " " + pair.get("value"), place -> new TreeSet<>())
+                .add(node.get("uname"));
+          }
+        }
+      }
+    }
+    domains.values().removeIf(nodes -> nodes.size() < 2 || nodes.size() == online.size());
+    return domains;
+  }
+}
