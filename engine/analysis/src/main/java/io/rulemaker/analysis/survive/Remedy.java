@@ -45,20 +45,20 @@ record Remedy(String command, String service, Change change) {
   /**
    * Returns all candidate remedies for a cluster.
    *
-   * @param unmonitored maps each service without a monitor to its argument for {@code configure
-   *     monitor}, such as {@code db:Promoted}
+   * @param unmonitored maps each service without a monitor to its arguments for {@code configure
+   *     monitor}, such as {@code db:Promoted 11s}
    */
   static List<Remedy> of(Cluster cluster, Map<String, String> unmonitored) {
     List<Remedy> remedies = new ArrayList<>();
     Change addMonitors =
         edit -> {
-          for (String target : unmonitored.values()) {
-            applyStatement("monitor " + target + " 11s", edit);
+          for (String arguments : unmonitored.values()) {
+            applyStatement("monitor " + arguments, edit);
           }
         };
     unmonitored.forEach(
-        (service, target) ->
-            remedies.add(new Remedy("configure monitor " + target + " 11s", service, addMonitors)));
+        (service, arguments) ->
+            remedies.add(new Remedy("configure monitor " + arguments, service, addMonitors)));
     BiConsumer<String, Change> general =
         (command, change) -> remedies.add(new Remedy(command, null, change));
     addPlacementRemedies(cluster, general);

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.analysis.verify.RoleCheck;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Cluster;
@@ -51,7 +52,9 @@ final class ServiceFailures {
           monitorInterval(primitive, histories.get(primitive.historyId() + "@" + node))
               .ifPresent(interval -> intervals.put(name, interval));
           if (services.containsKey(name) && !intervals.containsKey(name)) {
-            unmonitored.put(name, isPromoted(primitive) ? name + ":Promoted" : name);
+            unmonitored.put(
+                name,
+                new RoleCheck(cluster, primitive).monitorArguments(isPromoted(primitive), 11));
           }
         });
   }
@@ -82,7 +85,7 @@ final class ServiceFailures {
 
   /**
    * Returns the services without a monitor, whose failures would go undetected. Each service maps
-   * to its argument for {@code configure monitor}, such as {@code db:Promoted}.
+   * to its arguments for {@code configure monitor}, such as {@code db:Promoted 11s}.
    */
   Map<String, String> unmonitored() {
     return unmonitored;

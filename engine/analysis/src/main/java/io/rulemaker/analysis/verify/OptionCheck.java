@@ -13,8 +13,8 @@ import java.util.List;
 record OptionCheck(Cluster cluster, Resource resource) {
   void check() {
     Element definition = resource.config.definition();
-    names(definition, "meta_attributes").forEach(this::checkMeta);
-    names(definition, "instance_attributes").forEach(this::checkParameter);
+    names(cluster, definition, "meta_attributes").forEach(this::checkMeta);
+    names(cluster, definition, "instance_attributes").forEach(this::checkParameter);
     if (resource instanceof Primitive primitive) {
       primitive.operations.forEach(operation -> checkOperation(operation.xml()));
     }
@@ -62,7 +62,7 @@ record OptionCheck(Cluster cluster, Resource resource) {
 
   private void checkOperation(Element operation) {
     for (String block : List.of("meta_attributes", "instance_attributes")) {
-      for (String name : names(operation, block)) {
+      for (String name : names(cluster, operation, block)) {
         String message = "operation option '" + name + "' has no effect";
         if (OptionNames.isOnlyMeta(name)) {
           cluster.warn(operation, message, "set it as a meta attribute of the resource");
@@ -74,7 +74,7 @@ record OptionCheck(Cluster cluster, Resource resource) {
     }
   }
 
-  private List<String> names(Element owner, String blockName) {
+  static List<String> names(Cluster cluster, Element owner, String blockName) {
     return owner.children(blockName).stream()
         .flatMap(block -> ConfiguredParameter.pairs(cluster, block).stream())
         .map(pair -> pair.get("name", ""))

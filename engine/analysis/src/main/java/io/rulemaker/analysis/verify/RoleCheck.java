@@ -3,11 +3,14 @@ package io.rulemaker.analysis.verify;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks that a primitive has the clone settings and the monitors that its roles need. */
 public record RoleCheck(Cluster cluster, Primitive primitive) {
@@ -37,22 +40,43 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
     }
     Set<Role> monitored = monitoredRoles();
     if (monitored.isEmpty()) {
-      warnUnmonitored("no monitor operation: failures of this resource", " 30s");
+      warnUnmonitored("no monitor operation: failures of this resource", false, 30);
     } else if (!monitored.contains(Role.STARTED)) {
       warnUnmonitored(
           promotable
               ? "no monitor for the unpromoted role: failures of unpromoted instances"
               : "only the promoted role is monitored, but the resource is not promotable: failures",
-          " 31s");
-    } else if (promotable && !monitored.contains(Role.PROMOTED) && hasOwnPromotedRole(clone)) {
-      warnUnmonitored(
-          "no monitor for the promoted role: failures of the promoted instance", ":Promoted 11s");
+          false,
+          31);
+    } else if (promotable && primitive.parent == clone) {
+      checkPromotedRole(clone);
     }
   }
 
-  /** A group may have members that take no part in its promotion. */
-  private boolean hasOwnPromotedRole(Clone clone) {
-    return primitive.parent == clone && clone.settings.promotedMax() > 0;
+  /** Extends {@link #check} to the members of promoted groups, and to monitors that never run. */
+  void review() {
+    Clone clone = primitive.enclosingClone();
+    boolean promotable = clone != null && clone.config.promotable();
+    Role actual = promotable ? Role.UNPROMOTED : Role.STARTED;
+    Role impossible = promotable ? Role.STARTED : Role.UNPROMOTED;
+    List<Role> roles = monitors().map(each -> Role.parse(each.role()).orElse(actual)).toList();
+    if (roles.contains(impossible) && !roles.contains(actual)) {
+      cluster.warn(
+          primitive.config.definition(),
+          "the monitor for role %s never runs, because the resource is %s: failures will not be detected"
+              .formatted(impossible.text(), promotable ? "promotable" : "not promotable"),
+          "remove the role from the monitor");
+    }
+    if (promotable && monitoredRoles().contains(Role.STARTED)) {
+      checkPromotedRole(clone);
+    }
+  }
+
+  private void checkPromotedRole(Clone clone) {
+    if (clone.settings.promotedMax() > 0 && !monitoredRoles().contains(Role.PROMOTED)) {
+      warnUnmonitored(
+          "no monitor for the promoted role: failures of the promoted instance", true, 11);
+    }
   }
 
   private void checkAgent(Clone clone, boolean promotable) {
@@ -80,20 +104,38 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
 
   /** Returns the roles with an enabled recurring monitor; unpromoted counts as started. */
   private Set<Role> monitoredRoles() {
-    return primitive.operations.stream()
-        .filter(each -> each.name().equals("monitor") && each.intervalMs() > 0)
-        .filter(each -> !Booleans.isFalse(each.xml().get("enabled")))
+    return monitors()
         .map(each -> Role.parse(each.role()).orElse(Role.STARTED))
         .filter(role -> role != Role.STOPPED)
         .map(role -> role == Role.PROMOTED ? role : Role.STARTED)
         .collect(Collectors.toSet());
   }
 
-  private void warnUnmonitored(String failures, String arguments) {
+  private Stream<OperationDefinition> monitors() {
+    return primitive.operations.stream()
+        .filter(each -> each.name().equals("monitor") && each.intervalMs() > 0)
+        .filter(each -> !Booleans.isFalse(each.xml().get("enabled")));
+  }
+
+  /**
+   * Returns the arguments of {@code configure monitor} that add a monitor, such as {@code
+   * db:Promoted 11s}. The interval is increased until no other monitor has it (AC-29).
+   */
+  public String monitorArguments(boolean promoted, int seconds) {
+    boolean isUsed =
+        primitive.operations.stream()
+            .anyMatch(
+                each -> each.name().equals("monitor") && each.intervalMs() == seconds * 1000L);
+    return isUsed
+        ? monitorArguments(promoted, seconds + 1)
+        : id() + (promoted ? ":Promoted " : " ") + seconds + "s";
+  }
+
+  private void warnUnmonitored(String failures, boolean promoted, int seconds) {
     cluster.warn(
         primitive.config.definition(),
         failures + " will not be detected",
-        "add one with 'rulemaker configure monitor " + id() + arguments + "'");
+        "add one with 'rulemaker configure monitor " + monitorArguments(promoted, seconds) + "'");
   }
 
   private String id() {
