@@ -142,7 +142,9 @@ record ClusterStatements(Sections sections, StatementCursor words) {
     Element section = new Element("fencing-topology");
     Element old = sections.configuration().child("fencing-topology");
     UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), old);
-    levels.forEach((nodeName, list) -> addLevels(section, ids, nodeName, list));
+    for (Map.Entry<String, List<String>> each : levels.entrySet()) {
+      addLevels(section, ids, each.getKey(), each.getValue());
+    }
     if (old == null || !SemanticComparison.same(old, section)) {
       sections.replaceSection(section);
     }
@@ -158,7 +160,8 @@ record ClusterStatements(Sections sections, StatementCursor words) {
   }
 
   private static void addLevels(
-      Element section, UniqueIdGenerator ids, String target, List<String> deviceLists) {
+      Element section, UniqueIdGenerator ids, String target, List<String> deviceLists)
+      throws EditException {
     int index = 1;
     for (String devices : deviceLists) {
       Element level = section.add("fencing-level", ids.of("fencing"));

@@ -197,7 +197,8 @@ record ConstraintReader(StatementCursor words, UniqueIdGenerator ids) {
   }
 
   private void addSets(
-      Element constraint, String id, List<ResourceSet> sets, String suffixAttribute) {
+      Element constraint, String id, List<ResourceSet> sets, String suffixAttribute)
+      throws EditException {
     int number = 0;
     for (ResourceSet set : sets) {
       Element element = constraint.add("resource_set", ids.of(id + "-" + number++));

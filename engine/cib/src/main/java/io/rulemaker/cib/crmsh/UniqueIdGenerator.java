@@ -2,12 +2,21 @@ package io.rulemaker.cib.crmsh;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.cib.edit.EditException;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /** Generates IDs that are unique within a configuration. */
 final class UniqueIdGenerator {
+  /** The ID of an element begins with that of its parent, so long IDs multiply the input's size. */
+  private static final int MAX_LENGTH = 500;
+
   private final Set<String> taken = new HashSet<>();
+
+  /** The last suffix that was added to each wanted ID. */
+  private final Map<String, Integer> suffixes = new HashMap<>();
 
   /**
    * Reserves the IDs that a configuration already uses.
@@ -32,10 +41,15 @@ final class UniqueIdGenerator {
   }
 
   /** Reserves and returns an ID, adding {@code -0}, {@code -1}, … if it is already taken. */
-  String of(String wanted) {
+  String of(String wanted) throws EditException {
+    if (wanted.length() > MAX_LENGTH) {
+      throw new EditException(
+          "the ID '%s…' exceeds %d characters; use shorter names, or fewer nested rules"
+              .formatted(wanted.substring(0, 40), MAX_LENGTH));
+    }
     String id = wanted;
-    for (int n = 0; !taken.add(id); n++) {
-      id = wanted + "-" + n;
+    while (!taken.add(id)) {
+      id = wanted + "-" + suffixes.merge(wanted, 0, (last, first) -> last + 1);
     }
     return id;
   }
