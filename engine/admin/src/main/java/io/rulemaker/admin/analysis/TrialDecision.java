@@ -30,6 +30,7 @@ public record TrialDecision(Element cib, Element configuration, Command.OnBehalf
   public boolean isNeeded() {
     Element current = cib.child("configuration");
     return current == null
+        || !ConfiguredPolicies.isPlain(configuration)
         || !ConfiguredPolicies.without(current)
             .contentEquals(ConfiguredPolicies.without(configuration));
   }

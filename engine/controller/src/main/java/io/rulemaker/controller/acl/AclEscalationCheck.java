@@ -7,9 +7,11 @@ import io.rulemaker.cib.value.SecretReference;
 import io.rulemaker.controller.acl.AclPermission.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,10 +54,9 @@ final class AclEscalationCheck {
           ? "/cib/configuration/crm_config"
           : commands.get(commands.size() - 1).lines().findFirst().orElseThrow();
     }
-    List<String> misplaced = misplacedSections(after);
-    misplacedSections(before).forEach(misplaced::remove);
-    if (!misplaced.isEmpty()) {
-      return misplaced.get(0);
+    Optional<Element> ambiguous = newMisplacedSection().or(this::newlyAmbiguousTarget);
+    if (ambiguous.isPresent()) {
+      return AclChanges.path(ambiguous.get());
     }
     String[] found = new String[1];
     after.walk(
@@ -77,16 +78,17 @@ final class AclEscalationCheck {
 
   /**
    * Describes the attribute sets that contain a setting named in {@code COMMANDS}, directly or by
-   * reference. Each description has the path of the set on its first line, followed by its score,
-   * its rules and those settings.
+   * reference. Each description has the path of the set on its first line, followed by its node,
+   * its score, its rules and those settings.
    */
   private static List<String> commands(Element cib) {
     CibDocument document = new CibDocument(cib);
     List<String> found = new ArrayList<>();
-    for (Element element : configured(cib)) {
+    for (Element element : optionsAndNodes(cib)) {
       Element set = document.resolve(element);
       if (set != null && set.children("nvpair").stream().anyMatch(it -> isCommand(it, document))) {
         StringBuilder text = new StringBuilder(AclChanges.path(element)).append('\n');
+        text.append(element.parent().get("uname", ""));
         text.append(CibWriter.write(set.copyWithoutChildren()));
         set.children().stream()
             .filter(child -> !child.is("nvpair") || isCommand(child, document))
@@ -98,16 +100,51 @@ final class AclEscalationCheck {
     return found;
   }
 
-  /**
-   * Returns the paths of the sections that are nested or repeated. A section that occurs twice is
-   * ignored as a whole, so adding a second {@code crm_config} would disable the ACLs.
-   */
-  private static List<String> misplacedSections(Element cib) {
+  private static List<Element> optionsAndNodes(Element cib) {
     return configured(cib).stream()
-        .filter(element -> CibDocument.SECTIONS.contains(element.name()))
-        .filter(it -> it.is("status") || it != cib.child("configuration").child(it.name()))
-        .map(AclChanges::path)
-        .collect(Collectors.toCollection(ArrayList::new));
+        .filter(section -> section.is("crm_config") || section.is("nodes"))
+        .filter(section -> !isMisplacedSection(section))
+        .flatMap(section -> section.findAll(element -> true).stream())
+        .toList();
+  }
+
+  /**
+   * Finds a new section that is nested or repeated. A section that occurs twice is ignored as a
+   * whole, so adding a second {@code crm_config} would disable the ACLs.
+   */
+  private Optional<Element> newMisplacedSection() {
+    Set<Element> matched = new HashSet<>();
+    return configured(after).stream()
+        .filter(AclEscalationCheck::isMisplacedSection)
+        .filter(
+            section -> {
+              Element old = siblings.counterpart(section, before);
+              return old == null || !isMisplacedSection(old) || !matched.add(old);
+            })
+        .findFirst();
+  }
+
+  private static boolean isMisplacedSection(Element element) {
+    Element parent = element.parent();
+    return CibDocument.SECTIONS.contains(element.name())
+        && (element.is("status")
+            || parent.parent().parent() != null
+            || element != parent.child(element.name()));
+  }
+
+  /** Finds an element that repeats the ID of a reference's target, which breaks the reference. */
+  private Optional<Element> newlyAmbiguousTarget() {
+    CibDocument old = new CibDocument(before);
+    Set<String> targets =
+        configured(before).stream()
+            .filter(element -> element.has("id-ref") && old.resolve(element) != null)
+            .map(element -> reference(element, element.get("id-ref")))
+            .collect(Collectors.toSet());
+    Set<String> seen = new HashSet<>();
+    return configured(after).stream()
+        .filter(element -> targets.contains(reference(element, element.id())))
+        .filter(element -> !seen.add(reference(element, element.id())))
+        .findFirst();
   }
 
   private static List<Element> configured(Element cib) {

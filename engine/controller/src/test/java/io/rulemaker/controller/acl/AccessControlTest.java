@@ -104,6 +104,24 @@ class AccessControlTest {
   }
 
   @Test
+  void refusesToBreakAReferenceByRepeatingTheIdOfItsTarget() {
+    String cib =
+        CIB.replace(
+            "<meta_attributes id='web-m'>",
+            "<instance_attributes id-ref='db-i'/><meta_attributes id='web-m'>");
+    String duplicate = "<constraints><instance_attributes id='db-i'/></constraints>";
+
+    assertTrue(refusedForOperator(cib, "<constraints/>", duplicate).isPresent());
+  }
+
+  @Test
+  void allowsRenamingAResourceWithAParameterNamedShutdown() {
+    String cib = CIB.replace("name='passwd'", "name='shutdown'");
+
+    assertEquals(Optional.empty(), refusedForOperator(cib, "id='db' ", "id='database' "));
+  }
+
+  @Test
   void refusesToApplyAFencingRequestToAnotherNode() {
     String request =
         "<instance_attributes id='t'><nvpair id='t1' name='terminate' value='1'/>"
@@ -114,6 +132,7 @@ class AccessControlTest {
     for (String changed :
         List.of(
             nodes.replace(request, "").replace("'b'>", "'b'>" + request),
+            nodes.replace("'a'", "'c'").replace("'b'", "'a'").replace("'c'", "'b'"),
             nodes.replace("'b'>", "'b'><instance_attributes id-ref='t'/>"),
             nodes.replace(
                 "'b'>",

@@ -93,6 +93,13 @@ public final class ConfiguredPolicies {
     return copy;
   }
 
+  /** Returns whether the policies of a {@code <configuration>} hide no other elements. */
+  public static boolean isPlain(Element configuration) {
+    return configuration.children(SECTION).stream()
+        .flatMap(section -> section.children().stream())
+        .allMatch(each -> (each.is(POLICY) || each.is(SHADOW)) && each.children().isEmpty());
+  }
+
   public static Element section(List<PolicySource> policies) {
     Element configuration = new Element("configuration");
     policies.forEach(policy -> put(configuration, policy));
