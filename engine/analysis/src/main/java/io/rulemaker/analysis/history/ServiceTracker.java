@@ -182,10 +182,13 @@ final class ServiceTracker {
     Instance promoted = Observation.promotedOf(history.id(), node);
     Observation last = null;
     long sinceMs = 0;
+    boolean dated = false;
     for (Element entry : chronological(history)) {
       Observation seen = Observation.of(entry);
-      if (seen.service() != null && !(isRecurring(entry) && seen.equals(last))) {
+      if (seen.service() != null && !(isRecurring(entry) && dated && seen.equals(last))) {
         last = seen;
+        // An entry without a call ID has the time of the pending operation that replaced it.
+        dated = HistoryWriter.callId(entry) >= 0;
         // The history has a resolution of one second.
         sinceMs = Math.min(atMs, seconds(entry) * 1000 + 999);
       }
