@@ -116,6 +116,16 @@ class LiveCibTest implements LiveCluster {
   }
 
   @Test
+  void rejectsAPatchInFormat1() {
+    String original = run(0, "cibadmin", "-Q").replaceAll(" crm_feature_set=\"[^\"]*\"", "");
+    String edited = original.replace("10.0.0.1", "10.0.0.2");
+
+    run(3, "cibadmin", "-P", "-X", run(1, "crm_diff", "-u", "-O", original, "-N", edited));
+
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
   void rejectsChangesThatItCannotApply() {
     String before = CibWriter.write(cluster.cib);
 
