@@ -56,6 +56,12 @@ class AdviceAgreementTest {
     check(216, 1);
   }
 
+  /** Here, the failure of one clone instance stops all of them, but only its own stop hangs. */
+  @Test
+  void stopHangsOnlyOnNodeOfFailedInstance() throws Exception {
+    check(433, 1);
+  }
+
   @Test
   @Tag("long")
   void agreesWithReplayOnManyClusters() throws Exception {

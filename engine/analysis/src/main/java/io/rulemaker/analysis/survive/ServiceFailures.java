@@ -162,7 +162,8 @@ final class ServiceFailures {
         Set.of(EstimatedDurations.key(service, "stop")),
         (cib, request) -> {
           fail(service, cib, request);
-          failEverywhere(service + "_stop_0", request);
+          String node = running.get(service).seen.activeOn.get(0).name;
+          request.failingOperations().add(service + "_stop_0@" + node + "=1");
         });
   }
 
