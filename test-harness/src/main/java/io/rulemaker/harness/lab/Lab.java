@@ -161,7 +161,10 @@ public final class Lab implements AutoCloseable {
    * that are enabled on this machine are not started on the host.
    */
   public void useSystemd(String host) throws LabException {
-    script(host, "rm -f /etc/systemd/system/*.target.wants/*.service; : > /var/lib/lab/systemd");
+    script(
+        host,
+        "rm -f /etc/systemd/system/*.{target.wants,service.requires}/*.service;"
+            + " : > /var/lib/lab/systemd");
     powerOff(host);
     powerOn(host);
     script(
