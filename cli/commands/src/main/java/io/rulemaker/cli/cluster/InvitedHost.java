@@ -81,8 +81,13 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
     if (e instanceof UnknownHostException) {
       return "cannot be resolved";
     }
-    if (e instanceof SSLException) {
+    if (e.getCause() instanceof CertificateException) {
       return "is not the host that issued this code, or the code was mistyped";
+    }
+    if (e instanceof SSLException) {
+      return "did not complete the TLS handshake ("
+          + e.getMessage()
+          + "): check the port, and retry";
     }
     return "sent an invalid response: " + e.getMessage();
   }
