@@ -19,6 +19,7 @@ cluster: |
 policies: [../policy.drl]
 invariants:
   together: {resource: backup, with: [db10, cache-clone]}
+  may-stop: backup   # its partners do not move for it
 steps:
   - expect: {running: {backup: n2}}
   - stop: db10

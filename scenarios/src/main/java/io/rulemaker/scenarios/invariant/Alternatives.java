@@ -20,6 +20,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.ScoreListener;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
  */
 record Alternatives(Cluster observed, long now) {
   private static final int MAX_TRANSITIONS = 4;
+  private static final String FAIL_COUNT = "fail-count-";
 
   /** Returns the services that would run if the custom policies were removed. */
   Set<String> withoutPolicies() {
@@ -50,7 +52,7 @@ record Alternatives(Cluster observed, long now) {
       state.removeChildren(child -> child.is("lrm"));
       if (node != null && node.available()) {
         state.set("in_ccm", Long.toString(now)).set("crmd", Long.toString(now));
-        state.findAll(Alternatives::isRecoverableFailure).forEach(Element::detach);
+        state.findAll(this::isRecoverableFailure).forEach(Element::detach);
       } else {
         state.set("in_ccm", "0").set("crmd", "0").set("join", "down").set("expected", "down");
       }
@@ -58,10 +60,16 @@ record Alternatives(Cluster observed, long now) {
     return converge(cib, observed.policies);
   }
 
-  /** Returns whether an attribute is a fail count below INFINITY, which is not a permanent ban. */
-  private static boolean isRecoverableFailure(Element pair) {
-    return pair.get("name", "").startsWith("fail-count-")
-        && Score.parse(pair.get("value", "")).orElse(0) < Score.INFINITY;
+  /** Returns whether an attribute is a fail count that is too low to ban its resource. */
+  private boolean isRecoverableFailure(Element pair) {
+    String name = pair.get("name", "");
+    if (!name.startsWith(FAIL_COUNT)) {
+      return false;
+    }
+    Resource resource = observed.named(name.substring(FAIL_COUNT.length()).replaceFirst("#.*", ""));
+    int threshold = resource == null ? 0 : resource.config.migrationThreshold();
+    return Score.parse(pair.get("value", "")).orElse(0)
+        < (threshold > 0 ? threshold : Score.INFINITY);
   }
 
   private Set<String> converge(Element cib, PolicySet policies) {

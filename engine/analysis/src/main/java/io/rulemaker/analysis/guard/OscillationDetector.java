@@ -139,7 +139,9 @@ public final class OscillationDetector {
         String service = InstanceIds.stripInstanceNumber(primitive.id);
         String role = primitive.role() == Role.PROMOTED ? " (promoted)" : "";
         Set<String> nodes = placement.computeIfAbsent(service, name -> new TreeSet<>());
-        primitive.seen.activeOn.forEach(node -> nodes.add(node.name + role));
+        // A recovery ends where it began, which must not count as a return to an earlier placement.
+        String state = role + (primitive.hasFailed() ? " (failed)" : "");
+        primitive.seen.activeOn.forEach(node -> nodes.add(node.name + state));
       }
     }
     return placement;
