@@ -471,7 +471,7 @@
                 <configuration>
                   <rules>
                     <bannedDependencies>
-                      <message>These versions have known holes; see the list in pom.xml.</message>
+                      <message>These versions have known vulnerabilities; see the list in pom.xml.</message>
                       <!-- The vulnerable versions of direct and transitive dependencies. -->
                       <excludes>
                         <exclude>com.fasterxml.jackson.core:jackson-core:(,2.15.0)</exclude> <!-- CVE-2025-52999 -->
