@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -25,6 +26,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -95,6 +97,10 @@ public final class WireFormat {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
+  /** A Jackson mix-in that omits derived properties, whose order differs between processes. */
+  @JsonIgnoreProperties({"possible", "fenceDevice"})
+  private interface StoredAgentId {}
+
   /** Returns a builder for a mapper that can read and write all message types. */
   public static JsonMapper.Builder mapperBuilder() {
     SimpleModule documents = new SimpleModule("documents");
@@ -104,6 +110,7 @@ public final class WireFormat {
     return JsonMapper.builder()
         .addModule(documents)
         .addMixIn(Message.class, Typed.class)
+        .addMixIn(AgentId.class, StoredAgentId.class)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
   }
