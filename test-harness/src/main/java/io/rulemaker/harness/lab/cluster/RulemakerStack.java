@@ -21,6 +21,7 @@ import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ public final class RulemakerStack implements ClusterStack {
   private final boolean witnessEnabled;
   private LabBrokers brokers;
   private LabWitness witness;
+  private Duration failureTimeout;
 
   /** Creates a stack whose members connect to each other directly. */
   public RulemakerStack() {
@@ -96,6 +98,14 @@ public final class RulemakerStack implements ClusterStack {
     this.brokerClassPath = brokerClassPath;
     this.brokerCount = brokerCount;
     this.watchdogs = watchdogs;
+  }
+
+  /**
+   * Sets {@code loss-detection} in the node settings, instead of the default. Returns this stack.
+   */
+  public RulemakerStack failureTimeout(Duration timeout) {
+    failureTimeout = timeout;
+    return this;
   }
 
   @Override
@@ -198,8 +208,9 @@ public final class RulemakerStack implements ClusterStack {
     if (members.size() == 2) {
       text.append("quorum:\n  two_node: true\n");
     }
-    if (lab.plan().hasGuests()) {
-      text.append("loss-detection: " + Guests.FAILURE_DETECTION_TIMEOUT.toSeconds() + "s\n");
+    Duration timeout = lab.plan().hasGuests() ? Guests.FAILURE_DETECTION_TIMEOUT : failureTimeout;
+    if (timeout != null) {
+      text.append("loss-detection: " + timeout.toMillis() + "ms\n");
     }
     if (watchdogs) {
       text.append("watchdog: /dev/watchdog\nwatchdog-timeout: 5s\n");

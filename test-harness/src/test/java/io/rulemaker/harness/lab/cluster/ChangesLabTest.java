@@ -32,7 +32,7 @@ class ChangesLabTest {
   @BeforeAll
   static void up() throws LabException {
     cluster =
-        LiveCluster.start(
+        LiveCluster.startWithLongTimeout(
             "changes",
             HOSTS,
             "/usr/lib/ocf/resource.d/heartbeat/IPaddr2",

@@ -24,7 +24,7 @@ class DemoteLabTest {
   @BeforeAll
   static void up() throws LabException {
     cluster =
-        LiveCluster.start(
+        LiveCluster.startWithLongTimeout(
             "demote", LabPlan.numbered(2), "/usr/lib/ocf/resource.d/pacemaker/Stateful");
   }
 

@@ -74,7 +74,7 @@ class DrbdHandlerLabTest {
 
   private static LiveCluster start() throws LabException {
     LiveCluster cluster =
-        LiveCluster.start(
+        LiveCluster.startWithLongTimeout(
             "drbd", LabPlan.numbered(2), FENCE, "/usr/lib/ocf/resource.d/pacemaker/Stateful");
     for (String host : List.of("node1", "node2")) {
       cluster.installTools(host);

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -24,6 +25,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,6 +52,16 @@ final class LiveCluster implements AutoCloseable {
   static LiveCluster start(String name, List<LabHost> hosts, String... programs)
       throws LabException {
     return start(name, new RulemakerStack(), hosts, programs);
+  }
+
+  /**
+   * Starts a cluster with a long failure timeout, for tests that are not about failure detection.
+   * Concurrent labs run more real-time services than the machine has cores, and can delay each
+   * other's heartbeats.
+   */
+  static LiveCluster startWithLongTimeout(String name, List<LabHost> hosts, String... programs)
+      throws LabException {
+    return start(name, new RulemakerStack().failureTimeout(Duration.ofSeconds(4)), hosts, programs);
   }
 
   /** Starts a cluster with the given stack, for example to use another message bus. */
@@ -189,9 +201,14 @@ final class LiveCluster implements AutoCloseable {
       throw new LabException(host + ": " + e.getMessage(), e);
     }
     if (code != 0) {
-      throw new LabException(host + ": " + String.join(" ", words) + ": " + out + err);
+      String log = code == TRY_AGAIN.exitCode() ? logTail(host) : "";
+      throw new LabException(host + ": " + String.join(" ", words) + ": " + out + err + log);
     }
     return out.toString();
+  }
+
+  private String logTail(String host) throws LabException {
+    return lab().attempt(host, "tail", "-n", "40", "/var/log/rulemaker/service.log").output();
   }
 
   private static Reply ask(LiveClient client, Command command) {
