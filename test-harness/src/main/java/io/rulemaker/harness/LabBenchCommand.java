@@ -19,7 +19,9 @@ import io.rulemaker.harness.lab.cluster.SafetyFault;
 import io.rulemaker.harness.lab.cluster.SafetyTestRun;
 import io.rulemaker.harness.lab.cluster.ToolsBenchmark;
 import io.rulemaker.harness.lab.cluster.WebCluster;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -122,6 +124,14 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   private Stack stackName;
 
   @Option(
+      names = "--failure-timeout",
+      paramLabel = "MS",
+      description =
+          "Set loss-detection, or Corosync's token timeout, in milliseconds (default: that of the"
+              + " stack).")
+  private Long failureTimeoutMs;
+
+  @Option(
       names = "--brokers",
       paramLabel = "N",
       defaultValue = "1",
@@ -163,9 +173,15 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   public Integer call() throws CommandFailure {
     checks.onlyIf(benchmarks.contains(BenchmarkKind.SAFETY), "to the safety benchmark", "--fault");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
+    if (failureTimeoutMs != null && !FailureTimeout.isValid(failureTimeoutMs)) {
+      throw new CommandFailure(
+          ExitCodes.USAGE,
+          "Invalid --failure-timeout '%d': expected %d to %d."
+              .formatted(failureTimeoutMs, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
+    }
     List<SafetyFault> faults = faults();
     boolean tools = benchmarks.contains(BenchmarkKind.TOOLS);
-    checks.onlyIf(!tools, "to benchmarks other than tools", "--stack");
+    checks.onlyIf(!tools, "to benchmarks other than tools", "--stack", "--failure-timeout");
     requireLab(tools || stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
@@ -226,10 +242,13 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
     WebCluster cluster = WebCluster.start(plan, stack(), 26);
     int executors = plan.executors().size();
     print(
-        "%s, %s, %s hosts%s"
+        "%s, %s, %s, %s hosts%s"
             .formatted(
                 benchmark,
                 cluster.stack().name(),
+                failureTimeoutMs == null
+                    ? "default timeouts"
+                    : "failure timeout " + failureTimeoutMs + " ms",
                 plan.members().size(),
                 executors == 0 ? "" : " and " + executors + " executors"));
     return cluster;
@@ -267,6 +286,13 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   }
 
   private ClusterStack stack() throws CommandFailure {
+    ClusterStack stack = defaultStack();
+    return failureTimeoutMs == null
+        ? stack
+        : stack.failureTimeout(Duration.ofMillis(failureTimeoutMs));
+  }
+
+  private ClusterStack defaultStack() throws CommandFailure {
     return switch (stackName) {
       case RULEMAKER -> new RulemakerStack();
       case RULEMAKER_KAFKA -> new RulemakerStack(brokerClassPath(), brokers);

@@ -3,14 +3,23 @@ package io.rulemaker.harness.lab.cluster;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** A cluster manager that can be installed on the hosts of a lab. */
 public interface ClusterStack extends AutoCloseable {
-  /** Returns the name for reports, with the settings that affect the results. */
+  /** Returns the name for reports. */
   String name();
+
+  /**
+   * Sets how long a node may be silent before it is considered lost, instead of the manager's
+   * default. Call it before {@link #install}.
+   *
+   * @return this stack
+   */
+  ClusterStack failureTimeout(Duration timeout);
 
   /** Writes the settings on all hosts and installs the manager as their cluster service. */
   void install(Lab lab) throws LabException;

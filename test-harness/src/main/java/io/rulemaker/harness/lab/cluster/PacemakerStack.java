@@ -10,12 +10,13 @@ import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabIo;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.LabRequirements;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs the distribution's Corosync and Pacemaker with their defaults, for comparison. */
+/** Runs the distribution's Corosync and Pacemaker, for comparison. */
 public final class PacemakerStack implements ClusterStack {
   private static final String FILE = "/tmp/configuration.xml";
 
@@ -43,6 +44,9 @@ public final class PacemakerStack implements ClusterStack {
       exec crm_attribute.packaged "$@"
       """;
 
+  /** Corosync's token timeout, or null for its default. */
+  private Duration token;
+
   /** Returns the reason why this machine cannot run Corosync and Pacemaker; empty if it can. */
   public static Optional<String> unmetRequirement() {
     return Stream.of("corosync", "pacemakerd", "crm_resource", "cibadmin")
@@ -53,12 +57,23 @@ public final class PacemakerStack implements ClusterStack {
 
   @Override
   public String name() {
-    return "Corosync + Pacemaker, defaults";
+    return "Corosync + Pacemaker";
+  }
+
+  @Override
+  public PacemakerStack failureTimeout(Duration timeout) {
+    token = timeout;
+    return this;
   }
 
   @Override
   public void install(Lab lab) throws LabException {
     String text = corosyncConfiguration(lab.plan());
+    if (token != null) {
+      // Without a coefficient of 0, the timeout grows with each node after the second.
+      String settings = " token: %d\n token_coefficient: 0\n".formatted(token.toMillis());
+      text = text.replace("totem {\n", "totem {\n" + settings);
+    }
     for (LabHost host : lab.plan().hosts()) {
       lab.write(host.name(), "/etc/corosync/corosync.conf", "644", text);
       lab.write(host.name(), "/var/lib/lab/service", "755", SERVICE);

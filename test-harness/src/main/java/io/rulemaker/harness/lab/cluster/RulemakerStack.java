@@ -100,9 +100,7 @@ public final class RulemakerStack implements ClusterStack {
     this.watchdogs = watchdogs;
   }
 
-  /**
-   * Sets {@code loss-detection} in the node settings, instead of the default. Returns this stack.
-   */
+  @Override
   public RulemakerStack failureTimeout(Duration timeout) {
     failureTimeout = timeout;
     return this;
@@ -116,7 +114,7 @@ public final class RulemakerStack implements ClusterStack {
           + " and no fence device";
     }
     return brokerCount == 0
-        ? "Rulemaker, defaults"
+        ? "Rulemaker"
         : "Rulemaker through "
             + brokerCount
             + (brokerCount == 1 ? " Kafka broker" : " Kafka brokers");
