@@ -49,6 +49,7 @@ import io.rulemaker.node.safety.RestartGuard;
 import io.rulemaker.node.safety.SbdGuard;
 import io.rulemaker.node.safety.StorageProbe;
 import io.rulemaker.node.tools.AgentTools;
+import io.rulemaker.node.tools.HostedCommands;
 import io.rulemaker.node.tools.ServiceTools;
 import io.rulemaker.node.tools.ToolServer;
 import io.rulemaker.rules.PolicySet;
@@ -113,7 +114,7 @@ public final class NodeService {
    *
    * @throws CommandFailure if the node cannot run with this configuration
    */
-  public NodeService(NodeConfig written, Path file) throws CommandFailure {
+  public NodeService(NodeConfig written, Path file, HostedCommands commands) throws CommandFailure {
     this.current = new CurrentConfiguration(written.node(), clocks.wall());
     this.store =
         new FileConfigurationStore(new LocalDirectory(written.data().resolve("cib")), LOG::warn);
@@ -180,7 +181,7 @@ public final class NodeService {
       // that service's files are modified.
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
-      this.tools = toolServer(gate);
+      this.tools = toolServer(gate, commands);
       StartedResourceStore started = new StartedFiles(config.runtimePath("started"), config.node());
       restartGuard.admit(
           executor ? () -> ExecutorNode.usesStorageFencing(document) : current::usesStorageFencing,
@@ -255,7 +256,7 @@ public final class NodeService {
     return new AttributePublisher(config.node(), attribute, loop);
   }
 
-  private ToolServer toolServer(AccessGate gate) throws IOException {
+  private ToolServer toolServer(AccessGate gate, HostedCommands commands) throws IOException {
     AgentTools.install(
         config.data().resolve(AgentTools.DIRECTORY),
         config.socket(),
@@ -264,7 +265,7 @@ public final class NodeService {
         config.runtimePath(ToolServer.SOCKET_SUFFIX),
         config.socketGroup(),
         ToolServer.CALL_TIMEOUT,
-        new ServiceTools(config.node(), gate::local, decisions.requests()));
+        new ServiceTools(config.node(), gate::local, decisions.requests(), commands));
   }
 
   /**

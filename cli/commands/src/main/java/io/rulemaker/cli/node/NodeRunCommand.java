@@ -52,7 +52,7 @@ public final class NodeRunCommand implements Callable<Integer> {
     }
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
     ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
-    NodeService service = new NodeService(config, nodeConfig.file);
+    NodeService service = new NodeService(config, nodeConfig.file, new HostedStatus());
     Thread hook =
         new Thread(
             () -> {

@@ -16,11 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs tools against the local member, with the access that each user has to it. */
+/** Runs tools and commands against the local member, with the access that each user has to it. */
 public final class ServiceTools implements ToolServer.Handler {
   private final String node;
   private final MemberAccess members;
   private final Analyzer analyzer;
+  private final HostedCommands commands;
   private final DampenedUpdates updates =
       new DampenedUpdates(CompletableFuture.delayedExecutor(Retry.DELAY_MS, TimeUnit.MILLISECONDS));
 
@@ -32,21 +33,27 @@ public final class ServiceTools implements ToolServer.Handler {
     }
   }
 
-  public ServiceTools(String node, MemberAccess members, Analyzer analyzer) {
+  public ServiceTools(
+      String node, MemberAccess members, Analyzer analyzer, HostedCommands commands) {
     this.node = node;
     this.members = members;
     this.analyzer = analyzer;
+    this.commands = commands;
   }
 
   @Override
   public int run(String user, List<String> words, CallingProcess process) {
+    List<String> arguments = words.subList(1, words.size());
+    MemberClient member = members.forUser(user);
+    if (words.get(0).equals(HostedCommands.PROGRAM)) {
+      return commands.run(arguments, process, member.connection());
+    }
     if (!Tools.names().contains(words.get(0))) {
       process.requireOwnProcess(); // the installed program may be newer than the running service
     }
     Caller caller = new Caller(user, Caller.Role.OPERATOR).orAgent(process::variable);
-    MemberClient member = members.forUser(user);
     Admin admin = new Admin(member.connection(), caller, analyzer);
     LiveCluster live = new LocalMember(admin, node, update -> updates.submit(user, member, update));
-    return Tools.run(new Invocation(words.get(0), words.subList(1, words.size()), process, live));
+    return Tools.run(new Invocation(words.get(0), arguments, process, live));
   }
 }

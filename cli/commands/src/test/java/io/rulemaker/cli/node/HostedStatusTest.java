@@ -1,0 +1,245 @@
+package io.rulemaker.cli.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cli.ChildCommand;
+import io.rulemaker.cli.Main;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.tools.ServiceTools;
+import io.rulemaker.node.tools.ToolServer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs {@code rulemaker status} through the real launcher and client, in the layout of a package. A
+ * script that prints its arguments stands in for the JVM.
+ */
+@EnabledOnOs(OS.LINUX)
+@Timeout(120)
+class HostedStatusTest {
+  private static final Path ROOT = Path.of("../..");
+  private static final String CLIENT =
+      "engine/node/src/main/resources/io/rulemaker/node/tools/tool-client";
+
+  @TempDir Path home;
+  private final FakeCluster cluster = new FakeCluster();
+  private final List<String> users = new CopyOnWriteArrayList<>();
+  private ToolServer server;
+
+  @BeforeEach
+  void installPackage() throws IOException {
+    for (String directory : List.of("lib", "bin", "commands")) {
+      Files.createDirectory(home.resolve(directory));
+    }
+    Files.createFile(home.resolve("lib/program.jar"));
+    Files.copy(ROOT.resolve("rulemaker"), home.resolve("rulemaker"));
+    ChildCommand.script(home.resolve("bin/java"), "all=$*; echo \"JVM${all##*.Main}\"");
+    installClient(100); // so that the result does not depend on the load
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    if (server != null) {
+      server.close();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status",
+        "status -Afo --notes",
+        "status --by-node",
+        "status --json",
+        "status --output-as JSON",
+        "status --output-as=xml",
+        "status --simple",
+        "status -s --json"
+      })
+  void printsTheSameAsTheJvm(String line) throws IOException {
+    cluster.fencings.add(new Reply.Fencing("n3", "off", "n2", 1, "failed", "délai", 0));
+    serve(cluster);
+    StringWriter output = new StringWriter();
+    PrintWriter writer = new PrintWriter(output);
+    int exitCode = Main.run(line.split(" "), new Console(writer, writer), options -> cluster);
+
+    ChildCommand hosted = shell("./rulemaker " + line);
+
+    assertEquals(withoutTime(output.toString()), withoutTime(hosted.output()));
+    assertEquals(exitCode, hosted.exitCode());
+  }
+
+  @Test
+  void queriesAsTheCallerOnTheSelectedSocket() throws IOException {
+    serve(cluster);
+    ChildCommand warning =
+        new ChildCommand(1, "CLUSTER WARN: offline node: n3, FENCING DISABLED\n");
+
+    assertEquals(warning, shell("USER=other RULEMAKER_SOCKET=x ./rulemaker status --socket s -s"));
+    assertEquals(List.of(System.getProperty("user.name")), users);
+    assertEquals(warning, shell("RULEMAKER_SOCKET=x ./rulemaker status -s --socket=s"));
+    assertStartsJvm("status --socket x");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--watch",
+        "-Aw 1",
+        "--help",
+        "--server https://n1",
+        "--token-file file",
+        "--unknown",
+        "--json -A",
+        "-s --notes",
+        "--socket s --socket s"
+      })
+  void leavesOtherOptionsAndUsageErrorsToTheJvm(String options) throws IOException {
+    serve(cluster);
+    assertStartsJvm("status " + options);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CIB_file", "RULEMAKER_SERVER", "RULEMAKER_DEBUG", "RULEMAKER_JAVA_OPTS"})
+  void startsJvmIfTheEnvironmentAffectsIt(String variable) throws IOException {
+    serve(cluster);
+    assertEquals(new ChildCommand(0, "JVM status\n"), shell(variable + "=1 ./rulemaker status"));
+  }
+
+  @Test
+  void serviceRunsNoOtherCommandAndReadsNoArgumentFile() throws IOException {
+    serve(cluster);
+    Path file = Files.writeString(home.resolve("arguments"), "--json");
+
+    assertEquals(new ChildCommand(125, ""), shell("commands/tool-client survive"));
+    assertStartsJvm("status @" + file);
+  }
+
+  @Test
+  void leavesRefusalToTheJvm() throws IOException {
+    serve(command -> new Reply.Refused(Reply.Kind.INVALID, "no"));
+    assertStartsJvm("status");
+  }
+
+  @Test
+  void startsJvmWithoutServiceOrClient() throws IOException {
+    assertStartsJvm("status");
+    serve(cluster);
+    Files.delete(home.resolve("commands/tool-client"));
+    assertStartsJvm("status");
+  }
+
+  @Test
+  void startsJvmIfServiceIsFrozen() throws IOException {
+    installClient(1);
+    listen((user, words, process) -> 0); // accepts no connection
+    assertStartsJvm("status");
+  }
+
+  @Test
+  void discardsOutputOfIncompleteCall() throws IOException {
+    listen(
+        (user, words, process) -> {
+          process.print("x".repeat(100_000)); // exceeds the buffer, so it is sent
+          process.print("x".repeat(100_000));
+          throw new UncheckedIOException(new IOException("disconnected"));
+        });
+    server.start();
+    assertStartsJvm("status");
+  }
+
+  @Test
+  void serviceReceivesNoEnvironmentAndCannotWriteFiles() throws IOException {
+    List<String> received = new CopyOnWriteArrayList<>();
+    listen(
+        (user, words, process) -> {
+          process.variable("PATH").ifPresent(received::add);
+          try {
+            process.writeFile("planted", new byte[1]);
+            return 0;
+          } catch (IOException e) {
+            throw new IllegalStateException(e);
+          }
+        });
+    server.start();
+
+    assertStartsJvm("status");
+    assertFalse(Files.exists(home.resolve("planted")));
+    assertEquals(List.of(), received);
+  }
+
+  @Test
+  void readerThatStopsEarlyDoesNotChangeExitCode() throws IOException {
+    listen(
+        (user, words, process) -> {
+          process.print("x".repeat(1 << 20));
+          return 1;
+        });
+    server.start();
+    assertEquals(new ChildCommand(1, "x"), shell("set -o pipefail; ./rulemaker status | head -c1"));
+  }
+
+  private void installClient(int timeoutSeconds) throws IOException {
+    String text =
+        Files.readString(ROOT.resolve(CLIENT))
+            .replaceFirst("(COMMAND_TIMEOUT_SECONDS = )\\d+", "$1" + timeoutSeconds);
+    Path client = Files.writeString(home.resolve("commands/tool-client"), text);
+    Files.setPosixFilePermissions(client, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private void serve(LiveConnection member) throws IOException {
+    MemberAccess access =
+        user ->
+            (command, callback) -> {
+              users.add(user);
+              callback.accept(member.ask(command));
+            };
+    listen(new ServiceTools("n1", access, null, new HostedStatus()));
+    server.start();
+  }
+
+  private void listen(ToolServer.Handler handler) throws IOException {
+    Path socket = home.resolve("s." + ToolServer.SOCKET_SUFFIX);
+    server = new ToolServer(socket, null, ToolServer.CALL_TIMEOUT, handler);
+  }
+
+  private void assertStartsJvm(String line) throws IOException {
+    assertEquals(new ChildCommand(0, "JVM " + line + "\n"), shell("./rulemaker " + line));
+  }
+
+  private ChildCommand shell(String script) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).redirectErrorStream(true);
+    builder.environment().keySet().retainAll(List.of("PATH"));
+    builder.environment().put("JAVA_HOME", home.toString());
+    builder.environment().put("RULEMAKER_SOCKET", "s");
+    Process process = builder.directory(home.toFile()).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    return new ChildCommand(process.onExit().join().exitValue(), output);
+  }
+
+  private static String withoutTime(String status) {
+    return status.replaceAll("(Last updated|<last_update).*", "$1");
+  }
+}
