@@ -80,7 +80,7 @@ class SecretReferencesTest {
   }
 
   @Test
-  void referenceCannotNameOtherFiles() throws IOException {
+  void rejectsMalformedReferenceOrPathOutsideSecretDirectory() throws IOException {
     Path other = store("other", "private");
     store("files/db", "x");
     for (String login : List.of("{secret:../other}", "{secret:" + other + "}", "{secret:db")) {

@@ -279,7 +279,7 @@ class BuiltInChangeTest {
    * the user result.
    */
   @Test
-  void exposesBuiltInConclusionsToUserRules() throws PolicyException {
+  void exposesBuiltInConclusionsToCustomRules() throws PolicyException {
     String rule =
         """
         package site;

@@ -34,7 +34,7 @@ class JustificationTest {
   }
 
   @Test
-  void explainsUserRuleWithMatchedFacts() throws PolicyException {
+  void explainsCustomRuleWithMatchedFacts() throws PolicyException {
     String text =
         """
         package site;

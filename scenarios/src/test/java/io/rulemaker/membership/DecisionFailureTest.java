@@ -238,7 +238,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void handsLeadershipOverWithoutFencingIfTheDeciderIsUnavailable() {
+  void transfersLeadershipWithoutFencingIfSchedulerIsUnavailable() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     Set<String> places = cluster.nodesOf("db");
     cluster.virtual.setDecisionDuration(100 * ScriptedCluster.LEASE_MS);
@@ -257,7 +257,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void keepsLeadershipWithoutADeciderIfNoMemberCanTakeOver() {
+  void keepsLeadershipWithoutSchedulerIfNoMemberCanTakeOver() {
     ScriptedCluster cluster = three();
     cluster.machine("b").powerOff();
     cluster.machine("c").powerOff();

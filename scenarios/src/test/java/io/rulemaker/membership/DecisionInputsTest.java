@@ -105,7 +105,7 @@ class DecisionInputsTest {
   }
 
   @Test
-  void datesConfigurationProblemAndClearsItOnceFixed() {
+  void reportsConfigurationProblemWithTimestampUntilFixed() {
     ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
     cluster.machine("a").kill();
     cluster.settle();

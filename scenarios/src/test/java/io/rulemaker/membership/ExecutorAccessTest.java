@@ -56,7 +56,7 @@ class ExecutorAccessTest {
   }
 
   @Test
-  void setsItsOwnAttributes() {
+  void executorCanSetItsOwnAttributes() {
     Command own = new Command.SubmitEvent(new Event.AttributeChanged("x", "load", "low"));
 
     assertInstanceOf(Reply.Done.class, executor.answer(own));
@@ -66,7 +66,7 @@ class ExecutorAccessTest {
   }
 
   @Test
-  void readsTheStatusButNoParameters() {
+  void executorCanReadStatusButNotResourceParameters() {
     Element configuration = configuration();
     for (Element resource : configuration.child("resources").children("primitive")) {
       resource

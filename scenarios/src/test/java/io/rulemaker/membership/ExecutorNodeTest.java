@@ -83,7 +83,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void runsResourcesButDoesNotVote() {
+  void executorRunsResourcesButDoesNotVote() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     assertTrue(Set.of("x", "y").contains(host.name));

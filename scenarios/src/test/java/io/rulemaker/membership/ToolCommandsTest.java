@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ToolCommandsTest {
 
   @Test
-  void addsConcurrentIncrementsInTheNamedSet() {
+  void appliesAllConcurrentIncrementsToAttributeInNamedSet() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     Event increment = new Event.AttributeChanged("b", "count", "value++", false, "counters");
     for (String node : List.of("a", "a", "b", "c")) {
@@ -29,7 +29,7 @@ class ToolCommandsTest {
   }
 
   @Test
-  void clearsTheFencingOfANodeOnlyAfterItHasRejoined() {
+  void clearsFencingHistoryOnlyAfterFencedNodeHasRejoined() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine follower = cluster.machine("b");
     follower.answer(new Command.FenceNow("c", "off", "drbd"));

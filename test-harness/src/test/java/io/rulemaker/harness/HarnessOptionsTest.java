@@ -30,7 +30,7 @@ class HarnessOptionsTest {
     "try peer --out DIR --count 0 --changed 1, --changed applies only with FILE",
     "try peer --out DIR --count 1 DIR/cib.xml, --count applies only without FILE"
   })
-  void rejectsOption(String command, String error) {
+  void rejectsInvalidOrInapplicableOption(String command, String error) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     String[] words = command.replace("DIR", directory.toString()).split(" ");

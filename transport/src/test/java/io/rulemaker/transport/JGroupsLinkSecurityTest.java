@@ -72,7 +72,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void disconnectsRemovedMemberAndTellsItWhy() throws Exception {
+  void disconnectsRemovedMemberAndSendsItTheReason() throws Exception {
     List<Peer> peers = group.start("a", "b", "c");
     int marked = peers.get(1).mark();
 

@@ -177,7 +177,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void copiedFilesAdmitNoHostUntilAMemberEnrollsIt() throws Exception {
+  void hostJoinedFromCopiedFilesIsNotAdmittedUntilEnrolled() throws Exception {
     String from = "--from=" + config("s1").getParent();
     run("x", "join", from, "--role=executor", "--node=ghost", "--address=10.0.0.9:7800");
     String ghost = key("x").toString();
@@ -196,7 +196,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void rotateNamesTheNodesThatHaveNotReplacedTheirKeys() {
+  void keyRotationListsNodesThatHaveNotReplacedTheirKeys() {
     assertEquals(ExitCodes.TIMEOUT, run("s1", "keys", "rotate", "--timeout=1s"));
     assertTrue(err.toString().contains("[s1]"), err::toString);
     run("s1", "keys", "list");
@@ -204,7 +204,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void createReplacesOnlyALostKey() throws IOException {
+  void keysCreateSucceedsOnlyIfKeyFileIsMissing() throws IOException {
     PublicNodeKey lost = key("s1");
     assertEquals(ExitCodes.EXISTS, run("s1", "keys", "create"));
     Files.delete(config("s1").resolveSibling(KeyFiles.KEY));
@@ -479,7 +479,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void backupHasGoldenLayout() throws Exception {
+  void backupArchiveLayoutMatchesGoldenFile() throws Exception {
     Path archive = directory.resolve("backup.tar.gz");
     assertEquals(ExitCodes.OK, run("s1", "backup", archive.toString()), err::toString);
     StringBuilder layout = new StringBuilder();
@@ -506,7 +506,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void archiveCannotChooseTheConfigurationDirectory() throws Exception {
+  void restoreRejectsArchiveThatRedirectsConfigurationPath() throws Exception {
     String archive = craftedBackup("config", directory.resolve("node.yaml").toString());
     assertNothingIsRestored(archive, ExitCodes.BAD_INPUT);
   }

@@ -18,7 +18,7 @@ class CompareCommandTest {
   @TempDir Path directory;
 
   @Test
-  void doesNotCompareWithCompatibilityScript() throws IOException {
+  void refusesToUseWrapperScriptAsPacemakersCrmSimulate() throws IOException {
     Path called = directory.resolve("called");
     ChildCommand.script(directory.resolve("crm_simulate"), ": > '" + called + "'");
     Path input = Files.writeString(directory.resolve("input.xml"), FakeCluster.DOCUMENT);

@@ -166,7 +166,7 @@ class PolicyTraceTest {
   }
 
   @Test
-  void showsUnmetConditionOfOverrideThatAnswersQuestions() throws IOException {
+  void showsUnmetConditionOfOrderingOverride() throws IOException {
     String trace = traceOf(ORDER_OVERRIDE);
     String expected =
         """

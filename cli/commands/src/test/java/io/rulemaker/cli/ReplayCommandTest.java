@@ -88,7 +88,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void endsUnknownPeriodOfJoinedNodeOnceItIsProbed() throws IOException {
+  void timelineShowsJoinedNodeAsUnknownOnlyUntilItIsProbed() throws IOException {
     Path page = directory.resolve("replay.html");
     assertEquals(ExitCodes.OK, run("n1", "--html", page.toString()));
     String data = Files.readString(page).split("id=\"timeline\">", 2)[1];

@@ -130,7 +130,7 @@ class ReplayRecordingTest {
   }
 
   @Test
-  void timelineKnowsStateOfNodesOnceTheyAreProbed() throws Exception {
+  void timelineShowsNodeStateOnceNodesAreProbed() throws Exception {
     assertEquals(
         List.of("n1", "n2"),
         ReplayTimeline.ofRecording(recording).unknownPeriods().stream()

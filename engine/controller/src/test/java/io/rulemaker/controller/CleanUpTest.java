@@ -105,7 +105,7 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
-  void recoversReportedFailureAndClearsOnlyTheNamedFailCount() {
+  void cleanupOfOneOperationClearsOnlyItsFailCount() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));

@@ -16,12 +16,12 @@ class MembersTest {
   }
 
   @Test
-  void rejectsInitialListAboveTheLimit() {
+  void rejectsInitialMemberListThatExceedsLimit() {
     assertThrows(Require.InvalidFieldException.class, () -> members(Members.RANK_LIMIT + 1));
   }
 
   @Test
-  void rejectsAdditionToFullList() {
+  void rejectsNewMemberOnceLimitIsReached() {
     Members full = members(Members.RANK_LIMIT);
     assertThrows(Require.InvalidFieldException.class, () -> full.with(Map.of("extra", List.of())));
   }

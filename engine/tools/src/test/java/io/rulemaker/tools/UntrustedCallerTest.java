@@ -32,7 +32,7 @@ class UntrustedCallerTest implements CallingProcess {
   }
 
   @Test
-  void matchesARegularExpressionInTheCallersProcess() {
+  void evaluatesRegularExpressionInCallersProcess() {
     assertStartsOver("crm_attribute -G -P (.*)*x");
   }
 

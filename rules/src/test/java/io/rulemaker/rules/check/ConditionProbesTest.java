@@ -26,7 +26,7 @@ class ConditionProbesTest {
         "String() from $a",
         "List() from collect( Running() )",
       })
-  void endsConditionAtEndOfItsSource(String condition) {
+  void includesWholeFromClauseInCondition(String condition) {
     String policy = Policies.HEAD + POLICY.formatted(condition);
     assertEquals(List.of(), Policies.check(policy).problems());
     assertEquals(

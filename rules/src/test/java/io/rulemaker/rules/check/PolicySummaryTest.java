@@ -64,7 +64,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void needsStatusPassIfStatusReachesRuleThroughModifiedFact() {
+  void detectsDependenceOnStatusThroughModifiedFact() {
     String text =
         """
         declare Limit value : int end
@@ -113,7 +113,7 @@ class PolicySummaryTest {
   }
 
   @Test
-  void recordsNoFieldValuesForConstraintThatNeedNotHold() {
+  void recordsNoFieldValuesForNegatedOrAlternativeConstraints() {
     for (String conditions :
         List.of(
             "FailCount( node == \"a\" || count > 1 )",

@@ -39,7 +39,7 @@ class DiskCacheTest {
   }
 
   @Test
-  void compilesOnlyNewTextsInOneCall() {
+  void compilesOnlyUncachedPoliciesInOneBatch() {
     compile("a");
     compile("b", "a", "c", "b");
     compile("c", "a");

@@ -33,7 +33,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void removesEverythingThatFailureDoesNotNeed() throws YamlException {
+  void removesStepsNotNeededToReproduceFailure() throws YamlException {
     assertEquals(
         "node-lost: n2; cleanup: all",
         shrink(

@@ -250,7 +250,7 @@ class InvariantsTest {
   }
 
   @Test
-  void acceptsHeldFencingUnlessResourceMustRun() throws Exception {
+  void acceptsOutageCausedByFencingHoldUnlessResourceMustRun() throws Exception {
     usePolicy();
     String held = WEB.replace("web", "held") + FENCE + "location first held 20: n1\n";
     assertEquals(List.of(), failures(held, "", "node-lost: n1"));

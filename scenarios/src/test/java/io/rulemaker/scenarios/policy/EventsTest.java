@@ -113,7 +113,7 @@ class EventsTest {
   }
 
   @Test
-  void lostInstanceKeepsItsRole() throws Exception {
+  void instanceOnLostNodeKeepsItsPromotedRole() throws Exception {
     passes(
         directory,
         CLUSTER + CLONE,

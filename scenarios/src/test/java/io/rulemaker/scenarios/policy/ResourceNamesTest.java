@@ -150,7 +150,7 @@ class ResourceNamesTest {
   }
 
   @Test
-  void conclusionAboutMemberPrevailsOverOneAboutGroup() throws Exception {
+  void conclusionAboutMemberOverridesConclusionAboutGroup() throws Exception {
     passes(
         directory,
         GROUP,

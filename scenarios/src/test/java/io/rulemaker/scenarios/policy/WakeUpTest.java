@@ -33,7 +33,7 @@ class WakeUpTest {
           7200 | DecisionTime( hour == 2 )
           91   | $start : ResourceStarted() not OperationFailed( this after[ 0s, 90s ] $start )
           """)
-  void actsWhenAConditionBecomesTrue(int seconds, String condition) throws Exception {
+  void actsWhenTimeConditionBecomesTrue(int seconds, String condition) throws Exception {
     passes(
         directory,
         CLUSTER + "property cluster-recheck-interval=0\n",
@@ -46,7 +46,7 @@ class WakeUpTest {
   }
 
   @Test
-  void wakesUpForAnOverrideOfABuiltInRule() throws Exception {
+  void schedulesRecheckForTimeConditionInOverridingRule() throws Exception {
     passes(
         directory,
         CLUSTER,
@@ -58,7 +58,7 @@ class WakeUpTest {
 
   @Test
   @Tag("long")
-  void wakesUpForAWindowInAnOverrideOfABuiltInRule() throws Exception {
+  void schedulesRecheckForTimeWindowInOverridingRule() throws Exception {
     passes(
         directory,
         CLUSTER,
@@ -70,7 +70,7 @@ class WakeUpTest {
 
   @Test
   @Tag("long")
-  void wakesUpOnTheEffectiveDateOfARule() throws Exception {
+  void schedulesRecheckOnEffectiveDateOfRule() throws Exception {
     passes(
         directory,
         CLUSTER + "property cluster-recheck-interval=7min\n",

@@ -136,7 +136,7 @@ class ExpectationsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"pair", "pairs"})
-  void repairsMembersOfCollectiveResource(String resource) throws Exception {
+  void repairStepAppliesToAllMembersOfGroupOrClone(String resource) throws Exception {
     String rest =
         """
           primitive db ocf:heartbeat:Dummy

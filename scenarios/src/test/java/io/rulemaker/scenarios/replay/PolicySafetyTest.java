@@ -100,7 +100,7 @@ class PolicySafetyTest {
   }
 
   @Test
-  void conflictAboutQuorumWithoutFencingStopsResources() throws Exception {
+  void conflictingNoQuorumPoliciesFallBackToStopWithoutFencing() throws Exception {
     String rules =
         """
         rule "a" when Quorum() then insertLogical( new QuorumDemand( "freeze" ) ); end
@@ -142,7 +142,7 @@ class PolicySafetyTest {
   }
 
   @Test
-  void ticketLossWinsOverFencingHoldAndLeaveAlone() throws Exception {
+  void ticketLossOverridesFencingHoldAndLeaveAloneConclusions() throws Exception {
     String rules =
         """
         rule "hold" when ClusterNode( $n : name ) then insertLogical( new FencingHold( $n ) ); end

@@ -74,7 +74,7 @@ class SchedulerSessionTest {
   private Scheduler scheduler = new Scheduler(PolicySet.builtIn());
 
   @Test
-  void matchesFreshSchedulerWithUserPolicies() throws CibException, PolicyException {
+  void matchesFreshSchedulerWithCustomPolicies() throws CibException, PolicyException {
     UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("session.drl", RULES)));
     scheduler = new Scheduler(PolicySet.builtIn().with(rules));
     changeAtRandom(20);

@@ -21,7 +21,7 @@ class SimulationRunTest {
 
   /** Each of these runs once showed a false status or timeline. */
   @Test
-  void statusAndDowntimeAreTrueAfterLossOfContact() {
+  void statusAndDowntimeAreAccurateAfterConnectionLoss() {
     assertClean(
         LongStream.of(248, 351, 481, 560, 1100, 1250, 1471, 1632, 2641),
         seed -> SimulationRun.run(seed, null));
@@ -29,7 +29,7 @@ class SimulationRunTest {
 
   @Test
   @Tag("long")
-  void statusAndDowntimeAgreeWithWhatReallyRuns() {
+  void statusAndDowntimeMatchActualResourceState() {
     assertClean(COUNT, seed -> SimulationRun.run(seed, null));
     assertClean(COUNT / 10, seed -> SimulationRun.runWithWitness(seed, null));
   }
@@ -60,7 +60,7 @@ class SimulationRunTest {
   }
 
   @Test
-  void reproducesWitnessRunWithWitnessOption() {
+  void reproductionCommandOfWitnessRunIncludesWitnessOption() {
     assertEquals("faults --witness", SimulationRun.runWithWitness(1, null).arguments());
   }
 

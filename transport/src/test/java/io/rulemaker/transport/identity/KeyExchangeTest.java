@@ -88,7 +88,7 @@ class KeyExchangeTest {
   }
 
   @Test
-  void tagProvesSenderReceiverAndContent() throws IOException {
+  void tagAuthenticatesSenderReceiverAndContent() throws IOException {
     Node x = new Node("x");
     assertTrue(a.accepts(x));
     assertFalse(a.accepts("b", x.tag(a)), "another sender");
@@ -116,7 +116,7 @@ class KeyExchangeTest {
   }
 
   @Test
-  void renewalLosesNoMessageAndThenInvalidatesTheOldKey() throws IOException {
+  void renewalInvalidatesOldKeyWithoutLosingMessages() throws IOException {
     Node thief = new Node("a");
     byte[] inTransit = a.tag(b);
 
@@ -156,7 +156,7 @@ class KeyExchangeTest {
   }
 
   @Test
-  void removalSpreadsAndSurvivesRenewalsOutdatedListsAndRestarts() throws IOException {
+  void memberRemovalPropagatesAndCannotBeUndoneByStaleKeys() throws IOException {
     keys.remove("a", "c");
     c.renew();
     c.announceTo(b);
@@ -221,7 +221,7 @@ class KeyExchangeTest {
   }
 
   @Test
-  void expiryLimitedByAClockInThePastDoesNotSpread() {
+  void mergeIgnoresEarlyExpiryCausedByWrongClock() {
     EnrolledKey right = a.identity.list().find("b").orElseThrow();
     Instant past = Instant.parse("1970-02-01T00:00:00Z");
     EnrolledKey wrong = new EnrolledKey(right.key(), 0, 0, 1, right.state(), past);
@@ -231,7 +231,7 @@ class KeyExchangeTest {
   }
 
   @Test
-  void doesNotVerifyRenewalsInTagForAnotherNode() {
+  void ignoresKeyRenewalInMessageAddressedToAnotherNode() {
     KeyList before = b.identity.list();
     a.renew();
 

@@ -264,7 +264,7 @@ class IntegrationLinkTest {
   }
 
   @Test
-  void doesNotReportMessagesOfClientLibraries() {
+  void doesNotLeakSecretsThroughClientLibraryErrors() {
     Map<String, String> parameters =
         Map.of("brokers", "127.0.0.1:9", "topic", "t", "max.request.size", "hunter2");
     IOException error = assertThrows(IOException.class, () -> send(Kind.KAFKA, parameters));

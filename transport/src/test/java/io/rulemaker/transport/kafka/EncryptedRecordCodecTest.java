@@ -69,7 +69,7 @@ class EncryptedRecordCodecTest {
   }
 
   @Test
-  void triesOnlyTheFirstTagForThisMember() {
+  void verifiesOnlyFirstAuthenticationTagAddressedToThisMember() {
     RecordCipher x = new RecordCipher(KEYS.identity("x"), "demo");
     RecordCipher reader = new RecordCipher(KEYS.identity("b"), "demo");
     RecordCipher.Label label = new RecordCipher.Label("attendance", "x", "x1", "", "", 1);

@@ -63,7 +63,7 @@ class MessageSenderTest {
   }
 
   @Test
-  void waitsForMetadataLongerThanTheProducerBlocks() throws InterruptedException {
+  void keepsWaitingForTopicMetadataAfterProducerTimesOut() throws InterruptedException {
     SlowMetadataProducer producer = new SlowMetadataProducer();
 
     try (MessageSender sender =

@@ -30,7 +30,7 @@ class BallotFilesTest {
   }
 
   @Test
-  void doesNotAdviseDeletingVoteOfUnknownVersion() throws IOException {
+  void reportsUnsupportedFormatOfVoteFile() throws IOException {
     Files.writeString(directory.resolve("demo.json"), "{\"format\":2}");
     BallotFiles files = new BallotFiles(directory);
     String message = assertThrows(IOException.class, () -> files.read("demo")).getMessage();

@@ -201,7 +201,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void servesOnlyMembersOfEnrolledClustersAndStoresNothingForOthers() throws Exception {
+  void rejectsUnenrolledClientsWithoutStoringState() throws Exception {
     assertFalse(isServed(client("stranger", "a")));
     try (Stream<Path> files = Files.list(directory.resolve("b"))) {
       assertEquals(List.of(), files.toList());
@@ -224,7 +224,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void rejectsRemovedMemberEvenOnOpenOrResumedSessionsAndAfterRestart() throws Exception {
+  void rejectsRemovedMemberAcrossSessionsAndRestarts() throws Exception {
     SSLContext removed = client("one", "b");
     try (VoteClient a = new VoteClient("one", "a")) {
       a.ask(64);

@@ -46,13 +46,13 @@ class AdviceAgreementTest {
   private RandomSetup setup;
 
   @Test
-  void agreesWithReplayOnSomeClusters() throws Exception {
+  void predictionsMatchReplayOnFewRandomClusters() throws Exception {
     check(0, 2);
   }
 
   /** Here, lifting the ban already starts the resource on the node, so that a move would fail. */
   @Test
-  void suggestsNoCommandThatIsRejected() throws Exception {
+  void neverSuggestsCommandThatClusterWouldReject() throws Exception {
     check(216, 1);
   }
 
@@ -64,7 +64,7 @@ class AdviceAgreementTest {
 
   @Test
   @Tag("long")
-  void agreesWithReplayOnManyClusters() throws Exception {
+  void predictionsMatchReplayOnManyRandomClusters() throws Exception {
     check(
         Integer.getInteger("rulemaker.advice.first", 2),
         Integer.getInteger("rulemaker.advice.count", 500));

@@ -255,7 +255,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void adoptsBoothAndLetsItsUserCallTheTools() throws Exception {
+  void adoptsBoothAndGrantsBoothUserAccessToTools() throws Exception {
     corosync(3, "", "");
     property("stonith-enabled", "false");
     resources = "<primitive id='r' class='systemd' type='booth@site'/>";

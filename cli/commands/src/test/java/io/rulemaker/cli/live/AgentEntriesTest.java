@@ -86,7 +86,7 @@ class AgentEntriesTest extends LiveConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"load", "load --sync", "replace"})
-  void filesThatOmitTheEntriesKeepThem(String command) throws IOException, EditException {
+  void loadingFileKeepsEntriesWrittenByAgents(String command) throws IOException, EditException {
     agentsChoose("n1", "10");
     String file = file(DECLARED + "location home app 5: n1");
     ok(
@@ -97,7 +97,7 @@ class AgentEntriesTest extends LiveConnectionTest {
   }
 
   @Test
-  void replacingASectionKeepsThem() throws EditException {
+  void replacingSectionKeepsEntriesWrittenByAgents() throws EditException {
     agentsChoose("n1", "10");
     ok(
         "configure",
@@ -107,14 +107,14 @@ class AgentEntriesTest extends LiveConnectionTest {
   }
 
   @Test
-  void entriesAreNotDrift() throws IOException, EditException {
+  void agentEntriesAreNotReportedAsDrift() throws IOException, EditException {
     agentsChoose("n1", "10");
     ok("configure", "location", "home", "app", "5:", "n1");
     ok("configure", "load", "--sync", "--check", file(DECLARED + "location home app 5: n1"));
   }
 
   @Test
-  void outdatedEntriesAreNotRestored() throws EditException {
+  void doesNotRestoreOutdatedAgentEntries() throws EditException {
     agentsChoose("n1", "10");
     String version = CibVersion.of(cluster.cib).configuration();
     String saved = directory.resolve("saved.crm").toString();
@@ -131,7 +131,7 @@ class AgentEntriesTest extends LiveConnectionTest {
   }
 
   @Test
-  void entriesAreDeletedWithTheirResource() throws IOException, EditException {
+  void deletingResourceDeletesItsAgentEntries() throws IOException, EditException {
     agentsChoose("n1", "10");
     ok("configure", "load", "--sync", file(BASE));
     assertFalse(section("constraints").contains(FENCE));

@@ -47,7 +47,7 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   }
 
   @Test
-  void appliesConfigurationAndPoliciesAsOneChangeAndOnlyOnce() throws IOException {
+  void syncAppliesConfigurationAndPoliciesAsOneIdempotentChange() throws IOException {
     write("site.drl", "package site;\n");
     ok(sync());
     assertTrue(
@@ -88,7 +88,7 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   }
 
   @Test
-  void executorsAndOptionOrderAreNotDrift() throws IOException {
+  void executorsAndOptionOrderAreNotReportedAsDrift() throws IOException {
     ok(sync());
     ok(
         "configure",
@@ -109,7 +109,7 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   }
 
   @Test
-  void savedConfigurationIsNotDrift(@TempDir Path other) {
+  void savedConfigurationShowsNoDrift(@TempDir Path other) {
     ok("configure", "rsc_defaults", "resource-stickiness=1");
     for (String form : List.of("crmsh", "xml")) {
       String file = other.resolve("saved." + form).toString();
@@ -119,7 +119,7 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   }
 
   @Test
-  void reportsTheChangeInSurvivability() throws IOException {
+  void syncReportsEffectOnFaultTolerance() throws IOException {
     write("nodes.crm", "node 1: n1\nnode 2: n2\nnode 3: n3");
     cluster.begin(directory.resolve("nodes.crm"), cluster.members);
     write("fence.crm", "primitive f stonith:fence_x params pcmk_host_list=n1,n2,n3");
@@ -139,7 +139,7 @@ class ConfigurationSyncTest extends LiveConnectionTest {
   }
 
   @Test
-  void invalidFileChangesNothingAndIsNamed() throws IOException {
+  void reportsInvalidFileByNameWithoutApplyingAnyChange() throws IOException {
     write("z.crm", "\ngroup g");
     assertTrue(
         refused(ExitCodes.USAGE, sync()).contains("line 2 of " + directory.resolve("z.crm")),

@@ -35,7 +35,7 @@ class ConsoleSectionTest extends LiveConnectionTest {
   }
 
   @Test
-  void eraseKeepsUsers() {
+  void eraseKeepsConsoleUsers() {
     ok("configure", "erase", "--force");
 
     assertFalse(section("resources").contains("vip"));
@@ -43,7 +43,7 @@ class ConsoleSectionTest extends LiveConnectionTest {
   }
 
   @Test
-  void savedXmlOmitsSectionAndAppliesWithoutChange() {
+  void savedXmlOmitsConsoleSectionAndReloadsAsNoOp() {
     String saved = ok("configure", "save", "xml", "-");
     ok("configure", "replace", saved);
 
@@ -53,7 +53,7 @@ class ConsoleSectionTest extends LiveConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"load", "load --sync", "load --merge", "replace"})
-  void ignoresSectionInFile(String command) {
+  void ignoresConsoleSectionInInputFile(String command) {
     String file = formerCib.replace("10.0.0.1", "10.0.0.2");
 
     ok(
@@ -66,7 +66,7 @@ class ConsoleSectionTest extends LiveConnectionTest {
   }
 
   @Test
-  void ignoresSectionInDifferenceBetweenFiles() {
+  void replaceWithBaseIgnoresChangesToConsoleSection() {
     ok("configure", "replace", formerCib, "--base", CibWriter.write(cluster.cib));
 
     assertEquals(CURRENT, settings());
@@ -74,7 +74,7 @@ class ConsoleSectionTest extends LiveConnectionTest {
   }
 
   @Test
-  void rejectsFragmentThatChangesSection() {
+  void rejectsXmlFragmentThatChangesConsoleSection() {
     String patch =
         "<diff format='2'><change operation='delete' path='/cib/configuration/console/user"
             + "[@id=&apos;console-user-alice&apos;]'/></diff>";

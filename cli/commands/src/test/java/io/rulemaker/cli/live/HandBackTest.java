@@ -41,7 +41,7 @@ class HandBackTest extends LiveConnectionTest {
   }
 
   @Test
-  void freezesAgainOnHostThatDidNotFinishPreviousHandBack() throws IOException {
+  void reentersMaintenanceModeIfPreviousHandBackWasFinishedElsewhere() throws IOException {
     ok(adopt("--back", "--switch", "--rulemaker=true"));
     ChildCommand.script(directory.resolve("crm_attribute"), "true");
     ChildCommand.script(directory.resolve("crm_resource"), "true");
@@ -59,7 +59,7 @@ class HandBackTest extends LiveConnectionTest {
   }
 
   @Test
-  void freezesAgainAfterAbandonedHandBack() {
+  void reentersMaintenanceModeAfterAbandonedHandBack() {
     refused(ExitCodes.UNAVAILABLE, adopt("--back", "--switch", "--rulemaker=false"));
     ok(adopt("--finish", "--force"));
     assertFalse(isFrozen());

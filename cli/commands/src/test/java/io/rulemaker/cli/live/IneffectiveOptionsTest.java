@@ -34,7 +34,7 @@ class IneffectiveOptionsTest extends LiveConnectionTest {
     INIT + " --bus-property a=b, --bus-property applies only with --bootstrap",
     INIT + " --replication 1, --replication applies only with --bootstrap"
   })
-  void rejectsOption(String command, String error) {
+  void rejectsOptionThatWouldHaveNoEffect(String command, String error) {
     String line = command + (command.startsWith("cluster") ? " --config=DIR/node.yaml" : "");
     refused(ExitCodes.USAGE, line.replace("DIR", directory.toString()).split(" "));
     assertTrue(errors.contains(error), errors);

@@ -85,7 +85,7 @@ class PcsScriptTest extends LiveConnectionTest {
         "pcs property set a=b -f other.xml",
         "touch file"
       })
-  void rejectsCommandWithOtherEffectsBeforeRunningAny(String command) throws IOException {
+  void rejectsScriptWithSideEffectsBeforeRunningAnyCommand(String command) throws IOException {
     AdminException failure = failureWithoutPcs("pcs property set a=b\n" + command);
     assertTrue(failure.getMessage().contains("line 2: expected a pcs"), failure.getMessage());
   }

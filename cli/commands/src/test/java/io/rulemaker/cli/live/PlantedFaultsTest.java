@@ -149,7 +149,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
   }
 
   @Test
-  void countsTheConfiguredVotes() throws Exception {
+  void forecastUsesConfiguredVoteWeights() throws Exception {
     begin("");
     QuorumCounter.Settings weighted =
         new QuorumCounter.Settings(Map.of("n2", 3), false, false, false, null, 0, false);

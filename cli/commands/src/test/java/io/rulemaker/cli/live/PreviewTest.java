@@ -28,7 +28,7 @@ class PreviewTest extends LiveConnectionTest {
   private static final String[] ONLY_ON_N1 = {"configure", "location", "l", "new", "inf:", "n1"};
 
   @Test
-  void dryRunHonorsUserPolicies() {
+  void dryRunHonorsCustomPolicies() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
     String[] change = {"resource", "start", "new", "--dry-run"};
     ok(ONLY_ON_N1);
@@ -39,7 +39,7 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   @Test
-  void dryRunShowsDiffAndThenTheRescheduledMonitor() {
+  void dryRunShowsDiffFollowedByResultingActions() {
     cluster.carriesOut = true;
     ok("resource", "stop", "db");
     ok("configure", "set", "vip.monitor.interval", "20s", "--dry-run");
@@ -61,7 +61,7 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   @Test
-  void explainAndSimulateHonorUserPolicies() {
+  void explainAndSimulateHonorCustomPolicies() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     ok(ONLY_ON_N1);
     assertTrue(ok("explain", "--live", "new", "n1").contains("n1."), output);

@@ -34,7 +34,7 @@ class UndoTest extends LiveConnectionTest {
   }
 
   @Test
-  void revertsOperatorChangeAndKeepsLaterChangesOfTheCluster() throws EditException {
+  void revertsOperatorChangeButKeepsLaterAutomaticChanges() throws EditException {
     changeAs("test", "property stonith-watchdog-timeout=10s have-watchdog=true");
     ok("property", "unset", "stonith-watchdog-timeout");
     changeAs("rulemaker", "property have-watchdog=false");
@@ -50,7 +50,7 @@ class UndoTest extends LiveConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"OCF_RESOURCE_INSTANCE", "DRBD_RESOURCE"})
-  void keepsLaterChangesOfAgents(String variable) {
+  void undoKeepsLaterChangesMadeByAgents(String variable) {
     ok("resource", "stop", "db");
     Caller agent =
         Caller.local().orAgent(name -> Optional.of("st").filter(it -> name.equals(variable)));
@@ -62,7 +62,7 @@ class UndoTest extends LiveConnectionTest {
   }
 
   @Test
-  void refusesIfTheClusterChangedTheSameValueLater() throws EditException {
+  void refusesUndoIfClusterChangedSameValueLater() throws EditException {
     ok("property", "set", "batch-limit=1");
     changeAs("rulemaker", "property batch-limit=2");
     String before = cluster.text();
@@ -71,14 +71,14 @@ class UndoTest extends LiveConnectionTest {
   }
 
   @Test
-  void refusesIfOnlyTheClusterMadeChanges() throws EditException {
+  void refusesUndoIfNoOperatorHasMadeAChange() throws EditException {
     changeAs("rulemaker", "node 4: n4");
     refused(ExitCodes.NO_SUCH_THING, "configure", "undo");
     assertTrue(section("nodes").contains("n4"));
   }
 
   @Test
-  void refusesIfThisMemberMissedAVersion() {
+  void refusesUndoIfLocalHistoryLacksAVersion() {
     cluster.touch();
     ok("resource", "stop", "db");
     refused(ExitCodes.NO_SUCH_THING, "configure", "undo");
@@ -86,7 +86,7 @@ class UndoTest extends LiveConnectionTest {
   }
 
   @Test
-  void removesTheFirstPolicy(@TempDir Path directory) throws IOException {
+  void undoingFirstPolicyLoadRemovesThePolicy(@TempDir Path directory) throws IOException {
     String policy = Files.writeString(directory.resolve("a.drl"), "package site;\n").toString();
     ok("policy", "load", policy);
     ok("configure", "undo");
@@ -97,7 +97,7 @@ class UndoTest extends LiveConnectionTest {
   }
 
   @Test
-  void restoringAVersionKeepsWhatTheClusterMaintains() throws EditException {
+  void restoringVersionKeepsAutomaticallyManagedNodesAndProperties() throws EditException {
     ok("resource", "stop", "db");
     changeAs("rulemaker", "node 4: n4\nproperty have-watchdog=true");
     ok("configure", "undo", "0.5");

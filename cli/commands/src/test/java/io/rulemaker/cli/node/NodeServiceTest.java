@@ -141,7 +141,7 @@ class NodeServiceTest {
   /** A frozen process, like a host without power, does not close its connections. */
   @Test
   @Tag("long")
-  void consoleFollowsFailoverOfItsOwnNode() throws Exception {
+  void consoleShowsFailoverOfItsOwnNode() throws Exception {
     assumeTrue(Browser.isInstalled(), "chromium is not installed");
     await("all three nodes have joined", () -> agreed(nodes));
     dummy.configure(nodes.get(1), "<rsc_location id='home' rsc='dummy' node='s1' score='100'/>");

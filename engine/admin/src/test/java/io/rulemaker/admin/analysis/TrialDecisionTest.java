@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which changes may skip the trial. */
 class TrialDecisionTest {
   @Test
-  void onlyPlainPoliciesSkipTheTrial() {
+  void skipsTrialDecisionOnlyIfChangeIsLimitedToPolicyFiles() {
     Element cib = new Element("cib");
     Element changed = cib.getOrCreateChild("configuration").copy();
     Element policy = changed.getOrCreateChild("policies").add("policy", "site.drl");

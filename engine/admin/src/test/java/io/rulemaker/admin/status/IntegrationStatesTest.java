@@ -22,7 +22,7 @@ class IntegrationStatesTest {
   }
 
   @Test
-  void ignoresProgressThatAnExecutorClaims() {
+  void ignoresDeliveryProgressReportedByExecutor() {
     record("member", "3-7-0/").set("join", "member");
     record("executor", "999-0-0/").set("remote_node", "true");
 

@@ -142,7 +142,7 @@ class OscillationDetectorTest {
 
   /** The rule starts to repel the service once the CIB, modified in place, has a fourth node. */
   @Test
-  void reusedDetectorSeesChangesSinceItsLastCheck() throws Exception {
+  void reusedDetectorSeesChangesMadeSinceItsLastCheck() throws Exception {
     String attracts = RULE.formatted("ClusterNode( $node : name, name == \"n2\" )", "1");
     String repels =
         RULE.formatted("ClusterNode( name == \"n4\" ) Running( $node : node )", "-5")

@@ -270,7 +270,7 @@ class IncidentTest {
   }
 
   @Test
-  void datesLossBeforePauseOfLeaderThatReportsItAfterwards() {
+  void backdatesOutageWhenPausedLeaderReportsNodeLossLate() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     builder.confirm(BEGIN_MS + 1_000, true);
     builder.confirm(BEGIN_MS + 2_000, true);
@@ -298,7 +298,7 @@ class IncidentTest {
   }
 
   @Test
-  void reportsNoDowntimeIfHistoryEndsWithOperationThatWasSeenBeforeGap() throws CibException {
+  void reportsNoDowntimeIfNoOperationRanDuringLeaderChange() throws CibException {
     operation(59_100, "start", "web", "s2", 0, 10);
     builder.confirm(BEGIN_MS + 59_200, true);
     newLeader(builder, 62_000);
@@ -310,7 +310,7 @@ class IncidentTest {
   }
 
   @Test
-  void reportsBoundsForTotalOutage() throws CibException {
+  void reportsUpperBoundOfDowntimeAfterFullClusterOutage() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     TimelineBuilder restarted = new TimelineBuilder(1_000);
     restarted.resume(builder.build().until(BEGIN_MS + 60_000));

@@ -20,7 +20,7 @@ class UniqueIdGeneratorTest {
   }
 
   @Test
-  void rejectsALongIdThatEveryChildWouldRepeat() {
+  void rejectsExcessivelyLongIdPrefix() {
     assertThrows(EditException.class, () -> ids.of("a".repeat(400_000)));
   }
 }

@@ -59,7 +59,7 @@ class ChangeReverterTest {
     "<rsc_defaults><meta_attributes id='m'>%s</meta_attributes></rsc_defaults>, <nvpair id='%s'/>",
     "<clone id='k'><group id='g'>%s</group></clone>, <primitive id='%s'/>"
   })
-  void keepsLaterEntryOfContainerThatChangeCreated(String container, String entry)
+  void keepsParentCreatedByRevertedChangeIfChildWasAddedLater(String container, String entry)
       throws CibException {
     String first = entry.formatted("first");
     String later = entry.formatted("later");
@@ -70,7 +70,7 @@ class ChangeReverterTest {
   }
 
   @Test
-  void restoresEntriesOfDeletedContainerThatWasCreatedAgain() throws CibException {
+  void restoresChildrenOfDeletedParentThatWasRecreated() throws CibException {
     String later = "<primitive id='later'/></resources>";
     assertRevertsTo(BEFORE.replace("</resources>", later), "", "<resources>" + later);
   }

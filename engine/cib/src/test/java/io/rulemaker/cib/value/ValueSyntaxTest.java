@@ -44,7 +44,7 @@ class ValueSyntaxTest {
   }
 
   @Test
-  void countUsesDefaultOnlyForMissingValue() {
+  void parsingCountUsesDefaultOnlyIfValueIsMissing() {
     assertEquals(7, Integers.count(null, 7));
     assertEquals(0, Integers.count("x", 7));
     assertEquals(0, Integers.count("-1", 7));

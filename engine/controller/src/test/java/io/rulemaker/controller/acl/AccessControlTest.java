@@ -93,7 +93,7 @@ class AccessControlTest {
   }
 
   @Test
-  void refusesToDisableAclsByMovingOrHidingTheirOption() {
+  void rejectsDisablingAclsByMovingOrHidingEnableAclOption() {
     String set = CIB.substring(CIB.indexOf("<cluster_property_set"), CIB.indexOf("</crm_config>"));
     String wrapped = "<cluster_property_set id='w'>" + set + "</cluster_property_set>";
     String secondSection = "<constraints><crm_config/></constraints>";
@@ -104,7 +104,7 @@ class AccessControlTest {
   }
 
   @Test
-  void refusesToBreakAReferenceByRepeatingTheIdOfItsTarget() {
+  void rejectsDuplicateIdThatWouldBreakAReference() {
     String cib =
         CIB.replace(
             "<meta_attributes id='web-m'>",
@@ -188,7 +188,7 @@ class AccessControlTest {
   }
 
   @Test
-  void createsSetForWritableValueUnlessResourceIsDenied() {
+  void allowsCreatingAttributeSetForWritableAttributeUnlessResourceIsDenied() {
     String grant = "<acl_permission id='w3' kind='write' xpath=\"//nvpair[@name='priority']\"/>";
     String deny = "<acl_permission id='w4' kind='deny' reference='db'/>";
     String set =

@@ -16,7 +16,7 @@ class EventHistoryTest {
   private final EventHistory history = new EventHistory(cib);
 
   @Test
-  void floodEvictsOnlyTheOldestEntriesOfItsOwnTypeAndResource() {
+  void eventFloodEvictsOnlyOldestEntriesOfSameTypeAndResource() {
     add(Type.MOVE, "web", 1);
     add(Type.MOVE, "web", 2);
     add(Type.FAILURE, "db", 3);
@@ -45,7 +45,7 @@ class EventHistoryTest {
   }
 
   @Test
-  void keepsEventsInOrderIfTheClockStandsStillOrIsSlightlyBehind() {
+  void keepsEventsInOrderIfClockStallsOrLagsSlightly() {
     add(Type.START, "db", 5_000);
     add(Type.START, "db", 5_000);
     add(Type.START, "db", 3_000);

@@ -96,7 +96,7 @@ class SurvivalRunnerTest {
   }
 
   @Test
-  void recomputesAfterADecisionThatOnlyTheDateOrAPolicyCaused() {
+  void recomputesVerdictAfterDecisionEvenIfCibIsUnchanged() {
     decide();
     assertEquals(YES, verdict());
     next = NO;

@@ -81,17 +81,17 @@ class ConfigurationChangeHandlerTest {
   }
 
   @Test
-  void appliesUntestedChangeByRootWithWarning() throws Exception {
+  void appliesRootChangeWithWarningIfWorkerIsUnavailable() throws Exception {
     assertAppliedWithWarning(change(null, true));
   }
 
   @Test
-  void appliesUntestedChangeByAnyUserIfAclsAreDisabled() throws Exception {
+  void appliesAnyUsersChangeWithoutWorkerIfAclsAreDisabled() throws Exception {
     assertAppliedWithWarning(change("bob", false));
   }
 
   @Test
-  void rejectsUntestedChangeByRestrictedUser() throws Exception {
+  void rejectsRestrictedUsersChangeIfWorkerIsUnavailable() throws Exception {
     assertInstanceOf(Reply.Refused.class, change("bob", true));
     assertEquals(List.of(), forwarded);
   }

@@ -66,7 +66,7 @@ class ServiceManagerTest {
   }
 
   @Test
-  void toleratesMissingSocket() {
+  void toleratesMissingNotifySocket() {
     new ServiceManager(Map.of("NOTIFY_SOCKET", directory + "/none")).ready();
   }
 }

@@ -20,7 +20,7 @@ class DampenedUpdatesTest {
   private final DampenedUpdates updates = new DampenedUpdates(retries::add);
 
   @Test
-  void sendsEachUpdateAtOnceAndRepeatsOnlyTheLatest() {
+  void sendsEachUpdateImmediatelyButRetriesOnlyTheLatest() {
     submit("root", "pingd", "0");
     submit("root", "pingd", "100");
     assertEquals(List.of("0", "100"), sent);

@@ -65,7 +65,7 @@ class ToolServerTest {
   }
 
   @Test
-  void passesIdentityArgumentsEnvironmentAndResult() throws Exception {
+  void forwardsCallerContextToToolAndReturnsItsResult() throws Exception {
     start(
         ToolServer.CALL_TIMEOUT,
         (user, words, process) -> {
@@ -98,7 +98,7 @@ class ToolServerTest {
   }
 
   @Test
-  void runsInOwnProcessWithoutServiceOrOnFile() throws Exception {
+  void runsToolInClientProcessIfServiceIsDownOrCibIsAFile() throws Exception {
     Result own = new Result(0, "own tool cibadmin -Q\n", "");
     assertEquals(own, run("cibadmin -Q"));
 
@@ -111,14 +111,14 @@ class ToolServerTest {
   }
 
   @Test
-  void runsInOwnProcessOnRequest() throws Exception {
+  void runsToolInClientProcessIfToolRequestsIt() throws Exception {
     start(CallingProcess::requireOwnProcess);
 
     assertEquals(new Result(0, "own tool cibadmin -Q\n", ""), run("cibadmin -Q"));
   }
 
   @Test
-  void doesNotStartOverAfterInputWasConsumed() throws Exception {
+  void doesNotFallBackToClientProcessAfterReadingStandardInput() throws Exception {
     start(
         process -> {
           process.readStandardInput();
@@ -158,7 +158,7 @@ class ToolServerTest {
   }
 
   @Test
-  void clientOfUnknownVersionRunsInOwnProcess() throws Exception {
+  void runsToolInClientProcessIfProtocolVersionIsUnknown() throws Exception {
     Path client = directory.resolve("tools/tool-client");
     Files.writeString(client, Files.readString(client).replace("_VERSION = 1;", "_VERSION = 2;"));
     start(process -> process.print("service"));
@@ -175,7 +175,7 @@ class ToolServerTest {
   }
 
   @Test
-  void callThatWasInterruptedAtItsDeadlineSendsNothing() {
+  void timedOutCallSendsNoFurtherRequests() {
     List<Command> sent = new ArrayList<>();
     MemberClient member = (command, callback) -> sent.add(command);
 
@@ -187,7 +187,7 @@ class ToolServerTest {
   }
 
   @Test
-  void runsInOwnProcessAboveConnectionLimit() throws Exception {
+  void runsToolInClientProcessIfConnectionLimitIsReached() throws Exception {
     start(process -> process.print("service"));
     List<SocketChannel> idle = new ArrayList<>();
     while (LocalSockets.canAcceptClient(USER, Collections.nCopies(idle.size(), USER))) {
@@ -201,7 +201,7 @@ class ToolServerTest {
   }
 
   @Test
-  void packagesLinkEveryTool() throws IOException {
+  void everyToolHasALauncherLink() throws IOException {
     try (Stream<Path> links = Files.list(Path.of("../../cli/compat/src/main/scripts"))) {
       assertEquals(
           Tools.names(), links.map(link -> link.getFileName().toString()).sorted().toList());

@@ -185,7 +185,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void startNeedsFencingButStopDoesNot() {
+  void fencingIsPrerequisiteOfStartButNotOfStop() {
     Cluster cluster = with();
     Primitive a = Configured.primitive(cluster, "a");
     assertEquals(

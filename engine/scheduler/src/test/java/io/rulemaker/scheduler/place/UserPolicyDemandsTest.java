@@ -42,7 +42,7 @@ class UserPolicyDemandsTest {
   }
 
   @Test
-  void appliesScoresBansAndColocationsFromUserPolicy() throws Exception {
+  void appliesScoresBansAndColocationsFromCustomPolicy() throws Exception {
     PlacementRun run =
         run(
             "new LocationScore( \"A\", \"node2\", 10, \"site\" )",

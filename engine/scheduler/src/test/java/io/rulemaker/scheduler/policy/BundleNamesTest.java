@@ -43,7 +43,7 @@ class BundleNamesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"box", "db"})
-  void policyAboutBundleAppliesToContainerHost(String name) throws Exception {
+  void policyThatNamesBundleAppliesToContainerHost(String name) throws Exception {
     String policy =
         """
         import io.rulemaker.rules.fact.*;

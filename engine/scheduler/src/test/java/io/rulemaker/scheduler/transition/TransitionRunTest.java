@@ -214,7 +214,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void walkRunsOnlyPseudoActionsAfterFailure() {
+  void simulationRunsOnlyPseudoActionsAfterFailure() {
     action(1, "n1", 0);
     action(2, "n1", 0);
     event(3, 0);

@@ -106,7 +106,7 @@ class LiveAttributesTest {
   }
 
   @Test
-  void printsValues() {
+  void queryPrintsAttributeValue() {
     assertEquals("100\n", calls.output("crm_attribute -l reboot -n pingd -Gq"));
     assertEquals(
         "name=\"pingd\" host=\"n2\" value=\"\"\n", calls.output("attrd_updater -n pingd -N n2"));
@@ -114,7 +114,7 @@ class LiveAttributesTest {
   }
 
   @Test
-  void clearsFailures() {
+  void clearsFailCounts() {
     assertEquals(
         List.of(new Command.SubmitEvent(new Event.HistoryCleared("db", "n2", true))),
         calls.commands("crm_failcount -D -r db -N n2"));
@@ -125,7 +125,7 @@ class LiveAttributesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"attrd_updater -n a -U 2 -s x", "crm_attribute -l reboot -n a -v 2 -s x"})
-  void namesTheSet(String line) {
+  void setOptionSelectsAttributeSet(String line) {
     assertEquals(
         List.of(new Command.SubmitEvent(new Event.AttributeChanged("n1", "a", "2", false, "x"))),
         calls.commands(line));
@@ -142,7 +142,7 @@ class LiveAttributesTest {
     "attrd_updater -n a -U 1 -d 48h, 64",
     "attrd_updater -n a -Y -d 5, 3"
   })
-  void rejectsWithoutChange(String line, int code) {
+  void rejectsInvalidRequestWithoutChangingAttributes(String line, int code) {
     assertEquals(code, calls.run(line).code());
     assertEquals(List.of(), calls.cluster.receivedCommands);
   }

@@ -49,7 +49,7 @@ class LiveCibTest implements LiveCluster {
   }
 
   @Test
-  void presentsACibThatTheToolsAcceptAsAFile() throws IOException {
+  void queriedCibIsValidInputForOtherTools() throws IOException {
     cluster.cib.set("nodes-up", "n1 n2").set("update-reason", "Loaded site.crm");
     cluster.cib.child("configuration").add(new Element("integrations")).add("integration", "mail");
 

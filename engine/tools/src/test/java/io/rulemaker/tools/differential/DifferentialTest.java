@@ -90,14 +90,14 @@ class DifferentialTest {
   }
 
   @Test
-  void atMostTwoPercentOfTheCasesDiffer() throws IOException {
+  void atMostTwoPercentOfCasesDifferFromPacemaker() throws IOException {
     List<Case> cases = Case.all();
     long differing = cases.stream().filter(test -> test.difference() != null).count();
     assertTrue(differing * 50 <= cases.size(), differing + " of " + cases.size() + " cases differ");
   }
 
   @Test
-  void everyOptionHasACaseOrAReasonForHavingNone() throws Exception {
+  void everyOptionHasTestCaseOrDocumentedExemption() throws Exception {
     assertEquals(List.of(), new OptionCoverage(Case.all()).problems(scratch));
   }
 

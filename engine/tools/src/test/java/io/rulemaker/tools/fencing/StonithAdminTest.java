@@ -40,13 +40,13 @@ class StonithAdminTest {
     "--reboot n3 --tolerance 1h, n3, reboot",
     "--unfence n3, n3, on"
   })
-  void fences(String options, String node, String action) {
+  void sendsFencingRequestWithSelectedAction(String options, String node, String action) {
     assertEquals(
         List.of(new Command.FenceNow(node, action)), calls.commands("stonith_admin " + options));
   }
 
   @Test
-  void toleratesRecentFencingUnlessTheNodeHasRejoined() {
+  void toleranceSkipsRepeatedFencingUnlessNodeHasRejoined() {
     assertEquals(List.of(), calls.commands("stonith_admin -F n3 --tolerance 1h"));
     calls.cluster.members = List.of("n1", "n2", "n3");
     assertEquals(1, calls.commands("stonith_admin -F n3 --tolerance 1h").size());
@@ -66,7 +66,7 @@ class StonithAdminTest {
   }
 
   @Test
-  void printsHistory() {
+  void printsFencingHistory() {
     assertLinesMatch(
         List.of(
             "turning off of n3 successful: .*", "turning off of n2 failed: .*", "2 events found"),
@@ -77,7 +77,7 @@ class StonithAdminTest {
   }
 
   @Test
-  void sendsTagAndCleanup() {
+  void forwardsTagAndCleanupOptionsToCluster() {
     assertEquals(
         List.of(new Command.FenceNow("n2", "off", "drbd")),
         calls.commands("stonith_admin -F n2 --tag drbd"));
@@ -86,7 +86,7 @@ class StonithAdminTest {
   }
 
   @Test
-  void replacesAndDeletesLevels() {
+  void replacesAndDeletesFencingLevels() {
     addDevice();
     calls.output("stonith_admin -r n2 -i 1 -v power");
     calls.output("stonith_admin -r n2 -i 1 -v power");

@@ -35,7 +35,7 @@ class MembershipToolsTest {
     "corosync-cmapctl -g runtime.members.3.status, runtime.members.3.status (str) = left",
     "corosync-cmapctl -q nodelist.node.1.n totem, n2|2|demo"
   })
-  void prints(String line, String expected) {
+  void printsMembershipInExpectedFormat(String line, String expected) {
     assertEquals(expected.replace('|', '\n') + "\n", calls.output(line));
   }
 
@@ -48,7 +48,7 @@ class MembershipToolsTest {
     "corosync-cmapctl -g totem.token, 1",
     "corosync-quorumtool -e 1, 1"
   })
-  void fails(String line, int code) {
+  void rejectsInvalidRequestWithExpectedExitCode(String line, int code) {
     assertEquals(code, calls.run(line).code());
     assertEquals(List.of(), calls.cluster.receivedCommands);
   }
@@ -61,7 +61,7 @@ class MembershipToolsTest {
   }
 
   @Test
-  void printsQuorumForParsers() {
+  void printsQuorumStatusInMachineReadableFormat() {
     String report = calls.output("corosync-quorumtool -p");
 
     assertEquals(

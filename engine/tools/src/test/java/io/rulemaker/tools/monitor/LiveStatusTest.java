@@ -35,7 +35,7 @@ class LiveStatusTest implements LiveCluster {
   }
 
   @Test
-  void listsTheLatestFencingOfEachKind() {
+  void listsOnlyLatestFailedAndLatestSuccessfulFencing() {
     cluster.fencings.add(new Reply.Fencing("n2", "reboot", "n1", 1000, "failed", "no reply", 0));
     cluster.fencings.add(new Reply.Fencing("n2", "reboot", "n1", 2000, "done", "", 0));
     cluster.fencings.add(new Reply.Fencing("n2", "reboot", "n1", 3000, "done", "", 0));

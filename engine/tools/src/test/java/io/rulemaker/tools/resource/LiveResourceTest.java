@@ -38,7 +38,7 @@ class LiveResourceTest implements LiveCluster {
   }
 
   @Test
-  void replacesAPreferenceInASingleChange() {
+  void secondMoveReplacesLocationConstraintInSingleChange() {
     run(0, "-r vip -M -N n2");
     run(0, "-r vip -M -N n3 --lifetime PT1H");
     assertEquals(2, cluster.receivedCommands.size());
@@ -54,13 +54,13 @@ class LiveResourceTest implements LiveCluster {
   }
 
   @Test
-  void keepsAResourceThatAConstraintNames() {
+  void refusesToDeleteResourceReferencedByConstraint() {
     run(78, "-D -r db -t primitive");
     assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
-  void clearsTheWholeGroupUnlessForced() {
+  void cleanupAppliesToWholeGroupUnlessForced() {
     run(0, "-C -r vip -H n2");
     run(0, "-R -r vip --force");
     assertEquals(

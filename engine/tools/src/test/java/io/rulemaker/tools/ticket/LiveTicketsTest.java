@@ -29,7 +29,7 @@ class LiveTicketsTest {
   }
 
   @Test
-  void grantsWithAttributesAndRemovesThem() {
+  void setsAndDeletesAttributesOfGrantedTicket() {
     change("crm_ticket -t T -g --force -S owner --attr-value=5 -S term -v3");
     assertEquals("5\n", calls.output("crm_ticket -t T -G owner --quiet"));
 
@@ -47,7 +47,7 @@ class LiveTicketsTest {
   }
 
   @Test
-  void grantInAnySpellingExpiresWhenTheClusterRestarts() {
+  void ticketGrantedThroughSetAttrExpiresOnClusterRestart() {
     change("crm_ticket -t T -S granted -v yes --force");
 
     assertEquals(
@@ -59,7 +59,7 @@ class LiveTicketsTest {
 
   @ParameterizedTest
   @CsvSource({"-g, 4", "-r, 4", "-S id -v other, 64", "-S a<b -v 1, 64", "-s -l, 64"})
-  void rejectsWithoutChange(String options, int code) {
+  void rejectsInvalidRequestWithoutChangingTicket(String options, int code) {
     assertEquals(code, calls.run("crm_ticket -t T " + options).code());
     assertEquals(List.of(), calls.cluster.receivedCommands);
   }

@@ -36,7 +36,7 @@ class DowntimeLabTest {
   private final List<String> hosts = WebCluster.hosts(3).stream().map(each -> each.name()).toList();
 
   @Test
-  void reportedDowntimeContainsWhatClientSees() throws LabException {
+  void reportedDowntimeCoversOutageObservedByClient() throws LabException {
     List<Result> results = new ArrayList<>();
     try (LiveCluster cluster =
             LiveCluster.start(

@@ -44,12 +44,12 @@ class GuidesLabTest {
 
   @ParameterizedTest
   @MethodSource("tutorials")
-  void tutorialWorks(Path tutorial) throws LabException, IOException {
+  void tutorialCommandsSucceed(Path tutorial) throws LabException, IOException {
     follow(DocumentedCommands.of(tutorial));
   }
 
   @Test
-  void readmeWorks() throws LabException, IOException {
+  void readmeCommandsSucceed() throws LabException, IOException {
     List<HostCommand> commands = new ArrayList<>();
     for (String host : List.of("n1", "n2", "n3")) {
       commands.add(new HostCommand(host, "apt install ./rulemaker_*.deb"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TutorialsTest {
   @ParameterizedTest
   @MethodSource("io.rulemaker.harness.lab.cluster.DocumentedCommands#tutorials")
-  void hasOnlyHostCommandsAndTheSameInEveryLanguage(Path tutorial) throws IOException {
+  void tutorialHasSameHostCommandsInEveryLanguage(Path tutorial) throws IOException {
     List<String> lines = DocumentedCommands.blocks(tutorial);
     assertFalse(lines.isEmpty());
     for (String line : lines) {
