@@ -88,7 +88,8 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts.",
-        "tools: time crm_mon, cibadmin and crm_attribute alternately with Pacemaker's."
+        "tools: compare the run times of crm_mon, cibadmin and crm_attribute with those"
+ + " of Pacemaker's versions."
       })
   private List<BenchmarkKind> benchmarks;
 

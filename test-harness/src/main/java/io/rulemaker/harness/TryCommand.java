@@ -47,8 +47,8 @@ final class TryCommand extends HarnessCommand {
   @Command(
       name = "peer",
       description = {
-        "Compare decisions on random clusters with those of crm_simulate. For each difference"
-            + " that is not a known one, saves a minimal cluster that reproduces it."
+        "Compare decisions on random clusters with those of crm_simulate. For each new"
+ + " difference, saves a minimal cluster that reproduces it."
       },
       exitCodeList = {
         "0:the decisions match, apart from known differences",
@@ -181,8 +181,8 @@ final class TryCommand extends HarnessCommand {
       @Option(
               names = "--liveness",
               description =
-                  "Keep a quorum of members healthy, give the others permanent faults, and check"
-                      + " that the resources recover within a time limit.")
+                  "Keep a quorum of members healthy, inject permanent faults into the others, and"
+ + " check that the resources recover within a time limit.")
           boolean liveness)
       throws CommandFailure {
     if (liveness && witness) {
@@ -346,7 +346,8 @@ final class TryCommand extends HarnessCommand {
               names = "--kafka",
               description =
                   "Connect all nodes through a real Kafka broker. The executors run in two"
-                      + " additional processes, and the one that hosts the failing executors is killed.")
+ + " additional processes; the failure is injected by killing one of these"
+ + " processes.")
           boolean kafka)
       throws InterruptedException, CommandFailure {
     ExecutorBench.Size size = new ExecutorBench.Size(count, lost, places);

@@ -93,7 +93,8 @@ final class ExploreCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "10",
       description =
-          "Number of random faults and repairs in each simulation run (default: ${DEFAULT-VALUE}).")
+          "Number of random steps (faults and repairs) in each simulation run (default:"
+ + " ${DEFAULT-VALUE}).")
   private int steps;
 
   @Option(

@@ -156,7 +156,8 @@ final class PolicyCommand {
       @Mixin ClusterInput input,
       @Option(
               names = "--time",
-              description = "Show the run time of each custom rule in ms, instead of conclusions.")
+              description = "Show the evaluation time of each custom rule in milliseconds, instead of its"
+ + " conclusions.")
           boolean time,
       @Option(
               names = "--facts",

@@ -174,7 +174,7 @@ public final class NodeIdentity {
         replacedNs.put(before, nanoTime.getAsLong());
       }
       if (before.isValid() && !entry.isValid()) {
-        LOG.info("The key of node '{}' is revoked", entry.node());
+        LOG.info("The key of node '{}' has been revoked", entry.node());
       }
     }
     list = after;

@@ -113,10 +113,10 @@ public final class WitnessServer implements AutoCloseable {
       socket.setSoTimeout(IDLE_TIMEOUT_MS);
       session.serve(socket);
     } catch (ProtocolException | UnsupportedFormatException e) {
-      LOG.warn("Disconnected member host {}: {}", raw.getInetAddress(), e.getMessage());
+      LOG.warn("Closed the connection from {} after a protocol error: {}", raw.getInetAddress(), e.getMessage());
     } catch (IOException | UncheckedIOException | CertificateException e) {
       LOG.debug(
-          "Lost the connection from member host {}: {}", raw.getInetAddress(), e.getMessage());
+          "Lost the connection to the member at {}: {}", raw.getInetAddress(), e.getMessage());
     } finally {
       HandshakeLimiter.close(raw);
       open.remove(raw);

@@ -87,8 +87,8 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(
         names = "--check",
         description =
-            "Report the settings that would behave differently under Rulemaker or that prevent the"
-                + " migration, and change nothing.")
+            "Report the settings that prevent the migration or would behave differently"
+ + " under Rulemaker. Changes nothing.")
     private boolean check;
 
     @Option(

@@ -105,8 +105,9 @@ public final class JoinCommand implements Callable<Integer> {
       names = "--address",
       paramLabel = "HOST:PORT",
       description =
-          "Address on which this node listens, if node.yaml does not list it, as for an executor."
-              + " Repeat for each network, in the same order as the members' addresses.")
+          "Address on which this node listens. Use it for a node that node.yaml does not"
+ + " list, such as an executor. Repeat for each network, in the same order as the"
+ + " members' addresses.")
   private List<String> addresses;
 
   @Option(

@@ -30,8 +30,9 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "keys",
     description =
-        "Manage the keys of the nodes. Each node has its own key and renews it automatically. Run"
-            + " changes as root on a connected member; its service distributes them.")
+        "Manage the keys of the nodes. Each node has its own key and renews it"
+ + " automatically. Run commands that change keys as root on a connected member,"
+ + " which distributes the change to the other nodes.")
 public final class KeysCommand {
   @ParentCommand private ClusterCommand cluster;
 
@@ -62,7 +63,7 @@ public final class KeysCommand {
     output.show(rows, rows.stream().map(Row::line).toList());
   }
 
-  @Command(name = "show", description = "Print the public key of this node, for enrolling it.")
+  @Command(name = "show", description = "Print the public key of this node, for use with 'cluster keys enroll'.")
   void show(@Mixin Output output) throws CommandFailure {
     String key = keys(output).own().toString();
     output.show(Map.of("key", key), key);
@@ -70,7 +71,8 @@ public final class KeysCommand {
 
   @Command(
       name = "create",
-      description = "Create a key for this node after its key file was lost. Enroll it afterwards.")
+      description = "Create a new key for this node if its key file was lost. Then admit the node"
+ + " with 'cluster keys enroll' on a member.")
   void create(@Mixin Output output) throws CommandFailure {
     HostKeys keys = keys(output);
     Path file = cluster.config().key();
@@ -90,7 +92,7 @@ public final class KeysCommand {
       @Mixin Output output,
       @Option(names = "--executor", description = "Admit the node as an executor.")
           boolean executor,
-      @Parameters(paramLabel = "KEY", description = "Output of 'cluster keys show' on that node.")
+      @Parameters(paramLabel = "KEY", description = "Public key of the node to admit, as printed by 'cluster keys show' on that node.")
           String text)
       throws CommandFailure {
     PublicNodeKey key = Arguments.publicKey(text);
@@ -138,7 +140,8 @@ public final class KeysCommand {
               names = "--timeout",
               paramLabel = "TIME",
               defaultValue = "60s",
-              description = "Wait at most this long for the nodes (default: ${DEFAULT-VALUE}).")
+              description = "Wait at most this long for the nodes to replace their keys (default:"
+ + " ${DEFAULT-VALUE}).")
           String timeout)
       throws CommandFailure {
     int seconds = (int) TimeUnit.MILLISECONDS.toSeconds(Arguments.durationMs("--timeout", timeout));

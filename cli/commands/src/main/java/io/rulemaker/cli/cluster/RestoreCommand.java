@@ -57,8 +57,8 @@ public final class RestoreCommand implements Callable<Integer> {
       names = "--allow",
       paramLabel = "DIR",
       description =
-          "Also restore the files below this directory (default: only those in the directory of"
-              + " node.yaml). Repeatable.")
+          "Allow the archive to restore files under this directory. By default, only"
+ + " files in the directory of node.yaml are restored. May be repeated.")
   private List<Path> allowed = new ArrayList<>();
 
   @Option(

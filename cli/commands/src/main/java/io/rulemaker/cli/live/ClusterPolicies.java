@@ -72,8 +72,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(
       name = "list",
       description =
-          "List the cluster's policies. Shows which built-in rules each policy overrides"
-              + " and, for a disabled policy, why it failed.")
+          "List the cluster's custom policies. Shows which built-in rules each policy"
+ + " overrides and, for a disabled policy, why it failed.")
   static void list(@Mixin LiveSession session) {
     PolicyQueries queries = session.admin().policies();
     List<PolicyQueries.PolicySummary> policies = queries.list();

@@ -59,11 +59,12 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "load",
       description = {
-        "Load configuration files and policies as one change. Adds new objects, replaces objects"
-            + " with the same ID and, without --sync, keeps the rest.",
-        "A file contains XML, crmsh statements or a policy (.drl); - means standard input. XML can"
-            + " also be passed directly instead of a file name. A directory stands for its .crm,"
-            + " .crmsh, .xml and .drl files, including those in subdirectories."
+        "Load configuration files and policies as one change. Adds new objects and"
+ + " replaces objects with the same ID. Other objects are kept unless --sync is"
+ + " given.",
+        "A file contains XML, crmsh statements or a policy (.drl); - means standard"
+ + " input. XML can also be passed directly instead of a file name. A directory is"
+ + " searched recursively for .crm, .crmsh, .xml and .drl files."
       })
   static int load(
       @Mixin ChangeSession session,
@@ -75,8 +76,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--sync",
               description =
-                  "Also delete the objects, options and policies that the files omit. Shows the"
-                      + " diff, the resulting actions and the change in survivability first.")
+                  "Also delete the objects, options and policies that the files omit. First shows"
+ + " the diff, the resulting actions and the effect on fault tolerance.")
           boolean sync,
       @Option(
               names = "--check",
@@ -126,8 +127,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--reject-outdated",
               description =
-                  "Fail if the file is a CIB that is older than the active configuration. Applies"
-                      + " only without --base and --scope.")
+                  "Fail if the file is a CIB that is older than the active configuration. Cannot"
+ + " be combined with --base or --scope.")
           boolean rejectOutdated,
       @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
@@ -201,9 +202,10 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "edit",
       description =
-          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text replaces"
-              + " the configuration, unless another client has changed it in the meantime. Given"
-              + " IDs, replaces and checks only those objects.")
+          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
+ + " replaces the configuration, unless another client has changed it in the"
+ + " meantime. If IDs are given, only those objects are replaced and checked for"
+ + " concurrent changes.")
   static void edit(
       @Mixin ChangeSession session,
       @Option(

@@ -62,8 +62,8 @@ public final class ConfigureIds extends ClusterChangeCommand {
   @Command(
       name = "erase",
       description =
-          "Delete the whole configuration except the nodes and the console settings and users."
-              + " Requires --force if resources exist.")
+          "Delete the whole configuration. Nodes, console settings and console users are"
+ + " kept. Requires --force if resources exist.")
   static void erase(@Mixin ChangeSession session) {
     session.apply(DocumentChanges.erase());
   }

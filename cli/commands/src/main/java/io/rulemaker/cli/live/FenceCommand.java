@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Commands for manual fencing and the fencing history. */
 @Command(
     name = "fence",
-    description = "Show the fencing history, fence nodes, or confirm a node is down.")
+    description = "Show the fencing history, fence nodes, or confirm that a node is down.")
 public final class FenceCommand extends ClusterChangeCommand {
 
   @Command(name = "history", description = "Show recent fencing operations.")

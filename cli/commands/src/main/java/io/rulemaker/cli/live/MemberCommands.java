@@ -60,7 +60,7 @@ public final class MemberCommands extends ClusterChangeCommand {
       @Option(
               names = "--force",
               description =
-                  "Confirm the recovery, although recent configuration changes may be lost.")
+                  "Confirm the recovery, and accept that recent configuration changes may be lost.")
           boolean force) {
     session.apply(MemberChanges.recover(), ChangeOptions.DEFAULT.withForce(force));
   }

@@ -55,13 +55,14 @@ public final class WitnessCommand {
   @Command(
       name = "enroll",
       description =
-          "Allow a cluster to use this witness. Takes effect without a restart. The witness learns"
-              + " the keys of the other members, and later changes, from the enrolled member.",
+          "Allow a cluster to use this witness. Takes effect without a restart. The"
+ + " witness obtains the keys of the other members, and any later key changes, from"
+ + " the enrolled member.",
       exitCodeList = {"64:invalid option or argument", "74:the directory is not writable"})
   void enroll(
       @Mixin Output output,
       @Mixin EnrollmentOption enrolled,
-      @Parameters(paramLabel = "KEY", description = "Output of 'cluster keys show' on a member.")
+      @Parameters(paramLabel = "KEY", description = "Public key of a member, as printed by 'cluster keys show' on that member.")
           String key) {
     output.rejectXml();
     try {

@@ -100,7 +100,7 @@ public final class DecisionRunner implements AutoCloseable {
 
   private void restart() {
     if (!worker.isRunning()) {
-      LOG.warn("The worker process for decisions has exited; restarting it");
+      LOG.warn("The decision worker process has exited; restarting it");
       String problem = warmUp();
       if (problem != null) {
         LOG.error(

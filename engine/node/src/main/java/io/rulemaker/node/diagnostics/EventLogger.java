@@ -70,7 +70,7 @@ public final class EventLogger {
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
           && !result.remaining().isEmpty()) {
         LOG.info(
-            "Cannot fence {} from this node, which may not use the fence devices {}",
+            "Cannot fence {} from this node: it is not allowed to use the fence devices {}",
             fencing,
             result.remaining());
       } else {

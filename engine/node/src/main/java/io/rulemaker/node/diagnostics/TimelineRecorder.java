@@ -164,7 +164,8 @@ public final class TimelineRecorder implements AutoCloseable {
       }
     } catch (IOException e) {
       LOG.warn(
-          "Cannot read '{}'; earlier downtime is not reported: {}", checkpoint, e.getMessage());
+          "Cannot read the saved timeline '{}'; downtime before this restart will not be"
+ + " reported: {}", checkpoint, e.getMessage());
     }
     if (saved != null) {
       synchronized (timeline) {
@@ -315,7 +316,7 @@ public final class TimelineRecorder implements AutoCloseable {
               lastIdleCib, incident.fromMs() / 1000, policies.get(), incident.subject()));
     } catch (AdminException e) {
       LOG.warn(
-          "Cannot compute a remedy for incident {}; saving the report without one: {}",
+          "Cannot compute a suggested fix for incident {}; saving the report without one: {}",
           incident.id(),
           e.getMessage());
       return null;

@@ -98,7 +98,7 @@ public final class ToolServer implements AutoCloseable {
       }
       new RemoteProcess(channel, user, inputBudget(user)).startOver();
     } catch (IOException | RuntimeException e) {
-      LOG.debug("Cannot admit a tool call: {}", e.toString());
+      LOG.debug("Cannot start serving a tool call; closing its connection: {}", e.toString());
     }
     users.remove(channel);
     disconnect(channel);
@@ -122,7 +122,7 @@ public final class ToolServer implements AutoCloseable {
         call(user, process);
       }
     } catch (UncheckedIOException e) {
-      LOG.debug("Lost the tool connection of user '{}': {}", user, e.getMessage());
+      LOG.debug("Lost the connection to a command-line tool run by user '{}': {}", user, e.getMessage());
     } finally {
       deadline.cancel(false);
       users.remove(channel);
@@ -143,7 +143,7 @@ public final class ToolServer implements AutoCloseable {
     } catch (UncheckedIOException e) {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
-      LOG.error("Internal error in a tool that user '{}' called", user, e);
+      LOG.error("Internal error in a command-line tool run by user '{}'", user, e);
       process.printError("Internal error; see the log of the node service.\n");
       process.exit(ExitStatus.SOFTWARE.code());
     }
@@ -151,7 +151,7 @@ public final class ToolServer implements AutoCloseable {
 
   /** Disconnects the client, and ends the call when it next waits or sends a request. */
   private void expire(SocketChannel channel, String user, Thread call) {
-    LOG.warn("Closed the tool connection of user '{}' after {} s", user, timeout.toSeconds());
+    LOG.warn("A tool call of user '{}' timed out after {} s; closing its connection", user, timeout.toSeconds());
     disconnect(channel);
     call.interrupt();
   }
@@ -160,7 +160,7 @@ public final class ToolServer implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException e) {
-      LOG.debug("Cannot close a tool connection: {}", e.getMessage());
+      LOG.debug("Cannot close the connection to a command-line tool: {}", e.getMessage());
     }
   }
 

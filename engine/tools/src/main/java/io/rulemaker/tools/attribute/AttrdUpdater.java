@@ -21,13 +21,13 @@ public final class AttrdUpdater extends Tool {
   @Option(
       names = {"-n", "--name"},
       paramLabel = "NAME",
-      description = "Select the attribute by name.")
+      description = "Name of the attribute to query or change.")
   private String name;
 
   @Option(
       names = {"-U", "--update", "-v", "-B", "--update-both"},
       paramLabel = "VALUE",
-      description = "Set the value.")
+      description = "Set the attribute to this value.")
   private String value;
 
   @Option(
@@ -37,12 +37,12 @@ public final class AttrdUpdater extends Tool {
 
   @Option(
       names = {"-Q", "--query"},
-      description = "Print the value (default).")
+      description = "Print the value of the attribute (the default action).")
   private boolean query;
 
   @Option(
       names = {"-D", "--delete"},
-      description = "Remove the value.")
+      description = "Delete the attribute.")
   private boolean delete;
 
   @Option(
@@ -53,29 +53,29 @@ public final class AttrdUpdater extends Tool {
   @Option(
       names = {"-d", "--delay"},
       paramLabel = "DURATION",
-      description = "Apply the change after this time, unless another replaces it.")
+      description = "Delay the change by this duration, unless a later change replaces it.")
   private String delay = "0";
 
   @Option(
       names = {"-N", "--node"},
       paramLabel = "NODE",
-      description = "Use this node's value.")
+      description = "Query or change the attribute on this node.")
   private String node;
 
   @Option(
       names = {"-A", "--all"},
-      description = "Print the values of all nodes.")
+      description = "Print the value of the attribute on every node.")
   private boolean all;
 
   @Option(
       names = {"-p", "--private"},
-      description = "Hide a new attribute from the scheduler.")
+      description = "Create the attribute as private, which hides it from the scheduler.")
   private boolean hidden;
 
   @Option(
       names = {"-s", "--set"},
       paramLabel = "ID",
-      description = "Store a new attribute in this set.")
+      description = "Create the attribute in the attribute set with this ID.")
   private String set;
 
   @Option(

@@ -20,12 +20,12 @@ abstract class AttributeTool extends Tool {
   @Option(
       names = {"-N", "--node", "-U", "--uname", "--node-uname"},
       paramLabel = "NODE",
-      description = "Use this node's attributes.")
+      description = "Query or change the attributes of this node.")
   String node;
 
   @Option(
       names = {"-q", "-Q", "--quiet"},
-      description = "Print only values.")
+      description = "Print only the attribute values.")
   boolean quiet;
 
   @Option(
@@ -50,7 +50,7 @@ abstract class AttributeTool extends Tool {
 
   @Option(
       names = {"-G", "--query", "--get-value"},
-      description = "Print the value.")
+      description = "Print the value of the attribute.")
   void query(boolean selected) {
     action = Action.QUERY;
   }
@@ -58,7 +58,7 @@ abstract class AttributeTool extends Tool {
   @Option(
       names = {"-v", "--update", "--attr-value"},
       paramLabel = "VALUE",
-      description = "Set the value.")
+      description = "Set the attribute to this value.")
   void update(String newValue) {
     action = Action.UPDATE;
     value = newValue;
@@ -66,7 +66,7 @@ abstract class AttributeTool extends Tool {
 
   @Option(
       names = {"-D", "--delete", "--delete-attr"},
-      description = "Remove the value.")
+      description = "Delete the attribute.")
   void delete(boolean selected) {
     action = Action.DELETE;
   }

@@ -22,7 +22,8 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-P", "--pattern"},
       paramLabel = "REGEX",
-      description = "Use all attributes whose names match. Changes require --lifetime=reboot.")
+      description = "Select all attributes whose names match this regular expression. Changes"
+ + " require --lifetime=reboot.")
   private String pattern;
 
   @Option(
@@ -34,7 +35,7 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-d", "--default"},
       paramLabel = "VALUE",
-      description = "Print this value if a query finds none.")
+      description = "Print this value if the queried attribute is not set.")
   private String defaultValue;
 
   @Option(
@@ -49,7 +50,7 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-n", "--name", "--attr-name"},
       paramLabel = "NAME",
-      description = "Use this attribute or option. Without a name, a query prints all.")
+      description = "Name of the attribute or cluster option. If omitted, a query prints all attributes.")
   void name(String text) {
     name = text;
   }
@@ -58,7 +59,8 @@ public final class CrmAttribute extends AttributeTool {
       names = {"-p", "--promotion"},
       paramLabel = "[RESOURCE]",
       preprocessor = OptionalValue.class,
-      description = "Use the promotion score of this resource, by default the calling agent's.")
+      description = "Query or change the promotion score of this resource (default: the resource of"
+ + " the calling agent).")
   void promotion(String resource) {
     promoted = resource;
     name = null;

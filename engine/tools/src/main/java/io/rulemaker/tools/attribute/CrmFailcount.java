@@ -20,7 +20,8 @@ public final class CrmFailcount extends AttributeTool {
   @Option(
       names = {"-r", "--resource", "--resource-id"},
       paramLabel = "ID",
-      description = "Use this resource instead of the calling agent's.")
+      description = "Resource whose fail count to read or clear (default: the resource of the"
+ + " calling agent).")
   private String resource;
 
   @Option(
@@ -32,7 +33,7 @@ public final class CrmFailcount extends AttributeTool {
   @Option(
       names = {"-I", "--interval"},
       paramLabel = "DURATION",
-      description = "Select the interval of --operation (default: 0).")
+      description = "Interval of the operation given by --operation (default: 0).")
   private String interval;
 
   @Override

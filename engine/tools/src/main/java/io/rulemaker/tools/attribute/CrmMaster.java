@@ -11,7 +11,8 @@ public final class CrmMaster extends AttributeTool {
   @Option(
       names = {"-r", "--resource"},
       paramLabel = "ID",
-      description = "Use this resource instead of the calling agent's.")
+      description = "Resource whose promotion score to read or change (default: the resource of the"
+ + " calling agent).")
   private String resource;
 
   @Override

@@ -26,24 +26,24 @@ final class CibadminOptions {
   @Option(
       names = {"-X", "--xml-text"},
       paramLabel = "XML",
-      description = "Use this text as input.")
+      description = "Use this string as the input XML.")
   String text;
 
   @Option(
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
-      description = "Read the input from a file.")
+      description = "Read the input XML from this file.")
   String file;
 
   @Option(
       names = {"-p", "--xml-pipe"},
-      description = "Read the input from standard input.")
+      description = "Read the input XML from standard input.")
   boolean pipe;
 
   @Option(
       names = {"-o", "--scope", "--obj_type"},
       paramLabel = "SECTION",
-      description = "Operate on one section, such as resources.")
+      description = "Operate only on this CIB section, such as resources.")
   String scope;
 
   @Option(
@@ -64,12 +64,12 @@ final class CibadminOptions {
 
   @Option(
       names = {"-c", "--allow-create"},
-      description = "Let --modify create a missing object.")
+      description = "With --modify, create the object if it does not exist.")
   boolean allowCreate;
 
   @Option(
       names = {"-f", "--force"},
-      description = "Confirm --erase, --delete-all or --upgrade.")
+      description = "Confirm a destructive command: --erase, --delete-all or --upgrade.")
   boolean force;
 
   @Option(
@@ -84,7 +84,8 @@ final class CibadminOptions {
       fallbackValue = "auto",
       paramLabel = "STYLE",
       description =
-          "Annotate the CIB with the ACL permissions of --user: text, color or namespace.")
+          "Annotate the CIB with the ACL permissions of --user. STYLE is text, color or"
+ + " namespace.")
   String accessStyle;
 
   @Option(
@@ -109,7 +110,7 @@ final class CibadminOptions {
       description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbose;
 
-  @Parameters(arity = "0..1", paramLabel = "SCHEMA", description = "Use this schema for --empty.")
+  @Parameters(arity = "0..1", paramLabel = "SCHEMA", description = "With --empty, the schema version of the generated CIB.")
   String schema;
 
   @Option(
@@ -121,28 +122,28 @@ final class CibadminOptions {
 
   @Option(
       names = {"-C", "--create"},
-      description = "Add objects that do not exist yet.")
+      description = "Add the objects in the input XML to the CIB. They must not exist yet.")
   void create(boolean given) {
     operation = Operation.CREATE;
   }
 
   @Option(
       names = {"-M", "--modify"},
-      description = "Merge the input into an existing object.")
+      description = "Merge the input XML into an existing object.")
   void modify(boolean given) {
     operation = Operation.MODIFY;
   }
 
   @Option(
       names = {"-R", "--replace"},
-      description = "Replace an object, a section or the CIB.")
+      description = "Replace an object, a section or the whole CIB with the input XML.")
   void replace(boolean given) {
     operation = Operation.REPLACE;
   }
 
   @Option(
       names = {"-D", "--delete"},
-      description = "Delete the first matching element.")
+      description = "Delete the first element that matches the input XML or --xpath.")
   void delete(boolean given) {
     operation = Operation.DELETE;
   }
@@ -156,7 +157,7 @@ final class CibadminOptions {
 
   @Option(
       names = {"-P", "--patch"},
-      description = "Apply a patch from crm_diff.")
+      description = "Apply a patch created by crm_diff.")
   void patch(boolean given) {
     operation = Operation.PATCH;
   }
@@ -191,14 +192,14 @@ final class CibadminOptions {
 
   @Option(
       names = {"-5", "--md5-sum"},
-      description = "Print the digest of the input as a stored CIB.")
+      description = "Print the MD5 digest of the input XML, in the form used for CIB files on disk.")
   void digest(boolean given) {
     operation = Operation.DIGEST;
   }
 
   @Option(
       names = {"-6", "--md5-sum-versioned"},
-      description = "Print the digest of the input as used in patches.")
+      description = "Print the MD5 digest of the input XML, in the form used in patches.")
   void versionedDigest(boolean given) {
     operation = Operation.VERSIONED_DIGEST;
   }

@@ -16,36 +16,37 @@ public final class CrmDiff extends Tool {
   @Option(
       names = {"-o", "--original"},
       paramLabel = "FILE",
-      description = "Read the original from a file.")
+      description = "Read the original XML from this file.")
   private String originalFile;
 
   @Option(
       names = {"-O", "--original-string"},
       paramLabel = "XML",
-      description = "Use this text as the original.")
+      description = "Use this string as the original XML.")
   private String originalText;
 
   @Option(
       names = {"-n", "--new"},
       paramLabel = "FILE",
-      description = "Compare the original with a file.")
+      description = "Compare the original XML with the XML in this file.")
   private String newFile;
 
   @Option(
       names = {"-N", "--new-string"},
       paramLabel = "XML",
-      description = "Compare the original with this text.")
+      description = "Compare the original XML with this XML string.")
   private String newText;
 
   @Option(
       names = {"-p", "--patch"},
       paramLabel = "FILE",
-      description = "Apply a patch and print the result.")
+      description = "Apply this patch file to the original XML and print the result.")
   private String patchFile;
 
   @Option(
       names = {"-c", "--cib"},
-      description = "Add a digest to the patch, or check its versions when applying it.")
+      description = "Treat the inputs as CIBs: add a digest when creating a patch, and check the"
+ + " CIB version when applying one.")
   private boolean asCib;
 
   @Option(
@@ -55,7 +56,8 @@ public final class CrmDiff extends Tool {
 
   @Option(
       names = {"-s", "--stdin"},
-      description = "Read a document that is not given as text from standard input.")
+      description = "Read from standard input any XML that is not given with --original-string or"
+ + " --new-string.")
   private boolean standardInput;
 
   @Option(

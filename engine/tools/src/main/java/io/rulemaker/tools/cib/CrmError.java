@@ -28,17 +28,17 @@ public final class CrmError extends Tool {
 
   @Option(
       names = {"-l", "--list"},
-      description = "Print all codes.")
+      description = "List all known codes.")
   private boolean list;
 
   @Option(
       names = {"-X", "--exit"},
-      description = "Interpret the numbers as exit codes.")
+      description = "Interpret each CODE as a process exit code.")
   private boolean exitCodes;
 
   @Option(
       names = {"-r", "--rc"},
-      description = "Interpret the numbers as standard return codes.")
+      description = "Interpret each CODE as a standard Pacemaker return code.")
   private boolean standardCodes;
 
   @Option(
@@ -46,7 +46,7 @@ public final class CrmError extends Tool {
       description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
 
-  @Parameters(paramLabel = "CODE", description = "The numbers to describe.")
+  @Parameters(paramLabel = "CODE", description = "Numeric codes to describe.")
   private List<String> numbers = new ArrayList<>();
 
   private record Code(int number, String name, String description) {}

@@ -24,25 +24,25 @@ public final class CrmRule extends Tool {
 
   @Option(
       names = {"-c", "--check"},
-      description = "Check whether the rules are in effect.")
+      description = "Check whether the rules given by --rule are in effect.")
   private boolean check;
 
   @Option(
       names = {"-r", "--rule"},
       paramLabel = "ID",
-      description = "Select a rule. May be repeated.")
+      description = "ID of a rule to check. May be repeated.")
   private List<String> rules = new ArrayList<>();
 
   @Option(
       names = {"-d", "--date"},
       paramLabel = "DATE",
-      description = "Check at this time instead of now.")
+      description = "Evaluate the rules at this date and time (default: now).")
   private String date;
 
   @Option(
       names = {"-X", "--xml-text"},
       paramLabel = "XML",
-      description = "Use this CIB, or standard input if it is '-'.")
+      description = "Read the CIB from this XML string, or from standard input if XML is '-'.")
   private String text;
 
   @Option(

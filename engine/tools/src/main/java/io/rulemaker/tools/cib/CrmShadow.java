@@ -47,18 +47,19 @@ public final class CrmShadow extends Tool {
 
   @Option(
       names = {"-b", "--batch"},
-      description = "Do not start a shell.")
+      description = "Do not start a new shell after creating or switching to a shadow CIB.")
   private boolean batch;
 
   @Option(
       names = {"-a", "--all"},
-      description = "Commit the whole CIB, unless it is outdated.")
+      description = "With --commit, apply the whole shadow CIB instead of only its configuration."
+ + " Fails if the shadow CIB is outdated.")
   private boolean all;
 
   @Option(
       names = {"-v", "--validate-with"},
       paramLabel = "SCHEMA",
-      description = "Use this schema for --create-empty.")
+      description = "With --create-empty, the schema version of the new shadow CIB.")
   private String schema = CibSchema.LATEST;
 
   @Option(
@@ -68,35 +69,35 @@ public final class CrmShadow extends Tool {
 
   @Option(
       names = {"-w", "--which"},
-      description = "Print the name of the active copy.")
+      description = "Print the name of the active shadow CIB.")
   void selectWhich(boolean given) {
     select(Operation.WHICH, null);
   }
 
   @Option(
       names = {"-F", "--file"},
-      description = "Print the path of the active copy.")
+      description = "Print the file path of the active shadow CIB.")
   void selectFile(boolean given) {
     select(Operation.FILE, null);
   }
 
   @Option(
       names = {"-p", "--display"},
-      description = "Print the active copy.")
+      description = "Print the contents of the active shadow CIB.")
   void selectDisplay(boolean given) {
     select(Operation.DISPLAY, null);
   }
 
   @Option(
       names = {"-d", "--diff"},
-      description = "Print the changes in the active copy.")
+      description = "Print the differences between the active shadow CIB and the cluster's CIB.")
   void selectDiff(boolean given) {
     select(Operation.DIFF, null);
   }
 
   @Option(
       names = {"-E", "--edit"},
-      description = "Open the active copy in the program that EDITOR names.")
+      description = "Open the active shadow CIB in $EDITOR.")
   void selectEdit(boolean given) {
     select(Operation.EDIT, null);
   }
@@ -104,7 +105,7 @@ public final class CrmShadow extends Tool {
   @Option(
       names = {"-c", "--create"},
       paramLabel = "NAME",
-      description = "Copy the CIB of the cluster.")
+      description = "Create a shadow CIB as a copy of the cluster's CIB.")
   void selectCreate(String shadow) {
     select(Operation.CREATE, shadow);
   }
@@ -112,7 +113,7 @@ public final class CrmShadow extends Tool {
   @Option(
       names = {"-e", "--create-empty"},
       paramLabel = "NAME",
-      description = "Create an empty copy.")
+      description = "Create an empty shadow CIB.")
   void selectCreateEmpty(String shadow) {
     select(Operation.CREATE_EMPTY, shadow);
   }
@@ -120,7 +121,7 @@ public final class CrmShadow extends Tool {
   @Option(
       names = {"-r", "--reset"},
       paramLabel = "NAME",
-      description = "Discard the changes in a copy.")
+      description = "Discard the changes in a shadow CIB by copying the cluster's CIB again.")
   void selectReset(String shadow) {
     select(Operation.RESET, shadow);
   }
@@ -128,7 +129,7 @@ public final class CrmShadow extends Tool {
   @Option(
       names = {"-s", "--switch"},
       paramLabel = "NAME",
-      description = "Activate a copy.")
+      description = "Make this shadow CIB the active one.")
   void selectSwitch(String shadow) {
     select(Operation.SWITCH, shadow);
   }
@@ -136,7 +137,7 @@ public final class CrmShadow extends Tool {
   @Option(
       names = {"-C", "--commit"},
       paramLabel = "NAME",
-      description = "Apply the configuration of a copy to the cluster.")
+      description = "Apply the configuration of a shadow CIB to the cluster.")
   void selectCommit(String shadow) {
     select(Operation.COMMIT, shadow);
   }
@@ -144,7 +145,7 @@ public final class CrmShadow extends Tool {
   @Option(
       names = {"-D", "--delete"},
       paramLabel = "NAME",
-      description = "Delete a copy.")
+      description = "Delete a shadow CIB.")
   void selectDelete(String shadow) {
     select(Operation.DELETE, shadow);
   }

@@ -27,24 +27,24 @@ public final class CrmVerify extends Tool {
 
   @Option(
       names = {"-L", "--live-check"},
-      description = "Check the CIB of the cluster.")
+      description = "Validate the CIB of the running cluster.")
   private boolean live;
 
   @Option(
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
-      description = "Check a file.")
+      description = "Validate the CIB in this file.")
   private String file;
 
   @Option(
       names = {"-X", "--xml-text"},
       paramLabel = "XML",
-      description = "Check this text.")
+      description = "Validate the CIB in this XML string.")
   private String text;
 
   @Option(
       names = {"-p", "--xml-pipe"},
-      description = "Check standard input.")
+      description = "Validate the CIB read from standard input.")
   private boolean pipe;
 
   @Option(
@@ -55,7 +55,8 @@ public final class CrmVerify extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Print each error; twice: also warnings; three times: also advice.")
+      description = "Print each error. Specify twice to include warnings, and three times to"
+ + " include advice.")
   private boolean[] verbose = {};
 
   @Override

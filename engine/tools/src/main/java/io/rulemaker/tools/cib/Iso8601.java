@@ -30,25 +30,26 @@ public final class Iso8601 extends Tool {
   @Option(
       names = {"-d", "--date"},
       paramLabel = "DATE",
-      description = "Print a date.")
+      description = "Parse and print this ISO 8601 date.")
   private String date;
 
   @Option(
       names = {"-p", "--period"},
       paramLabel = "START/END",
-      description = "Print a period. One end may be a duration.")
+      description = "Parse and print this ISO 8601 period. Either START or END may be a duration.")
   private String period;
 
   @Option(
       names = {"-D", "--duration"},
       paramLabel = "DURATION",
-      description = "Print a duration, and add it to the date.")
+      description = "Parse and print this ISO 8601 duration. If a date is given, also add the"
+ + " duration to it.")
   private String duration;
 
   @Option(
       names = {"-E", "--expected"},
       paramLabel = "TEXT",
-      description = "Fail unless the resulting date is this text.")
+      description = "Fail unless the resulting date matches this text exactly.")
   private String expected;
 
   @Option(

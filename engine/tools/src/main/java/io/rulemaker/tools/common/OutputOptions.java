@@ -7,7 +7,7 @@ public final class OutputOptions {
   @Option(
       names = "--output-as",
       paramLabel = "FORMAT",
-      description = "Print the result as text (default) or xml, or print nothing (none).")
+      description = "Output format: text (default), xml, or none to print nothing.")
   private String format = "text";
 
   @Option(

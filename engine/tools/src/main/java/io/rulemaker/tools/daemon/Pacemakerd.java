@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Reports the version and features, which pcs and crmsh check. It starts no daemon. */
-@Command(description = "Print the Pacemaker version that the tools reproduce.")
+@Command(description = "Print the Pacemaker version that these tools emulate.")
 public final class Pacemakerd extends Tool {
   @Option(
       names = {"-F", "--features"},

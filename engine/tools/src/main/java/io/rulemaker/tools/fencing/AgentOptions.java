@@ -32,13 +32,13 @@ final class AgentOptions {
   @Option(
       names = {"-o", "--option"},
       paramLabel = "NAME=VALUE",
-      description = "Pass an agent parameter to --validate.")
+      description = "With --validate, pass this parameter to the fence agent.")
   private Map<String, String> parameters = new LinkedHashMap<>();
 
   @Option(
       names = {"-e", "--env-option"},
       paramLabel = "NAME",
-      description = "Pass an agent parameter to --validate, with the value of OCF_RESKEY_NAME.")
+      description = "Like --option, but read the value from the environment variable OCF_RESKEY_NAME.")
   private List<String> inherited = new ArrayList<>();
 
   private record Result(int code, String out, String err) {}

@@ -50,24 +50,24 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "SECONDS",
-      description = "Wait at most this long for the operation.")
+      description = "Time out if the operation does not complete within this many seconds.")
   private int timeoutSeconds = 120;
 
   @Option(
       names = {"-y", "--delay"},
       paramLabel = "SECONDS",
-      description = "Wait this long before fencing.")
+      description = "Delay fencing by this many seconds.")
   private int delaySeconds;
 
   @Option(
       names = "--tolerance",
       paramLabel = "DURATION",
-      description = "Do nothing if the same action succeeded this recently.")
+      description = "Skip fencing if the same action succeeded on the node within this duration.")
   private String tolerance = "0";
 
   @Option(
       names = {"-n", "--as-node-id"},
-      description = "With --last, select the node by its ID.")
+      description = "With --last, interpret NODE as a node ID instead of a name.")
   private boolean byId;
 
   @Option(
@@ -78,7 +78,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-T", "--tag"},
       paramLabel = "TAG",
-      description = "Identify the client in the log and the fencing history.")
+      description = "Record this client name in the log and the fencing history.")
   private String tag;
 
   @Option(
@@ -100,7 +100,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-v", "--device"},
       paramLabel = "DEVICE",
-      description = "Add a device to the level that is registered. May be repeated.")
+      description = "With --register-level, add this device to the fencing level. May be repeated.")
   private List<String> devices = new ArrayList<>();
 
   private Supplier<ExitStatus> command;
@@ -132,7 +132,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-C", "--confirm"},
       paramLabel = "NODE",
-      description = "Declare a node down.")
+      description = "Confirm that a node is down, so that it is treated as fenced.")
   void confirm(String node) {
     command = () -> apply(FencingChanges.confirmDown(node));
   }
@@ -140,7 +140,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-H", "--history"},
       paramLabel = "NODE|*",
-      description = "Print the fencing history.")
+      description = "Print the fencing history of a node, or of all nodes (*).")
   void history(String node) {
     command = () -> cleanup ? clearHistory(node) : printHistory(node);
   }
@@ -148,7 +148,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-r", "--register-level"},
       paramLabel = "TARGET",
-      description = "Register a fencing level for a node, @PATTERN or ATTRIBUTE=VALUE.")
+      description = "Register a fencing level. TARGET is a node name, @PATTERN or ATTRIBUTE=VALUE.")
   void registerLevel(String target) {
     command = () -> apply(new LevelEdit(target, index).set(devices));
   }
@@ -164,7 +164,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-Q", "--query"},
       paramLabel = "DEVICE",
-      description = "Check that a device responds.")
+      description = "Check that a fence device responds.")
   void query(String device) {
     command =
         () -> {
@@ -176,7 +176,7 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-s", "--list-targets"},
       paramLabel = "DEVICE",
-      description = "Print the targets that a device reports.")
+      description = "List the targets that a fence device reports it can fence.")
   void targets(String device) {
     command = () -> printList("fence targets", DeviceTargets.names(query(device, "list")));
   }
@@ -184,14 +184,14 @@ public final class StonithAdmin extends Tool {
   @Option(
       names = {"-h", "--last"},
       paramLabel = "NODE",
-      description = "Print the last fencing time.")
+      description = "Print the time at which a node was last fenced.")
   void last(String node) {
     command = () -> printLast(node);
   }
 
   @Option(
       names = {"-L", "--list-registered"},
-      description = "Print the configured devices.")
+      description = "List the configured fence devices.")
   void registered(boolean selected) {
     command = () -> printDevices(null);
   }
@@ -213,14 +213,14 @@ public final class StonithAdmin extends Tool {
 
   @Option(
       names = {"-M", "--metadata"},
-      description = "Print the metadata of an agent.")
+      description = "Print the metadata of the fence agent given by --agent.")
   void metadata(boolean selected) {
     command = () -> agent.printMetadata(call.process(), output, timeoutSeconds);
   }
 
   @Option(
       names = {"-K", "--validate"},
-      description = "Validate parameters with a fence agent.")
+      description = "Validate device parameters with the fence agent given by --agent.")
   void validate(boolean selected) {
     command = () -> agent.validate(call.process(), output, timeoutSeconds, quiet);
   }

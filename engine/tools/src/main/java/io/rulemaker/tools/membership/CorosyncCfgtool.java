@@ -13,7 +13,7 @@ public final class CorosyncCfgtool extends CorosyncTool {
   @Option(names = "-s", description = "Print the state of each link.")
   private boolean links;
 
-  @Option(names = "-b", description = "With -s, print one character for each member.")
+  @Option(names = "-b", description = "With -s, abbreviate the link state of each member to one character.")
   private boolean brief;
 
   @Option(
@@ -25,7 +25,7 @@ public final class CorosyncCfgtool extends CorosyncTool {
   @Option(names = "-n", description = "Print the links of each connected member.")
   private boolean nodes;
 
-  @Option(names = "-a", paramLabel = "ID", description = "Print the addresses of a member.")
+  @Option(names = "-a", paramLabel = "ID", description = "Print the addresses of the member with this node ID.")
   private String addressesOf;
 
   @Option(

@@ -17,7 +17,7 @@ public final class CorosyncCmapctl extends CorosyncTool {
   @Option(names = "-g", description = "Match whole keys instead of prefixes.")
   private boolean exact;
 
-  @Option(names = "-q", description = "Print only the values.")
+  @Option(names = "-q", description = "Print only the values, without their keys.")
   private boolean quiet;
 
   @Option(names = "-b", description = "Accepted for compatibility; no value is binary.")
@@ -26,7 +26,7 @@ public final class CorosyncCmapctl extends CorosyncTool {
   @Option(
       names = "-m",
       paramLabel = "MAP",
-      description = "Select the map; only icmap is supported.")
+      description = "Name of the key-value map to read; only icmap is supported.")
   private String map = "icmap";
 
   @Option(
@@ -34,7 +34,7 @@ public final class CorosyncCmapctl extends CorosyncTool {
       hidden = true)
   private boolean unsupportedFlag;
 
-  @Parameters(paramLabel = "KEY", description = "Print these keys or prefixes (default: all).")
+  @Parameters(paramLabel = "KEY", description = "Keys or key prefixes to print (default: all keys).")
   private List<String> wanted = List.of("");
 
   private record Value(String type, Object text) {}

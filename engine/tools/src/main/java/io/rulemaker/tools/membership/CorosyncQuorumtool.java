@@ -18,7 +18,7 @@ public final class CorosyncQuorumtool extends CorosyncTool {
   @Option(names = "-l", description = "Print only the members.")
   private boolean list;
 
-  @Option(names = "-p", description = "Print all columns, for parsers.")
+  @Option(names = "-p", description = "Print all columns, so that scripts can parse the output.")
   private boolean parsable;
 
   @Option(names = "-H", description = "Print node IDs in hexadecimal.")
@@ -30,7 +30,7 @@ public final class CorosyncQuorumtool extends CorosyncTool {
   @Option(names = "-a", description = "With -i, print the address of every link.")
   private boolean allAddresses;
 
-  @Option(names = "-o", paramLabel = "a|n|i", description = "Sort by address, name or ID.")
+  @Option(names = "-o", paramLabel = "a|n|i", description = "Sort the members by address (a), name (n) or node ID (i).")
   private String order = "a";
 
   @Option(

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 public final class CrmNode extends Tool {
   @Option(
       names = {"-f", "--force"},
-      description = "Confirm --remove.")
+      description = "Confirm the removal of a node with --remove.")
   private boolean force;
 
   @Option(
@@ -54,14 +54,14 @@ public final class CrmNode extends Tool {
   @Option(
       names = {"-N", "--name-for-id"},
       paramLabel = "ID",
-      description = "Print a node's name.")
+      description = "Print the name of the node with this ID.")
   void nameForId(String id) {
     command = () -> output.line(find(state(), node -> node.id().equals(id)).name());
   }
 
   @Option(
       names = {"-q", "--quorum"},
-      description = "Print 1 with quorum, and 0 without.")
+      description = "Print 1 if this partition has quorum, and 0 otherwise.")
   void quorum(boolean selected) {
     command = () -> output.line(state().quorate() ? "1" : "0");
   }

@@ -32,13 +32,14 @@ public final class Crmadmin extends Tool {
 
   @Option(
       names = {"-B", "--bash-export"},
-      description = "Print nodes as shell variables.")
+      description = "With --nodes, print the nodes as shell variable assignments.")
   private boolean export;
 
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "DURATION",
-      description = "Limit the wait of --dc-lookup for a leader, and of --status for the node.")
+      description = "Wait at most this long for a leader (--dc-lookup) or for the node to respond"
+ + " (--status).")
   private String timeout = "0";
 
   @Option(
@@ -52,14 +53,14 @@ public final class Crmadmin extends Tool {
   @Option(
       names = {"-S", "--status"},
       paramLabel = "NODE",
-      description = "Print a node's state.")
+      description = "Print the controller state of this node.")
   void status(String node) {
     command = () -> printController(node);
   }
 
   @Option(
       names = {"-D", "--dc_lookup", "--dc-lookup"},
-      description = "Print the leader.")
+      description = "Print the name of the leader (the Designated Controller).")
   void leader(boolean selected) {
     command = this::printLeader;
   }

@@ -59,12 +59,12 @@ public final class CrmMon extends Tool {
 
   @Option(
       names = {"-s", "--simple-status"},
-      description = "Print one line for a monitoring system.")
+      description = "Print a one-line status summary for monitoring systems.")
   private boolean simple;
 
   @Option(
       names = {"-X", "--as-xml"},
-      description = "Print XML in the older format.")
+      description = "Print the status in the legacy XML format.")
   private boolean legacyXml;
 
   @Option(
@@ -74,7 +74,7 @@ public final class CrmMon extends Tool {
 
   @Option(
       names = {"-Q", "--quiet"},
-      description = "Omit the times from the summary.")
+      description = "Omit the timestamps from the cluster summary.")
   private boolean quiet;
 
   @Option(

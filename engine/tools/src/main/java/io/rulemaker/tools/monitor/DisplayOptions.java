@@ -27,16 +27,16 @@ final class DisplayOptions {
   private final Set<Show> options = EnumSet.of(Show.PENDING);
   private String fenceHistory = "1";
 
-  @Option(names = "--node", paramLabel = "NODE|TAG", description = "Show only these nodes.")
+  @Option(names = "--node", paramLabel = "NODE|TAG", description = "Show only this node, or the nodes with this tag.")
   String node;
 
-  @Option(names = "--resource", paramLabel = "ID|TAG", description = "Show only these resources.")
+  @Option(names = "--resource", paramLabel = "ID|TAG", description = "Show only this resource, or the resources with this tag.")
   String resource;
 
   @Option(
       names = {"-I", "--include"},
       paramLabel = "SECTIONS",
-      description = "Add sections, separated by commas: " + NAMES + ".")
+      description = "Include these output sections (comma-separated): " + NAMES + ".")
   void include(String names) {
     Stream.of(names.split(",")).forEach(name -> steps.add(new Step(true, name)));
   }
@@ -44,14 +44,14 @@ final class DisplayOptions {
   @Option(
       names = {"-U", "--exclude"},
       paramLabel = "SECTIONS",
-      description = "Omit sections.")
+      description = "Omit these output sections (comma-separated).")
   void exclude(String names) {
     Stream.of(names.split(",")).forEach(name -> steps.add(new Step(false, name)));
   }
 
   @Option(
       names = {"-n", "--group-by-node"},
-      description = "List active resources below their nodes.")
+      description = "Group active resources by the node on which they run.")
   void byNode(boolean given) {
     options.add(Show.BY_NODE);
   }
@@ -65,14 +65,14 @@ final class DisplayOptions {
 
   @Option(
       names = {"-R", "--show-detail"},
-      description = "Show node ids, clone instances and implicit resources.")
+      description = "Show node IDs, clone instances and implicit resources.")
   void detail(boolean given) {
     options.addAll(List.of(Show.DETAIL, Show.FAILURE_FIELDS, Show.IMPLICIT));
   }
 
   @Option(
       names = {"-b", "--brief"},
-      description = "Count primitives by agent.")
+      description = "Show the number of primitives per agent instead of listing each one.")
   void brief(boolean given) {
     options.add(Show.BRIEF);
   }
@@ -86,7 +86,7 @@ final class DisplayOptions {
 
   @Option(
       names = {"-t", "--timing-details"},
-      description = "Show recorded operations with their times.")
+      description = "Show the operation history of resources, with timing details.")
   void timing(boolean given) {
     options.add(Show.TIMING);
     operations(given);
@@ -94,7 +94,7 @@ final class DisplayOptions {
 
   @Option(
       names = {"-o", "--operations"},
-      description = "Show recorded operations.")
+      description = "Show the operation history of resources.")
   void operations(boolean given) {
     include("failcounts,operations");
   }
@@ -122,7 +122,7 @@ final class DisplayOptions {
 
   @Option(
       names = {"-D", "--hide-headers"},
-      description = "Omit the summary.")
+      description = "Omit the cluster summary.")
   void hideHeaders(boolean given) {
     exclude("summary");
   }
@@ -131,7 +131,8 @@ final class DisplayOptions {
       names = {"-L", "--neg-locations"},
       arity = "0..1",
       paramLabel = "PREFIX",
-      description = "Show negative location constraints, or those whose id has this prefix.")
+      description = "Show negative location constraints (bans). With PREFIX, show only those whose"
+ + " ID starts with it.")
   void bans(String prefix) {
     steps.add(new Step(true, "bans:" + prefix));
   }
@@ -142,7 +143,8 @@ final class DisplayOptions {
       fallbackValue = "2",
       paramLabel = "LEVEL",
       description =
-          "Show no fencing (0), failed and pending operations (1), also successful ones (2), or also repeated ones (3).")
+          "Set how much fencing history to show: 0 for none, 1 for failed and pending"
+ + " operations, 2 to add successful ones, 3 to add repeated ones.")
   void fenceHistory(String level) {
     fenceHistory = level;
     exclude("fencing");

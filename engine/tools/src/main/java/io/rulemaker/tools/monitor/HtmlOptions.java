@@ -34,27 +34,27 @@ final class HtmlOptions {
   @Option(
       names = {"-h", "--as-html"},
       paramLabel = "FILE",
-      description = "Write an HTML page to this file.")
+      description = "Write the status to this file as an HTML page.")
   String file;
 
   @Option(
       names = {"-w", "--web-cgi"},
-      description = "Print an HTML page as a CGI response.")
+      description = "Print the status as an HTML page with a CGI header.")
   boolean web;
 
-  @Option(names = "--html-cgi", description = "Print a CGI header before an HTML page.")
+  @Option(names = "--html-cgi", description = "With HTML output, print a CGI header before the page.")
   private boolean cgi;
 
   @Option(
       names = "--html-stylesheet",
       paramLabel = "URI",
-      description = "Link an HTML page to this style sheet.")
+      description = "With HTML output, link the page to this style sheet.")
   private String stylesheet;
 
   @Option(
       names = "--html-title",
       paramLabel = "TEXT",
-      description = "Set the title of an HTML page.")
+      description = "With HTML output, set the title of the page.")
   private String title = "Cluster Status";
 
   /** Returns a page that a browser reloads at the given interval, unless that is 0. */

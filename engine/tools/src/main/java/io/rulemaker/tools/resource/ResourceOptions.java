@@ -15,13 +15,13 @@ final class ResourceOptions {
   @Option(
       names = {"-r", "--resource"},
       paramLabel = "ID",
-      description = "Select the resource.")
+      description = "ID of the resource to query or change.")
   String resource;
 
   @Option(
       names = {"-N", "--node", "-H", "--host-uname"},
       paramLabel = "NAME",
-      description = "Select the node.")
+      description = "Name of the node to which the command applies.")
   String node;
 
   @Option(
@@ -31,23 +31,23 @@ final class ResourceOptions {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Ask an agent for debug output; twice: for a trace.")
+      description = "Enable the agent's debug output. Specify twice to also trace its commands.")
   boolean[] verbose = {};
 
   @Option(
       names = {"-f", "--force"},
-      description = "Act on the named resource itself, and skip safety checks.")
+      description = "Skip safety checks, and act on the named resource instead of its group or clone.")
   boolean force;
 
   @Option(
       names = "--recursive",
-      description = "Include colocated resources in --constraints or --set-parameter --meta.")
+      description = "With --constraints or --set-parameter --meta, also include colocated resources.")
   boolean recursive;
 
   @Option(
       names = {"-t", "--resource-type"},
       paramLabel = "ELEMENT",
-      description = "Specify the resource's XML element for --delete or --set-property.")
+      description = "With --delete or --set-property, the resource's XML element name, such as primitive.")
   String type;
 
   @Option(
@@ -70,13 +70,13 @@ final class ResourceOptions {
 
   @Option(
       names = {"-e", "--expired"},
-      description = "Clear only expired constraints.")
+      description = "With --clear, remove only expired constraints.")
   boolean expired;
 
   @Option(
       names = {"-u", "--lifetime"},
       paramLabel = "DURATION",
-      description = "Let a move or ban expire after this ISO 8601 duration.")
+      description = "Expire the move or ban constraint after this ISO 8601 duration.")
   String lifetime;
 
   @Option(
@@ -93,7 +93,7 @@ final class ResourceOptions {
   @Option(
       names = {"-I", "--interval"},
       paramLabel = "TIME",
-      description = "Select the interval of --operation (default: 0).")
+      description = "Interval of the operation given by --operation (default: 0).")
   String interval;
 
   @Option(
@@ -105,30 +105,30 @@ final class ResourceOptions {
   @Option(
       names = "--class",
       paramLabel = "STANDARD",
-      description = "Select the standard of an agent to run without a resource.")
+      description = "Standard of the agent given by --agent, such as ocf.")
   String standard;
 
   @Option(
       names = "--provider",
       paramLabel = "NAME",
-      description = "Select the provider of --agent.")
+      description = "Provider of the agent given by --agent, such as heartbeat.")
   String provider;
 
   @Option(
       names = "--agent",
       paramLabel = "TYPE",
-      description = "Select an agent to run without a resource.")
+      description = "Run this agent directly instead of the agent of a configured resource.")
   String agent;
 
   @Option(
       names = "--option",
       paramLabel = "NAME=VALUE",
-      description = "Pass a parameter to --agent.")
+      description = "Pass this parameter to the agent given by --agent.")
   List<String> agentParameters = new ArrayList<>();
 
   @CommandLine.Parameters(
       paramLabel = "NAME=VALUE",
-      description = "Overrides a parameter (--digests, --validate, --force-*).")
+      description = "With --digests, --validate or --force-*, override the value of a resource parameter.")
   List<String> operands = new ArrayList<>();
 
   /** The kind of attribute set that -g, -p and -d use. */

@@ -41,18 +41,18 @@ public final class CrmTicket extends Tool {
   @Option(
       names = {"-t", "--ticket"},
       paramLabel = "ID",
-      description = "Select the ticket.")
+      description = "ID of the ticket to query or change.")
   private String ticket;
 
   @Option(
       names = {"-d", "--default"},
       paramLabel = "VALUE",
-      description = "Print this value if --get-attr finds none.")
+      description = "With --get-attr, print this value if the attribute is not set.")
   private String defaultValue;
 
   @Option(
       names = {"-f", "--force"},
-      description = "Confirm a grant or a revocation.")
+      description = "Confirm that the ticket should be granted or revoked.")
   private boolean force;
 
   @Option(
@@ -63,7 +63,7 @@ public final class CrmTicket extends Tool {
   @Option(
       names = {"-n", "--set-name", "-i", "--nvpair"},
       paramLabel = "ID",
-      description = "Accepted for compatibility; a ticket has no sets or pairs.")
+      description = "Accepted for compatibility; tickets have no attribute sets or name-value pairs.")
   String[] obsoleteIds;
 
   private Supplier<ExitStatus> command;
@@ -93,7 +93,7 @@ public final class CrmTicket extends Tool {
 
   @Option(
       names = {"-q", "--query-xml"},
-      description = "Print the state as XML.")
+      description = "Print the ticket state as XML.")
   void queryXml(boolean selected) {
     command =
         () ->
@@ -107,7 +107,7 @@ public final class CrmTicket extends Tool {
 
   @Option(
       names = {"-c", "--constraints"},
-      description = "Print the constraints as XML.")
+      description = "Print the ticket constraints as XML.")
   void constraints(boolean selected) {
     command = () -> printXml("Constraints", tickets.constraints(ticket), "show ticket constraints");
   }
@@ -115,14 +115,14 @@ public final class CrmTicket extends Tool {
   @Option(
       names = {"-G", "--get-attr"},
       paramLabel = "NAME",
-      description = "Print an attribute.")
+      description = "Print the value of this ticket attribute.")
   void get(String name) {
     command = () -> printAttribute(name);
   }
 
   @Option(
       names = {"-C", "--cleanup"},
-      description = "Remove the state of the ticket.")
+      description = "Delete the ticket's state from the CIB.")
   void cleanup(boolean selected) {
     command = this::removeState;
   }

@@ -27,14 +27,14 @@ final class TicketOptions {
 
   @Option(
       names = {"-s", "--standby"},
-      description = "Stop dependent resources gracefully.")
+      description = "Put the ticket in standby, which gracefully stops its dependent resources.")
   void standby(boolean selected) {
     update.values.put("standby", "true");
   }
 
   @Option(
       names = {"-a", "--activate"},
-      description = "End the standby mode.")
+      description = "Take the ticket out of standby.")
   void activate(boolean selected) {
     update.values.put("standby", "false");
   }
@@ -42,7 +42,7 @@ final class TicketOptions {
   @Option(
       names = {"-D", "--delete-attr"},
       paramLabel = "NAME",
-      description = "Remove an attribute.")
+      description = "Delete this ticket attribute.")
   void delete(String name) {
     update.removals.add(name);
   }
@@ -50,7 +50,7 @@ final class TicketOptions {
   @Option(
       names = {"-S", "--set-attr"},
       paramLabel = "NAME",
-      description = "Set an attribute.")
+      description = "Set this ticket attribute to the value given by --attr-value.")
   void name(String name) {
     requireNoPendingName();
     pendingName = name;
