@@ -72,7 +72,9 @@ public record Conflict(
     return winners;
   }
 
-  /** Returns a copy in which neither of the two values applies. */
+  /**
+   * Returns a copy whose outcome is a third value, proposed by neither rule.
+   */
   public Conflict withOutcome(String value) {
     return new Conflict(setting, safer, saferValue, other, otherValue, value);
   }

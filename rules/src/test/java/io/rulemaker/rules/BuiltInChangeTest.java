@@ -275,8 +275,7 @@ class BuiltInChangeTest {
   }
 
   /**
-   * A custom rule can match conclusions of built-in rules, but those conclusions are not part of
-   * the user result.
+   * A custom rule can match conclusions of built-in rules, but those conclusions are not included in the results of the custom rules.
    */
   @Test
   void exposesBuiltInConclusionsToCustomRules() throws PolicyException {

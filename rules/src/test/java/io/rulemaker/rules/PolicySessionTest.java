@@ -17,7 +17,9 @@ class PolicySessionTest {
       rule "freeze" when Quorum() then insertLogical( new QuorumDemand( "freeze" ) ); end
       """;
 
-  /** The limit for the wait, in garbage collections. The release normally takes two. */
+  /**
+   * The maximum number of garbage collections to wait for. Releasing a session normally takes two.
+   */
   private static final int MAX_COLLECTIONS = 300;
 
   @Test

@@ -32,11 +32,13 @@ public sealed interface Invariant {
     }
   }
 
-  /** No service moves repeatedly while nothing else happens, and the cluster disables no policy. */
+  /**
+   * No service moves repeatedly in an otherwise idle cluster, and no policy gets disabled.
+   */
   record NoOscillation(Source source) implements Invariant {}
 
   /**
-   * No service is down although it could run.
+   * No service stays down when it could be running.
    *
    * @param mayStop resources whose outages are never reported
    * @param mustRun resources that policies must not keep down, even if that appears to be intended

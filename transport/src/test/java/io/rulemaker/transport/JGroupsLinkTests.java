@@ -25,7 +25,9 @@ abstract class JGroupsLinkTests {
   private final PeerGroup group;
   private final Map<String, Peer> peers = new HashMap<>();
 
-  /** Prints the output of all members, because a failed wait shows only that of one. */
+  /**
+   * Prints the output of all members, because a failed wait shows the output of only one.
+   */
   @RegisterExtension
   final TestWatcher diagnostics =
       new TestWatcher() {

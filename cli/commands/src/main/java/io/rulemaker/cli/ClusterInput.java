@@ -131,7 +131,8 @@ final class ClusterInput {
     Reply.State state = session.admin().state();
     activePolicies = state.policies();
     runtimeFacts = Survival.runtimeFacts(state);
-    // A member without a leader has the last status that it received, which may still show quorum.
+    // A member without a leader reports the last status that it received, which may still show
+    // quorum.
     return state.quorate() ? state.cib() : state.cib().copy().set("have-quorum", "0");
   }
 

@@ -49,7 +49,9 @@ public final class Main {
     return run(args, console, Map.of());
   }
 
-  /** Runs a command for a given cluster and returns its exit code. */
+  /**
+   * Runs a command against the given cluster and returns its exit code.
+   */
   public static int run(String[] args, Console console, LiveConnector live) {
     return run(args, console, live, Map.of());
   }
@@ -80,7 +82,9 @@ public final class Main {
     return exitCode;
   }
 
-  /** Executes a command line. A leading {@code -f FILE} replaces the running cluster. */
+  /**
+   * Executes a command line. A leading {@code -f FILE} makes it operate on that file instead of the running cluster.
+   */
   private static int execute(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     boolean onFile = args.length > 1 && args[0].equals("-f");

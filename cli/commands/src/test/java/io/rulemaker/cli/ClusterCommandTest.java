@@ -486,7 +486,7 @@ class ClusterCommandTest {
     ArchiveReader.read(
         archive,
         (name, size, modifiedMs, in) -> {
-          // The other entries have formats of their own.
+          // The formats of the other entries are versioned separately.
           boolean own = List.of("format", "config").contains(name);
           layout.append(name + (own ? "=" + new String(in.readAllBytes(), UTF_8) : "") + "\n");
         });

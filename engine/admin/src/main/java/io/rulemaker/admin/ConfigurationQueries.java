@@ -113,7 +113,9 @@ public final class ConfigurationQueries {
     return states;
   }
 
-  /** Returns the role of each HTTPS user. Users whom ACLs restrict see none. */
+  /**
+   * Returns the role of each HTTPS user. Returns no users if ACLs restrict the caller.
+   */
   public Map<String, String> consoleUsers() {
     Map<String, String> roles = new TreeMap<>();
     ConsoleSettings.of(cib().child("configuration"))

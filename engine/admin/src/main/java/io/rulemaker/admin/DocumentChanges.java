@@ -62,7 +62,7 @@ public final class DocumentChanges {
 
   /**
    * Makes the configuration and the active policies match the files in one change, and reports the
-   * plan first. Keeps the entries that the cluster maintains, and what files cannot declare: shadow
+   * plan first. Keeps the entries that the cluster maintains, and the parts that files cannot declare: shadow
    * policies, integrations and the console section.
    */
   public static Change sync(ConfigurationFiles files) {
@@ -82,7 +82,9 @@ public final class DocumentChanges {
         });
   }
 
-  /** Returns the configuration that files declare, or the current one if it is equivalent. */
+  /**
+   * Returns the configuration that the files declare, or the current configuration if the two are equivalent.
+   */
   private static Element declared(ConfigurationFiles files, Element current) throws EditException {
     Element declared = empty(current);
     for (PolicySource policy : ConfiguredPolicies.in(current)) {
@@ -275,7 +277,9 @@ public final class DocumentChanges {
         });
   }
 
-  /** Runs a change after a warning for each source whose console section is ignored. */
+  /**
+   * Wraps a change so that it first warns about each source whose console section is ignored.
+   */
   private static Change fromSources(List<ConfigurationSource> sources, Change change) {
     return context -> {
       for (ConfigurationSource source : sources) {

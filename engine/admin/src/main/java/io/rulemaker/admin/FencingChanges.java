@@ -79,7 +79,9 @@ public final class FencingChanges {
     return false;
   }
 
-  /** Removes the completed fencings of a node, or of all nodes if it is null, from the history. */
+  /**
+   * Removes the completed fencing operations of a node from the history. A null node selects all nodes.
+   */
   public static Change clearHistory(String node) {
     return context ->
         context.submit(new Command.ClearFencingHistory(node), "Cleared the fencing history");

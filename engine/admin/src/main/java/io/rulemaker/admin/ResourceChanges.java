@@ -176,7 +176,9 @@ public final class ResourceChanges {
     return cleanup(id, node, null);
   }
 
-  /** Clears the failures of one operation, which {@link Event.HistoryCleared} describes. */
+  /**
+   * Clears the failures of one operation; see {@link Event.HistoryCleared} for its name format.
+   */
   public static Change cleanup(String id, String node, String operation) {
     return clearHistory(id, node, true, operation);
   }
@@ -297,7 +299,9 @@ public final class ResourceChanges {
     return " until " + (expiry == null ? "'rulemaker resource clear " + id + "'" : expiry);
   }
 
-  /** Returns the date at which an ISO 8601 duration ends, counted from now; null for null. */
+  /**
+   * Returns the date at which an ISO 8601 duration ends, counted from now, or null if the duration is null.
+   */
   public static String expiry(String lifetime) {
     if (lifetime == null) {
       return null;

@@ -60,7 +60,7 @@ final class CibParser {
 
   private Element document(XMLStreamReader reader) throws XMLStreamException, CibException {
     if ("1.1".equals(reader.getVersion())) {
-      // It allows names that would be invalid in the XML 1.0 that is stored and replicated.
+      // XML 1.1 allows names that would be invalid in the XML 1.0 that is stored and replicated.
       throw rejected(reader, "XML 1.1 is not supported; declare version=\"1.0\"");
     }
     Element root = null;
@@ -124,7 +124,9 @@ final class CibParser {
     return new Element(reader.getLocalName(), attributes);
   }
 
-  /** Prefixes are dropped, so names that differ only in them would be written as duplicates. */
+  /**
+   * Namespace prefixes are dropped, so names that differ only in their prefix would be written as duplicates.
+   */
   private void requireDistinctNames(XMLStreamReader reader) throws CibException {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < reader.getAttributeCount(); i++) {

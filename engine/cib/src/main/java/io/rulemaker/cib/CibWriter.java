@@ -8,7 +8,9 @@ import java.io.UncheckedIOException;
  * {@code <x/>} for empty elements.
  */
 public final class CibWriter {
-  /** Exceeds the depth of a real CIB, and keeps hostile input from growing a hundredfold. */
+  /**
+   * The maximum indentation depth. It exceeds the depth of any real CIB, and prevents indentation from inflating hostile input a hundredfold.
+   */
   private static final int MAX_INDENTED_LEVELS = 20;
 
   private CibWriter() {}

@@ -230,7 +230,8 @@ final class ResultProcessor {
       controller.transition().fail(action.id());
       controller.requestDecision(text);
     } else {
-      // No decision follows, so an abort would leave unrelated work, such as a stop, half done.
+      // No new decision follows, so aborting would leave unrelated work, such as a stop,
+      // unfinished.
       controller.transition().giveUp(action.id());
       step.add(new Effect.Note(text + "; it is not retried until the next decision"));
       failedFencings.remove(action.node());

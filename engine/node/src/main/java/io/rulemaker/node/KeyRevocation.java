@@ -22,7 +22,7 @@ final class KeyRevocation {
 
   /**
    * The number of consecutive checks for which a node with an expired key must be absent. The delay
-   * lets a cluster start after all of its certificates have expired, and bridges clock errors.
+   * lets a cluster start after all of its certificates have expired, and tolerates temporary clock errors.
    */
   static final int GRACE_CHECKS = 60;
 
@@ -49,7 +49,7 @@ final class KeyRevocation {
   }
 
   /**
-   * Revokes the keys that have been expired and absent for long enough.
+   * Revokes expired keys whose nodes have been absent for long enough.
    *
    * @param quorate whether this member has quorum; without it, absence proves nothing
    */

@@ -351,8 +351,8 @@ public final class NodeService {
     watchdog.join();
     worker.onView(view);
     String status = "Disconnected from the brokers; reconnecting";
-    if (!view.cutOff()) { // Log only while connected, because the bus itself logs that this node is
-      // isolated.
+    if (!view.cutOff()) {
+      // Log only while connected, because the bus itself logs that this node is isolated.
       status = "Connected members: " + String.join(", ", view.members());
       EventLogger.LOG.info("{}", status);
     }

@@ -70,7 +70,7 @@ public final class Tools {
   }
 
   static {
-    // Queries to the programs of the daemons
+    // Daemon programs that pcs and crmsh query
     TOOLS.put("pacemakerd", Pacemakerd::new);
     for (String daemon : List.of("based", "controld", "fenced", "schedulerd")) {
       TOOLS.put("pacemaker-" + daemon, DaemonMetadata::new);

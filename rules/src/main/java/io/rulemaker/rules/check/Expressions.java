@@ -89,7 +89,9 @@ final class Expressions {
     return value == null ? null : value.toString();
   }
 
-  /** Returns the branches of a conditional expression, or else the expression itself. */
+  /**
+   * Returns the branches of a conditional expression. Any other expression is returned as is.
+   */
   static List<Expression> alternatives(Expression expression) {
     return unwrap(expression) instanceof ConditionalExpr choice
         ? Stream.of(choice.getThenExpr(), choice.getElseExpr())
@@ -98,7 +100,9 @@ final class Expressions {
         : List.of(unwrap(expression));
   }
 
-  /** Returns the operands of a conjunction, or else the expression itself. */
+  /**
+   * Returns the operands of a conjunction. Any other expression is returned as is.
+   */
   static List<Expression> conjuncts(Expression expression) {
     return unwrap(expression) instanceof BinaryExpr both
             && both.getOperator() == BinaryExpr.Operator.AND

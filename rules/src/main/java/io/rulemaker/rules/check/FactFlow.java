@@ -115,7 +115,9 @@ final class FactFlow {
                 .anyMatch(test -> test.toString().equals("resource == " + source(resource))));
   }
 
-  /** Rejects a pattern for which no fact can exist, and a conclusion that nothing reads. */
+  /**
+   * Rejects patterns that no fact can ever match, and conclusions that nothing consumes.
+   */
   void check(RuleAnalysis rule, String packageName, BuiltInPackage builtIn) {
     for (Match match : rule.matches) {
       Type type = match.type();

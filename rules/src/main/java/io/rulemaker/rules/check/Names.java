@@ -100,7 +100,9 @@ final class Names {
     return !members.isEmpty();
   }
 
-  /** Returns the error for an invalid import. Imports the closest match to avoid more errors. */
+  /**
+   * Returns the error for an invalid import, and imports the closest match to avoid follow-up errors.
+   */
   private Diagnostic unknownImport(ImportDescr wanted) {
     String name = wanted.getTarget();
     Optional<String> intended;

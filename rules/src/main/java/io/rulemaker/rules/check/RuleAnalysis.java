@@ -16,7 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.PatternDescr;
 
-/** Collects what the checkers find out about one rule, query or function. */
+/**
+ * Collects the checkers' findings about one rule, query or function.
+ */
 final class RuleAnalysis {
   /**
    * A pattern on facts in the session.
@@ -69,7 +71,9 @@ final class RuleAnalysis {
   final Set<Reference> references = new LinkedHashSet<>();
   final Set<Diagnostic> warnings = new LinkedHashSet<>();
 
-  /** The patterns of the queries that the rule calls. Their variables are not the rule's. */
+  /**
+   * The patterns of the queries that the rule calls. Their variables are not visible in the rule.
+   */
   final List<Match> matchesOfQueries = new ArrayList<>();
 
   private final String subject;

@@ -23,7 +23,9 @@ final class Scope {
 
   private final Map<String, Variable> variables;
 
-  /** For each variable that is bound in the rule but not visible here, the explanation. */
+  /**
+   * For each variable that is bound in the rule but not visible here, the reason why it is not visible.
+   */
   private final Map<String, String> hidden;
 
   private final Type subject;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Explains a syntax error. Drools' parsers report only the position at which they gave up, so this
+ * Explains a syntax error. Drools' parsers report only the position at which parsing failed, so this
  * class looks for common mistakes in the tokens of the rule up to that position.
  */
 final class SyntaxErrors {

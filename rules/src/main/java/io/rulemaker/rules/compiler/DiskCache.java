@@ -63,7 +63,7 @@ public final class DiskCache extends CachingCompiler {
       Files.move(Files.write(partial, bytes.array()), entry, StandardCopyOption.ATOMIC_MOVE);
       removeOldest();
     } catch (IOException e) {
-      // The policy is compiled again the next time.
+      // Ignored: the policy is simply compiled again next time.
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.kie.api.runtime.rule.RuleContext;
 
 /**
- * Identifies the rule that is running, so that its work is metered and its failures name it. The
+ * Identifies the rule that is running, so that work and failures can be attributed to it. The
  * compiler surrounds each constraint and consequence with calls of these methods.
  */
 public final class RuleGuard {

@@ -77,7 +77,9 @@ public enum SplitBrainRisk {
     return "ignore".equalsIgnoreCase(value) || "nothing".equalsIgnoreCase(value);
   }
 
-  /** Returns whether the success of an operation means that a resource or role has left a node. */
+  /**
+   * Returns whether a successful operation means that a resource has stopped, or been demoted, on a node.
+   */
   public static boolean releases(String operation) {
     return RELEASING_OPERATIONS.contains(operation.toLowerCase(Locale.ROOT));
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ConclusionValidator {
   private static final int INFINITY = 1_000_000;
 
-  // A large conclusion is charged to the budget as several, because it uses more memory.
+  // Charge a large conclusion as several conclusions, because it uses more memory.
   private static final int CHARACTERS_PER_CONCLUSION = 500;
   private static final int SCORES_PER_CONCLUSION = 20;
 

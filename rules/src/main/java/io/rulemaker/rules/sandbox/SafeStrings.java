@@ -26,10 +26,14 @@ public final class SafeStrings {
 
   private static final int READS_PER_STEP = 10;
 
-  /** The length of a regular expression that adds the cost of one read to each of its reads. */
+  /**
+   * For every this many characters in a regular expression, each read is charged as one additional read.
+   */
   private static final int PATTERN_LENGTH_PER_READ = 50;
 
-  /** The repetitions of an anchor that take as long as one checkpoint. */
+  /**
+   * The number of anchor repetitions that take as long as one checkpoint.
+   */
   private static final int REPETITIONS_PER_CHECKPOINT = 50;
 
   private static final int COMPARISONS_PER_STEP = 256;

@@ -1,5 +1,5 @@
 /**
- * Keeps a custom policy from doing anything but matching facts and drawing valid conclusions.
+ * Restricts a custom policy to matching facts and drawing valid conclusions.
  *
  * <ol>
  *   <li>{@link io.rulemaker.rules.sandbox.SyntaxGuard} rejects what would run while Drools compiles

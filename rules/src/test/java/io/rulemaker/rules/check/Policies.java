@@ -26,7 +26,9 @@ final class Policies {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Returns the errors prefixed with {@code X}, or else the warnings prefixed with {@code W}. */
+  /**
+   * Returns the errors, each prefixed with {@code X}. If there are none, returns the warnings, each prefixed with {@code W}.
+   */
   static List<String> diagnostics(String text) {
     CheckedPolicy policy = check(text);
     List<String> problems =

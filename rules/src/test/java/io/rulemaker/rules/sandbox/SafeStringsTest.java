@@ -27,7 +27,9 @@ class SafeStringsTest {
 
   private static final List<String> TEXTS = List.of("", "a", "Ab", "aab,b-1", "(?!z.)|]&\\");
 
-  /** Each takes millions of steps without reading, but ends if the limit does not apply. */
+  /**
+   * Each expression backtracks for millions of steps without reading input, but still terminates if the limit is not enforced.
+   */
   static Stream<String> expressionsThatDoNotRead() {
     return Stream.of(
             "(|)".repeat(21),

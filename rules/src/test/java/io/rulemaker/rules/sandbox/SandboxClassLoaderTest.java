@@ -21,7 +21,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Tests class files that no DRL produces, but that a compromised compiler or cache could. */
+/**
+ * Tests class files that no DRL compiles to, but that a compromised compiler or cache could supply.
+ */
 class SandboxClassLoaderTest implements Opcodes {
   private static final String NAME = "policy/p/Forged";
   private static final Handle EXIT =

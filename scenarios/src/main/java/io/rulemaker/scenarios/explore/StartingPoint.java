@@ -24,7 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What every run of a search has in common: a cluster, its invariants, and the steps that precede
+ * The common setup of all runs of a search: a cluster, its invariants, and the steps that precede
  * the random ones. It is kept as a scenario document that refers to no other file.
  */
 public final class StartingPoint {
@@ -161,7 +161,7 @@ public final class StartingPoint {
   /** Returns the text of a self-contained scenario file with the given steps. */
   String write(String title, List<PolicySource> policies, List<ObjectNode> allSteps) {
     ObjectNode document = settings.objectNode().put("title", title);
-    // The steps come first, because they are short and are what the reader looks for.
+    // Write the steps first, because they are short and are the part that readers need most.
     if (!allSteps.isEmpty()) {
       document.putArray("steps").addAll(allSteps);
     }

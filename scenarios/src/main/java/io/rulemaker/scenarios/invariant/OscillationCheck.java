@@ -61,7 +61,9 @@ final class OscillationCheck implements Watcher {
     }
   }
 
-  /** Forgets the attempts on a node after a failure, because their repetition is a recovery. */
+  /**
+   * Clears the recorded attempts on a node after a failure, because repeating them is recovery, not oscillation.
+   */
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
     if (isArrival(request) && result.exitCode() != 0) {

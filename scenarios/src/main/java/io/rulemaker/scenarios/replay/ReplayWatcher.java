@@ -47,7 +47,9 @@ final class ReplayWatcher implements Watcher {
     this.timeMs = timeMs;
   }
 
-  /** Marks nodes as members from the start, because a join would put their services in doubt. */
+  /**
+   * Marks nodes as members from the start, because a join would make the state of their services unknown.
+   */
   void resumes(List<String> nodes) {
     connected.addAll(nodes);
   }

@@ -48,7 +48,9 @@ public class RandomChoices {
     return low + Math.round((high - low) * share * share * share);
   }
 
-  /** Returns the share of {@code pcmk_delay_max}, from 0 to 1, that a machine waits to fence. */
+  /**
+   * Returns the fraction of {@code pcmk_delay_max}, from 0 to 1, that a machine waits before fencing.
+   */
   public double fencingDelayShare(boolean isFirstMachine) {
     return random.nextDouble();
   }

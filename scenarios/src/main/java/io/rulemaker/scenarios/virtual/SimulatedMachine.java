@@ -40,7 +40,9 @@ public final class SimulatedMachine {
   private final SimulatedWatchdog watchdog;
   private final long clockErrorMs;
 
-  /** How much faster than true time the clock runs, in parts per million. */
+  /**
+   * How much faster this machine's clock runs than true time, in parts per million.
+   */
   private final long driftPpm;
 
   private final boolean votes;

@@ -59,7 +59,9 @@ class EventsTest {
         counted("ResourceMoved( resource == \"shop\", failover )", 1));
   }
 
-  /** Asserts that conditions hold after a fault of the leader, which runs a group and a primary. */
+  /**
+   * Asserts that conditions hold after a fault on the leader, which runs a group and a promoted instance.
+   */
   private void assertEvents(String fault, String... conditions) throws Exception {
     passes(
         directory,

@@ -39,7 +39,7 @@ class WakeUpTest {
         CLUSTER + "property cluster-recheck-interval=0\n",
         rule(condition, BAN),
         "wait: 30s",
-        // This decision keeps the later rechecks from coinciding with the full hour.
+        // This extra decision prevents the later rechecks from coinciding with the full hour.
         "attribute: {node: n3, name: load, value: low}",
         "wait: " + (seconds - 35) + "s, " + RUNS,
         "wait: 5s, " + STOPPED);

@@ -308,7 +308,9 @@ class ForecastAccuracyTest {
     private List<ResourceLocation> after = List.of();
     private ReplayResult result;
 
-    /** When a monitor found each resource stopped. Forecasts count downtime from then on. */
+    /**
+     * The time at which a monitor found each resource stopped. Forecasts count downtime from that time.
+     */
     private final Map<String, Long> detectedMs = new TreeMap<>();
 
     @Override

@@ -44,7 +44,9 @@ public record EnrolledKey(
           .thenComparing(EnrolledKey::expires)
           .thenComparing(EnrolledKey::toString);
 
-  /** The state of a key. Within an enrollment and generation, it only advances. */
+  /**
+   * The state of a key. For a given enrollment and generation, a key never returns to an earlier state.
+   */
   public enum State {
     VALID,
     /** The key is valid, but the node must replace it. */
@@ -77,7 +79,8 @@ public record EnrolledKey(
     for (int i = Math.min(chain.size(), NodeKey.MAX_CHAIN_LENGTH) - 1; i >= 0 && isValid(); i--) {
       PublicNodeKey next = latest.key.successorIn(chain.get(i)).orElse(null);
       if (next != null) {
-        // The node dates its own certificate, so limit the lifetime that it can claim.
+        // A node sets the validity period of its own certificate, so cap the lifetime that it can
+        // claim.
         Instant limit = Instant.now().plus(NodeKey.VALIDITY).plus(Duration.ofDays(1));
         Instant expiry = Collections.min(List.of(chain.get(i).getNotAfter().toInstant(), limit));
         latest =

@@ -102,7 +102,9 @@ public final class KeyExchange implements AutoCloseable {
         PURPOSE, Bytes.utf8(sharedList().text()), identity.key(), NodeKey.MAX_CHAIN_LENGTH);
   }
 
-  /** Schedules an announcement, because a node may lack keys. */
+  /**
+   * Schedules an announcement, because another node may be missing keys.
+   */
   public void requestAnnouncement() {
     requested.set(true);
   }

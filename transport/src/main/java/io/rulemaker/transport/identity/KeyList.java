@@ -52,7 +52,9 @@ public record KeyList(Map<String, EnrolledKey> entries) {
     return Optional.ofNullable(entries.get(node));
   }
 
-  /** Returns the current entry of a node that was admitted earlier; empty if it has lost access. */
+  /**
+   * Returns the current entry of a node that was admitted earlier; empty if its access has been revoked.
+   */
   public Optional<EnrolledKey> successorOf(EnrolledKey earlier) {
     return find(earlier.node())
         .filter(EnrolledKey::isValid)
@@ -77,14 +79,15 @@ public record KeyList(Map<String, EnrolledKey> entries) {
   }
 
   /**
-   * Enrolls a key in place of any earlier key of its node. The enrollment is numbered with the
-   * time, so that it also supersedes entries that this list lacks.
+   * Enrolls a key, replacing any earlier key of its node. The enrollment number is derived from the current time, so that it also supersedes entries that are missing from this list.
    */
   public KeyList enroll(PublicNodeKey key, int memberNumber) {
     return enroll(key, memberNumber, System.currentTimeMillis());
   }
 
-  /** Enrolls a key with the lowest number that supersedes only the entry in this list. */
+  /**
+   * Enrolls a key with the lowest enrollment number that supersedes the node's entry in this list.
+   */
   public KeyList enrollLocally(PublicNodeKey key, int memberNumber) {
     return enroll(key, memberNumber, 0);
   }

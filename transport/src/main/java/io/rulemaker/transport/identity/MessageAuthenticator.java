@@ -20,7 +20,7 @@ import javax.crypto.KeyAgreement;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Proves who wrote a message. Two nodes derive a secret for each direction from their keys (ECDH
+ * Authenticates the sender of a message. Two nodes derive a secret for each direction from their keys (ECDH
  * and HKDF-SHA256), and a message for all nodes is signed (ECDSA). Thread-safe.
  *
  * <p>Each proof begins with a header that identifies the sender's key. Shortly after a renewal, the
@@ -81,7 +81,9 @@ public final class MessageAuthenticator {
                     .flatMap(sender -> derive(own, sender, peer, identity.node())));
   }
 
-  /** Returns whether a {@link #tag} names a key of this node. This is cheap, and proves nothing. */
+  /**
+   * Returns whether a {@link #tag} names a key of this node. The check is cheap, but does not authenticate the message.
+   */
   public boolean isAddressedToSelf(byte[] tag) {
     return readReceiver(ByteBuffer.wrap(tag)).isPresent();
   }
@@ -98,7 +100,9 @@ public final class MessageAuthenticator {
     }
   }
 
-  /** Returns the proof that this node wrote a message to a peer; empty if it has no valid key. */
+  /**
+   * Returns an authentication tag for a message from this node to a peer; empty if the peer has no valid key.
+   */
   public Optional<byte[]> tag(String peer, String purpose, byte[] body) {
     return secretTo(peer)
         .map(secret -> concat(secret.header().array(), mac(secret.key(), purpose, body)));

@@ -123,7 +123,7 @@ public final class NodeIdentity {
   /** Returns a usable key of a node. If the key is unknown, applies the renewals first. */
   Optional<EnrolledKey> find(String name, long id, List<X509Certificate> renewals) {
     if (!renewals.isEmpty() && find(name, id).isEmpty()) {
-      // Learn each step, because messages with the intermediate keys may be in transit too.
+      // Record each intermediate key too, because messages that use it may still be in transit.
       for (int i = Math.min(renewals.size(), NodeKey.MAX_CHAIN_LENGTH) - 1; i >= 0; i--) {
         merge(list.renew(name, List.of(renewals.get(i))).find(name).stream());
       }

@@ -49,7 +49,9 @@ public record PublicNodeKey(String cluster, String node, String encoded) {
         : Optional.empty();
   }
 
-  /** Returns 63 bits of the key. They select among the keys of one node, and prove nothing. */
+  /**
+   * Returns a 63-bit ID taken from the key. It distinguishes the keys of one node, but does not authenticate them.
+   */
   public long id() {
     byte[] bytes = Base64.getUrlDecoder().decode(encoded);
     return ByteBuffer.wrap(bytes).getLong(bytes.length - Long.BYTES) & Long.MAX_VALUE;

@@ -170,7 +170,8 @@ public final class IntegrationLink implements AutoCloseable {
     options.put("responseTimeout", RESPONSE_TIMEOUT_MS);
     options.put("throwExceptionOnFailure", "false");
     options.put("ignoreResponseBody", "true");
-    // Camel would take a query for its own options, so the rest of the URL is sent in headers.
+    // Camel would interpret a query string as its own options, so the rest of the URL is passed in
+    // headers.
     return url().getScheme() + "://" + url().getRawAuthority().replaceFirst(".*@", "");
   }
 

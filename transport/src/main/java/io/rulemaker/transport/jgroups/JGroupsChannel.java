@@ -269,7 +269,9 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     }
   }
 
-  /** Checks the sender of a message, because TLS only proves that some node has sent it. */
+  /**
+   * Authenticates the sender of a message, because TLS proves only that it came from some enrolled node.
+   */
   private void receive(String sender, byte[] tag, byte[] body) {
     if (authenticator.isAuthentic(sender, PURPOSE, body, tag)) {
       arrivalListener.accept(new Arrival.Bytes(sender, body));

@@ -161,7 +161,9 @@ final class EncryptedRecordCodec {
     return record;
   }
 
-  /** Returns the body of a record; empty unless the sender in its label wrote it. */
+  /**
+   * Returns the body of a record; empty unless it was written by the sender named in its label.
+   */
   private Optional<byte[]> authenticate(Label label, byte[] value) {
     if (value == null || !label.isWellFormed()) {
       return Optional.empty();

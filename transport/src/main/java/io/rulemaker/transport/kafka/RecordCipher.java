@@ -96,7 +96,9 @@ final class RecordCipher {
     }
   }
 
-  /** Decrypts a message; empty unless the sender in its label has encrypted it for this node. */
+  /**
+   * Decrypts a message; empty unless the sender named in its label encrypted it for this node.
+   */
   Optional<byte[]> decrypt(Label label, byte[] value) {
     ByteBuffer in = ByteBuffer.wrap(value);
     SecretKeySpec secret = authenticator.secretFrom(label.from(), in).orElse(null);
@@ -132,7 +134,9 @@ final class RecordCipher {
     return authenticator.sign(label.text(cluster), body);
   }
 
-  /** Returns the body of a heartbeat; empty unless the member in its label has signed it. */
+  /**
+   * Returns the body of a heartbeat; empty unless it was signed by the member named in its label.
+   */
   Optional<byte[]> verify(Label label, byte[] value) {
     return identity.isMember(label.from())
         ? authenticator.verify(label.from(), label.text(cluster), value)
@@ -140,8 +144,7 @@ final class RecordCipher {
   }
 
   /**
-   * Appends a tag for each member to a heartbeat that only members read. Verifying the signatures
-   * of hundreds of executors would be too expensive for them.
+   * Appends an authentication tag per member to a heartbeat that only members read. Tags are used because verifying the signatures of hundreds of executors would be too expensive.
    */
   byte[] tagForMembers(Label label, byte[] body) {
     ByteArrayOutputStream value = new ByteArrayOutputStream();

@@ -44,10 +44,12 @@ public final class EnrolledClusters {
     this.state = state;
   }
 
-  /** Enrolls the cluster of a member, and returns the file whose deletion reverts this. */
+  /**
+   * Enrolls the cluster of a member, and returns the enrollment file. Deleting the file revokes the enrollment.
+   */
   public static Path enroll(Path enrollments, PublicNodeKey member) throws IOException {
     if (!Files.isDirectory(enrollments)) {
-      // The witness runs as another user, so it needs access whatever the umask is.
+      // The witness runs as another user, so grant it access regardless of the umask.
       Files.setPosixFilePermissions(
           DurableFile.createDirectories(enrollments), PosixFilePermissions.fromString("rwxr-xr-x"));
     }
@@ -81,7 +83,9 @@ public final class EnrolledClusters {
     return new CertificateException("the key is not enrolled");
   }
 
-  /** Returns the current entry of an admitted member; throws if it has lost its access since. */
+  /**
+   * Returns the current entry of an admitted member; throws if its access has since been revoked.
+   */
   EnrolledKey confirm(EnrolledKey member) throws IOException {
     return update(member.key().cluster(), list -> list)
         .successorOf(member)

@@ -118,7 +118,7 @@ public final class WitnessLink implements AutoCloseable {
     }
 
     /**
-     * Sends the entries that the witness may not know yet. Those of executors are included, because
+     * Sends the entries that the witness may not know yet. Executor entries are included, because
      * one may have replaced the entry of a removed member.
      */
     void shareKeys() throws IOException {

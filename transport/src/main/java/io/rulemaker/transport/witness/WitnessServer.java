@@ -40,7 +40,9 @@ public final class WitnessServer implements AutoCloseable {
   /** The maximum number of connections, each of which has a thread and about 100 KB of buffers. */
   private static final int MAX_CONNECTIONS = 192;
 
-  /** The maximum number of connections of one cluster. A further one replaces the oldest. */
+  /**
+   * The maximum number of connections of one cluster. A new connection beyond this limit replaces the oldest one.
+   */
   static final int MAX_CONNECTIONS_PER_CLUSTER = 8;
 
   /** The idle timeout after which a connection is closed, in ms. */

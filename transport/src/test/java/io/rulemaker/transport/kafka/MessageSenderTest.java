@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.helpers.NOPLogger;
 
-/** Tests the failures of the sender that need no broker. */
+/**
+ * Tests failure handling in the sender without a broker.
+ */
 @Timeout(60)
 class MessageSenderTest {
   private final KafkaSettings settings =

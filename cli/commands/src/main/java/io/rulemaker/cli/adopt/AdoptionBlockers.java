@@ -101,7 +101,9 @@ final class AdoptionBlockers {
     blockers.forEach(findings::block);
   }
 
-  /** A device that names no disks uses those of the daemon. */
+  /**
+   * A device that specifies no disks uses the disks of the sbd daemon.
+   */
   private static boolean usesDisks(SbdDevice device, List<String> disks) {
     return device.configuredDisks().isEmpty()
         || resolved(device.configuredDisks()).equals(resolved(disks));

@@ -44,10 +44,12 @@ record HostKeys(NodeConfig config) {
     }
   }
 
-  /** Stores this node's first key with the list of its cluster. An empty list starts a cluster. */
+  /**
+   * Stores this node's first key together with the cluster's key list. An empty list creates a new cluster.
+   */
   void create(KeyPair pair, KeyList list) {
     String cluster = list.cluster().orElseGet(KeyFiles::newClusterId);
-    // A member that is being added learns its number when its key is enrolled.
+    // A member that is being added is assigned its member number when its key is enrolled.
     int number =
         config.role().isExecutor()
             ? EnrolledKey.EXECUTOR

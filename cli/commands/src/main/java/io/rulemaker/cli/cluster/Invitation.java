@@ -81,7 +81,9 @@ final class Invitation implements AutoCloseable {
   private static final Welcome REJECTION =
       rejection("the code was already used or has expired; request a new invitation");
 
-  /** The first byte of a request. A rejection looks the same in all versions. */
+  /**
+   * The protocol version, sent as the first byte of a request. The rejection format is the same in all versions.
+   */
   static final FormatVersion FORMAT = new FormatVersion("join request", 1);
 
   static final ObjectMapper JSON = new ObjectMapper();

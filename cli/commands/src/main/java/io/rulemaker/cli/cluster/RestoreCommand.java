@@ -99,7 +99,7 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       Path certificate = config.http().certificate().toAbsolutePath().normalize();
       if (otherNode && files.containsKey(certificate)) {
-        // The certificate in the archive identifies the host that wrote it.
+        // The archived certificate belongs to the host that wrote the backup.
         Files.delete(certificate);
         ServerCertificate.make(certificate, config.certificateNames());
         output.progress("Created a self-signed HTTPS certificate for this host: " + certificate);
@@ -161,7 +161,9 @@ public final class RestoreCommand implements Callable<Integer> {
     return new String(entries.getOrDefault(name, new byte[0]), UTF_8);
   }
 
-  /** Returns the files to write. The operator, not the archive, decides where they may go. */
+  /**
+   * Returns the files to write. Only the operator's options, not the archive, determine the allowed destinations.
+   */
   private Map<Path, byte[]> files(Map<String, byte[]> entries, Path directory) {
     List<Path> roots = new ArrayList<>(List.of(directory));
     allowed.forEach(root -> roots.add(root.toAbsolutePath().normalize()));

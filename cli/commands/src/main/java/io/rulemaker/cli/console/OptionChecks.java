@@ -23,7 +23,9 @@ public final class OptionChecks {
     }
   }
 
-  /** Fails if any option is given other than {@code option} and the {@code allowed} ones. */
+  /**
+   * Fails if {@code option} is combined with any option other than the allowed ones.
+   */
   public void alone(String option, String... allowed) {
     List<OptionSpec> accepted =
         Stream.concat(Stream.of(option), Stream.of(allowed)).map(this::find).toList();

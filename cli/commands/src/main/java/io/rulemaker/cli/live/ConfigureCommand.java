@@ -127,8 +127,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--reject-outdated",
               description =
-                  "Fail if the file is a CIB that is older than the active configuration. Cannot"
- + " be combined with --base or --scope.")
+                  "Fail if the file is a CIB that is older than the active configuration. Has no"
+ + " effect with --base or --scope.")
           boolean rejectOutdated,
       @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {

@@ -41,7 +41,9 @@ import picocli.CommandLine.Parameters;
 public final class WitnessCommand {
   private static final String KEY = "witness.key";
 
-  /** The location of the enrollments. */
+  /**
+   * The option that specifies the enrollment directory.
+   */
   static final class EnrollmentOption {
     @Option(
         names = "--enrolled",

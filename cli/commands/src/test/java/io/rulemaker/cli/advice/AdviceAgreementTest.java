@@ -50,13 +50,17 @@ class AdviceAgreementTest {
     check(0, 2);
   }
 
-  /** Here, lifting the ban already starts the resource on the node, so that a move would fail. */
+  /**
+   * With this seed, removing the ban already starts the resource on the node, so a move would fail.
+   */
   @Test
   void neverSuggestsCommandThatClusterWouldReject() throws Exception {
     check(216, 1);
   }
 
-  /** Here, the failure of one clone instance stops all of them, but only its own stop hangs. */
+  /**
+   * With this seed, the failure of one clone instance stops all instances, but only its own stop hangs.
+   */
   @Test
   void stopHangsOnlyOnNodeOfFailedInstance() throws Exception {
     check(433, 1);
@@ -122,7 +126,8 @@ class AdviceAgreementTest {
   }
 
   private static List<StepAction> isolation() {
-    // Wait for the loser's request, which takes effect after the winner has converged.
+    // Wait for the fencing request of the race's loser, which takes effect after the winner has
+    // converged.
     return List.of(
         new StepAction.Cut(List.of("n2"), List.of(), false), new StepAction.Wait(20_000));
   }
@@ -155,8 +160,7 @@ class AdviceAgreementTest {
   }
 
   /**
-   * Asks about every resource and node, and pastes each suggestion into the cluster. In every third
-   * cluster, a resource has failed before.
+   * Runs {@code explain} for every resource and node, and applies each suggested command. In every third cluster, a resource has an earlier failure.
    */
   private void checkSuggestions(int seed, ReplayedSetup started) throws Exception {
     Set<String> nodes = started.services().get("p0");

@@ -19,11 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The end state of a cluster that was started in a replay and then went through some steps. */
+/**
+ * The final state of a simulated cluster after it has started and run the given replay steps.
+ */
 final class ReplayedSetup {
   private ConvergedState state;
 
-  /** Derives the actions of a step from the state that the previous step left. */
+  /**
+   * Derives the actions of a step from the state after the previous step.
+   */
   interface Step {
     List<StepAction> actions(ReplayedSetup state);
   }
@@ -64,7 +68,9 @@ final class ReplayedSetup {
     return state.observed().cib.copy().set("execution-date", Long.toString(state.observed().now));
   }
 
-  /** Returns where each service really runs, whatever the cluster reports. */
+  /**
+   * Returns where each service actually runs, regardless of what the cluster reports.
+   */
   Map<String, Set<String>> services() {
     Map<String, Set<String>> services = new TreeMap<>();
     for (Element primitive : state.observed().cib.child("configuration").descendants("primitive")) {

@@ -15,7 +15,7 @@ class JoinFuzzer {
     try {
       JoinCode.parse(new String(data, UTF_8)).admits(data);
     } catch (AdminException rejected) {
-      // The command reports a mistyped code.
+      // Expected: the command reports this as a mistyped code.
     }
   }
 

@@ -61,7 +61,7 @@ class AgentEntriesTest extends LiveConnectionTest {
                 .formatted(FENCE, primary));
     for (String name : List.of("n1", "n2")) {
       Element node = new ConfigurationTree(configuration).node(name);
-      // Like crm_attribute, use the node's set if it has one, which is the case for n2.
+      // Like crm_attribute, reuse the node's attribute set if it has one, as n2 does.
       Element set = node.getOrCreateChild("instance_attributes");
       set.set("id", set.get("id", "nodes-" + name));
       set.removeChildren(pair -> ATTRIBUTES.contains(pair.get("name")));

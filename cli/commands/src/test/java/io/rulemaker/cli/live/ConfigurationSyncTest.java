@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code configure load --sync} on a cluster that adds its own entries to each change. */
+/**
+ * Tests {@code configure load --sync} on a cluster that adds its own entries to the configuration on every change.
+ */
 class ConfigurationSyncTest extends LiveConnectionTest {
   @TempDir Path directory;
 

@@ -94,7 +94,9 @@ class NodeServiceTest {
     }
   }
 
-  /** Enables the console and adds a user on the second node, and waits for the first to listen. */
+  /**
+   * Enables the console and adds a user through the second node, then waits for the first node to listen.
+   */
   private void enableConsole() throws Exception {
     String socket = nodes.get(1).socket().toString();
     String token =

@@ -20,7 +20,7 @@ class AdminSocketFuzzer {
         WIRE.readRequest(frame).ifPresent(WIRE::write);
       }
     } catch (ProtocolException | WireFormat.WireException rejected) {
-      // The service closes the connection.
+      // Expected: the service closes the connection on invalid input.
     }
   }
 }

@@ -58,7 +58,7 @@ class ToolSocketFuzzer {
     } catch (UncheckedIOException
         | RemoteProcess.InputTooLarge
         | RemoteProcess.OwnProcessRequired ended) {
-      // ToolServer handles these.
+      // Expected: ToolServer handles these exceptions.
     }
   }
 

@@ -31,7 +31,7 @@ class WitnessFuzzer {
         lines.send(message);
       }
     } catch (IOException rejected) {
-      // The witness closes the connection.
+      // Expected: the witness closes the connection on invalid input.
     }
   }
 }

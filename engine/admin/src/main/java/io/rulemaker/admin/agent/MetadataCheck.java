@@ -89,7 +89,9 @@ record MetadataCheck(AgentUse use, AgentMetadata metadata, BiConsumer<String, St
             || name.equals(use.given().get(HOST_ARGUMENT)));
   }
 
-  /** Checks that a fence agent learns which machine to fence. */
+  /**
+   * Checks that a fence agent is given the machine to fence.
+   */
   private void checkTarget() {
     String argument = use.given().getOrDefault(HOST_ARGUMENT, "plug");
     boolean hasPlug = PLUG.contains(argument) || PLUG.stream().anyMatch(use.given()::containsKey);
@@ -121,7 +123,7 @@ record MetadataCheck(AgentUse use, AgentMetadata metadata, BiConsumer<String, St
   }
 
   private void checkRoles() {
-    // The example agents offer every action and need none of them.
+    // The example agents advertise every action but require none of them.
     boolean isExample = "pacemaker".equals(use.agent().provider());
     if (use.parent() == Parent.NOT_PROMOTABLE) {
       if (!isExample && monitorsOnlyByRole()) {

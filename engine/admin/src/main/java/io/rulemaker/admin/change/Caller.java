@@ -31,8 +31,7 @@ public record Caller(String name, Role role) {
   }
 
   /**
-   * Returns the caller of a low-level tool, which is an agent if the environment names a resource.
-   * That includes DRBD's handlers, which the kernel starts.
+   * Returns the caller of a low-level tool. The caller counts as an agent if the environment names a resource, which is also true for the DRBD handlers that the kernel starts.
    *
    * @param environment looks up a variable of the calling process
    */

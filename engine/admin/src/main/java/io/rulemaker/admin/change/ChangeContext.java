@@ -191,8 +191,7 @@ public final class ChangeContext {
   }
 
   /**
-   * Requests that each edit reports its diff, its actions and the change in survivability before it
-   * is committed. An edit that is retried after a conflict reports them again.
+   * Makes each edit report its diff, its actions and its effect on fault tolerance before it is committed. An edit that is retried after a conflict reports them again.
    */
   public void showPlan() {
     showsPlan = true;

@@ -29,9 +29,13 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, Depth 
   /** How much to compute. Each level includes the previous ones. */
   enum Depth {
     ACTIONS,
-    /** The diff, and the failures that the cluster would no longer survive. */
+    /**
+     * Computes the diff, and the failures that the cluster would no longer survive.
+     */
     WARNINGS,
-    /** The verdict on all single failures. */
+    /**
+     * Also computes whether the cluster survives every single failure.
+     */
     SURVIVABILITY
   }
 

@@ -38,7 +38,7 @@ public final class ConfigurationText {
     secrets.learn(before);
     secrets.learn(after);
     String diff = TextDifference.between("current", of(before), "new", of(after));
-    // Redact after the marker: "-property" would be taken for a password option.
+    // Keep the diff marker out of redaction: "-property" would be mistaken for a password option.
     return diff.lines().map(line -> line.charAt(0) + secrets.without(line.substring(1))).toList();
   }
 

@@ -32,7 +32,9 @@ public final class MatchingObjects {
     return find(root, path, node -> node);
   }
 
-  /** Like {@link #find}, but a matching attribute selects its element, and "/" the root. */
+  /**
+   * Like {@link #find}, but a matching attribute selects its element, and "/" selects the root.
+   */
   public static List<Element> findOwners(Element root, String path) throws EditException {
     return find(
             root,

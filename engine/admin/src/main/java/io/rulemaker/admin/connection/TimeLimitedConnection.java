@@ -10,7 +10,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A connection that stops waiting for each reply after a time. Do not use it after a timeout. */
+/**
+ * A connection that applies a timeout to each reply. Do not reuse it after a timeout.
+ */
 public record TimeLimitedConnection(LiveConnection connection, Duration limit)
     implements LiveConnection {
 

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * parameter. A token {@code K={NAME}} is omitted if the parameter has no value.
  *
  * @param title a one-line title
- * @param prepare what the operator must set up on every node beforehand; null if there are none
+ * @param prepare what the operator must set up on every node beforehand; null if no setup is needed
  * @param parameters the parameters by name, in display order
  * @param configuration statements in crmsh syntax
  */

@@ -6,7 +6,9 @@ import io.rulemaker.cib.Element;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests whose record of an integration's progress counts. */
+/**
+ * Tests which node's record of an integration's delivery progress is used.
+ */
 class IntegrationStatesTest {
   private final Element cib = new Element("cib");
 

@@ -54,8 +54,7 @@ final class ScoreSources {
           Map.entry("target-role", "is disabled (target-role)"));
 
   /**
-   * Hints for bans whose cause lies outside the configuration, by source name. Changes of the
-   * configuration are suggested only after a simulation, and never here.
+   * Hints for bans whose cause lies outside the configuration, by source name. They never suggest configuration changes, which must first be verified by a simulation.
    */
   private static final Map<String, String> HINTS =
       Map.ofEntries(

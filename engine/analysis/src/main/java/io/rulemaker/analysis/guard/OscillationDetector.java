@@ -139,7 +139,8 @@ public final class OscillationDetector {
         String service = InstanceIds.stripInstanceNumber(primitive.id);
         String role = primitive.role() == Role.PROMOTED ? " (promoted)" : "";
         Set<String> nodes = placement.computeIfAbsent(service, name -> new TreeSet<>());
-        // A recovery ends where it began, which must not count as a return to an earlier placement.
+        // A recovery restarts the service on the same node, which must not count as returning to an
+        // earlier placement.
         String state = role + (primitive.hasFailed() ? " (failed)" : "");
         primitive.seen.activeOn.forEach(node -> nodes.add(node.name + state));
       }

@@ -11,7 +11,7 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 
 /**
- * What the result of an operation shows about a resource on a node.
+ * The state of a resource on a node, as inferred from an operation result.
  *
  * @param service the state of the service afterwards; null if the operation does not show it
  * @param promoted the same for the promoted role
@@ -37,7 +37,9 @@ record Observation(State service, State promoted) {
     };
   }
 
-  /** Interprets an entry of the operation history. A migration source may have handed over. */
+  /**
+   * Interprets an entry of the operation history. The source of a migration may already have handed the resource over.
+   */
   static Observation of(Element entry) {
     Task task = Task.of(entry.get("operation", ""));
     ExecutionStatus status = ExecutionStatus.ofCode(Integers.parse(entry.get("op-status"), 0));

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * The state of each service instance over time. This is the only source of downtime figures.
- * Evidence often concerns the past, so setting a state replaces everything from its time onwards.
+ * Observations often arrive late, so setting a state at a given time replaces all later states.
  */
 final class ServiceStates {
   /** What is known about an instance. */
@@ -42,7 +42,9 @@ final class ServiceStates {
 
   private final Map<Instance, NavigableMap<Long, State>> changes = new LinkedHashMap<>();
 
-  /** The services that are required from each time on. Before the first entry, all are. */
+  /**
+   * The set of required services, keyed by the time it takes effect. Before the first entry, all services are required.
+   */
   private final NavigableMap<Long, Set<String>> required = new TreeMap<>();
 
   /** The {@link RunPeriod#neededMs} of restored periods, by service and end time. */
@@ -59,7 +61,9 @@ final class ServiceStates {
     }
   }
 
-  /** Makes the state of a running instance unknown, but keeps the moment at which it was seen. */
+  /**
+   * Marks the state of a running instance as unknown, but keeps the time at which it was last seen.
+   */
   void doubt(Instance instance, long fromMs) {
     if (current(instance) == State.RUNNING) {
       set(instance, Math.max(fromMs, sinceMs(instance) + 1), State.UNKNOWN);

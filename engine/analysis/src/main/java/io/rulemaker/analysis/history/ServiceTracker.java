@@ -25,10 +25,14 @@ import java.util.Set;
 final class ServiceTracker {
   private final ServiceStates states;
 
-  /** Since when each unreachable node that may be running resources has been out of contact. */
+  /**
+   * For each unreachable node that may be running resources, the time at which contact was lost.
+   */
   private final Map<String, Long> lostMs = new HashMap<>();
 
-  /** When each node that is known to be down was last known to be running. */
+  /**
+   * For each node that is known to be down, the last time at which it was known to be running.
+   */
   private final Map<String, Long> downMs = new HashMap<>();
 
   /** The nodes that have rejoined, and whose resources may not have been probed yet. */
@@ -41,12 +45,13 @@ final class ServiceTracker {
   private final Set<String> executors = new HashSet<>();
 
   /**
-   * The instances that count as running only because their executor has reported nothing else, with
-   * the time since which it may have been out of contact.
+   * The instances that are presumed to be running because their executor has reported no change, with the time since which that executor may have been disconnected.
    */
   private final Map<Instance, Long> presumedMs = new HashMap<>();
 
-  /** When an operation last found each running instance running. */
+  /**
+   * For each running instance, the time at which an operation last confirmed that it was running.
+   */
   private final Map<Instance, Long> seenMs = new HashMap<>();
 
   ServiceTracker(ServiceStates states) {
@@ -71,7 +76,9 @@ final class ServiceTracker {
     downMs.clear();
   }
 
-  /** Records the quorum. Without it, another partition may be running any service. */
+  /**
+   * Records whether the partition has quorum. Without quorum, another partition may be running any service.
+   */
   void quorum(long atMs, boolean quorate) {
     states.set(Instance.EVERYTHING, atMs, quorate ? STOPPED : UNKNOWN);
     if (quorate) {
@@ -86,7 +93,9 @@ final class ServiceTracker {
     }
   }
 
-  /** Records that the restored history of an executor is its last one before it was lost. */
+  /**
+   * Records that an executor's restored history is the last one that it reported before it was lost.
+   */
   void disconnected(String executor, long fromMs) {
     lostMs.put(executor, fromMs);
     probing.remove(executor);
@@ -95,7 +104,9 @@ final class ServiceTracker {
     }
   }
 
-  /** Lets the presumed instances on connected executors count as running again. */
+  /**
+   * Marks the presumed instances on connected executors as confirmed running again.
+   */
   private void resumePresumed() {
     presumedMs.keySet().stream()
         .filter(instance -> !lostMs.containsKey(instance.node()))
@@ -106,7 +117,9 @@ final class ServiceTracker {
     return states.current(Instance.EVERYTHING) == STOPPED;
   }
 
-  /** Makes an instance unknown since the given time, or since its executor was last in contact. */
+  /**
+   * Marks an instance as unknown since the given time, or since its executor was last connected.
+   */
   private void doubt(Instance instance, long fromMs) {
     states.doubt(instance, Math.min(fromMs, presumedMs.getOrDefault(instance, fromMs)));
     presumedMs.remove(instance);
@@ -201,7 +214,9 @@ final class ServiceTracker {
     }
   }
 
-  /** Sets a state that has lasted since {@code sinceMs}, but only where none is known. */
+  /**
+   * Sets a state from {@code sinceMs} onwards, but only for the periods in which the state is unknown.
+   */
   private void restore(Instance instance, State state, long sinceMs, long missedMs) {
     long unknownMs = states.current(instance) == UNKNOWN ? states.sinceMs(instance) : missedMs;
     if (states.current(instance) != state) {
@@ -269,7 +284,8 @@ final class ServiceTracker {
   }
 
   private void apply(Instance instance, State state, boolean probe, long changedMs, long toMs) {
-    // Only this cluster starts services, so one that runs before and after a loss never stopped.
+    // Only this cluster starts services, so a service that runs both before and after a node loss
+    // never stopped.
     boolean survived = interrupted.remove(instance) && probe && state == RUNNING;
     if (state == UNKNOWN) {
       doubt(instance, changedMs); // The leader may have given up on an executor.

@@ -62,7 +62,9 @@ public final class TimelineBuilder {
   private long term = -1;
   private boolean quorate = true;
 
-  /** The last time until which no message was missed; -1 if the recording is not live. */
+  /**
+   * The time up to which no message has been missed; -1 if the recording is not live.
+   */
   private long confirmedMs = -1;
 
   /**
@@ -96,7 +98,7 @@ public final class TimelineBuilder {
   }
 
   /**
-   * Records that the leader has taken no further step until the given time.
+   * Records that the leader took no further step before the given time.
    *
    * @param idle whether it also has no actions in progress
    */
@@ -117,7 +119,9 @@ public final class TimelineBuilder {
     services.idle(atMs);
   }
 
-  /** Returns the last time until which the timeline is known to be complete. */
+  /**
+   * Returns the time up to which the timeline is known to be complete.
+   */
   public long completeMs() {
     return confirmedMs < 0 ? toMs : confirmedMs;
   }
@@ -180,7 +184,7 @@ public final class TimelineBuilder {
 
   private void restoreNode(Recording.SegmentBegun beginning, Element state) {
     String node = state.get("uname", "");
-    // A new leader's CIB has only absent members; the others join in its first step.
+    // A new leader's CIB has states only for absent members; the others join in its first step.
     boolean member = "member".equals(state.get("join")) && isAfterFirstStep(beginning);
     if (!state.has("join") || Booleans.isTrue(state.get("remote_node"))) {
       services.addExecutor(node);

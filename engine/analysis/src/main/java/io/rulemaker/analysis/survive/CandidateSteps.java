@@ -32,7 +32,9 @@ final class CandidateSteps {
   private final Cluster cluster;
   private final List<Node> nodes;
 
-  /** The top-level resources on which the goal may depend, starting with its own. */
+  /**
+   * The top-level resources on which the target resource may depend, starting with its own top-level resource.
+   */
   private final Set<Resource> related = new LinkedHashSet<>();
 
   /**
@@ -56,7 +58,9 @@ final class CandidateSteps {
     }
   }
 
-  /** Returns the steps that lift location constraints, the most intrusive first. */
+  /**
+   * Returns the steps that remove location constraints, the most intrusive first.
+   */
   List<Step> constraintSteps() {
     List<Step> deletions = new ArrayList<>();
     Map<String, Step> others = new LinkedHashMap<>();
@@ -83,13 +87,17 @@ final class CandidateSteps {
     return deletions;
   }
 
-  /** A rule on an attribute or on the time guards against something, so it is never deleted. */
+  /**
+   * A rule based on an attribute or on the time is a deliberate safeguard, so never suggest deleting it.
+   */
   private boolean isStaticBan(Element location) {
     return location.get("score", "").startsWith("-")
         && nodes.stream().anyMatch(node -> node.name.equals(location.get("node")));
   }
 
-  /** Adds a step that gives the node a permanent attribute's value on another node. */
+  /**
+   * Adds a step that copies the value of a permanent attribute from another node to this node.
+   */
   private void addAttributeStep(Element expression, List<Step> steps) {
     String name = expression.get("attribute", "");
     Node node = nodes.get(0);

@@ -14,7 +14,9 @@ import java.util.regex.Pattern;
  * names a location, or that a fencing level or a colocation uses.
  */
 final class FailureDomains {
-  /** Matches a name in which one word is a location, except promotion scores and time zones. */
+  /**
+   * Matches attribute names that contain a location word, except those of promotion scores and time zones.
+   */
   private static final Pattern LOCATION =
       Pattern.compile(
           "(?i)(?!master-|.*time[-_]?zone)(.*[^a-z])?"

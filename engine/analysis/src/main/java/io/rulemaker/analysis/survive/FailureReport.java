@@ -309,8 +309,7 @@ public final class FailureReport {
   }
 
   /**
-   * Returns whether the cluster survives all of the given failures. A cluster that already has an
-   * outage survives nothing.
+   * Returns whether the cluster survives all of the given failures. The answer is no if the cluster already has an outage.
    *
    * @param kind the name of such a failure, such as {@code single failure}
    */

@@ -176,7 +176,7 @@ final class FailureSimulation implements SimulationListener {
   }
 
   /**
-   * Removes the fencings that cannot succeed, so that the actions which wait for them never run.
+   * Removes the fencing actions that cannot succeed, so that the actions that wait for them never run.
    */
   private TransitionGraph withoutImpossibleFencing(Decision decision, TransitionGraph graph) {
     FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());

@@ -30,7 +30,9 @@ import java.util.stream.Stream;
  * safely.
  */
 public final class Suggestion {
-  /** Limits on the search, which simulates a number of transitions that is quadratic in them. */
+  /**
+   * Limits on the search. The number of simulated transitions grows quadratically with them.
+   */
   private static final int MAX_STEPS = 12;
 
   private static final int MAX_MOVES = 4;
@@ -92,7 +94,8 @@ public final class Suggestion {
     List<List<Step>> moves = new ArrayList<>(List.of(List.of()));
     candidates.moves().stream().limit(MAX_MOVES).forEach(move -> moves.add(List.of(move)));
     for (List<Step> move : moves) {
-      // An early move avoids a start on another node, but is rejected if the resource is there.
+      // Moving first avoids starting the resource on another node, but the move is rejected if the
+      // resource is already on the target.
       Optional<List<Step>> found =
           Stream.of(List.of(constraints, move, states), List.of(constraints, states, move))
               .map(parts -> parts.stream().flatMap(List::stream).toList())
@@ -150,8 +153,7 @@ public final class Suggestion {
   }
 
   /**
-   * Returns whether no further node is fenced, fencing works as before, no service is lost, no disk
-   * is newly mounted twice, and no instance is promoted against the judgment of its agent.
+   * Returns whether an outcome is safe: no additional node is fenced, fencing works as before, no service is lost, no disk is newly mounted twice, and no instance is promoted against its agent's promotion score.
    */
   private boolean isSafe(Outcome outcome) {
     return unchanged.fenced().containsAll(outcome.fenced())

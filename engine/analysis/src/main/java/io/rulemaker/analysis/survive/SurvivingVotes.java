@@ -69,7 +69,9 @@ final class SurvivingVotes {
     return counter.enough(present);
   }
 
-  /** Returns whether a member and all the others would continue without each other. */
+  /**
+   * Returns whether, in a partition between one member and all the others, both sides would keep running.
+   */
   boolean splitsInTwo(String member) {
     // The witness votes for only one side.
     Set<String> others = allExcept(Set.of(member));

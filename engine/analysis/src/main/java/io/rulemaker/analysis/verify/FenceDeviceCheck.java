@@ -71,7 +71,9 @@ final class FenceDeviceCheck {
     }
   }
 
-  /** Describes what a device switches to fence a node; empty if the configuration does not say. */
+  /**
+   * Describes the outlet or board that a device switches to fence a node; empty if it is not configured.
+   */
   private List<String> outlets(Primitive device, Node node) {
     String agent = device.config.agent().type();
     if (FenceDeviceCoverage.usesReservations(device)) {
@@ -83,7 +85,7 @@ final class FenceDeviceCheck {
     String plug = firstValue(device, "plug", "port");
     String address = firstValue(device, "ip", "ipaddr");
     if (address.isEmpty() || !parameterValue(device, "target").isEmpty()) {
-      // Without a known controller, a plug can be compared only within its device.
+      // If the device's controller is unknown, plugs can be compared only within the same device.
       boolean selectsNode =
           Set.of("", "plug", "port").contains(parameterValue(device, "pcmk_host_argument"));
       return selectsNode && !plug.isEmpty()

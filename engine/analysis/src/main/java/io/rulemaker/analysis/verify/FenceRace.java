@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Determines whether two members that lose contact, and that both keep quorum, fence each other. A
- * request that has reached a device takes effect even if its sender is fenced in the meantime, so
- * one member must wait at least as long as a fencing takes.
+ * Determines whether two disconnected members that both keep quorum would fence each other. A request that has reached a device takes effect even if its sender is fenced in the meantime, so one member must wait at least the duration of a fencing operation.
  */
 public final class FenceRace {
-  /** The shortest random delay that is worth advising. */
+  /**
+   * The shortest random delay that is recommended to operators.
+   */
   private static final long MIN_RANDOM_DELAY_MS = 15_000;
 
   private final Cluster cluster;
@@ -29,8 +29,7 @@ public final class FenceRace {
   }
 
   /**
-   * Returns a warning if nothing at all delays one of two members. Only {@code survive} also
-   * compares the delays with the duration of a fencing.
+   * Returns a warning if neither of two members has a fencing delay. Only {@code survive} also checks whether the delay exceeds the duration of a fencing operation.
    */
   Optional<Problem> warning() {
     List<Node> members = cluster.nodes.stream().filter(node -> !node.remote).toList();
@@ -82,7 +81,9 @@ public final class FenceRace {
         && Math.max(randomDelayMs(first), randomDelayMs(second)) < fencingMs;
   }
 
-  /** A disk serializes changes of its reservations, so the loser cannot remove the winner's key. */
+  /**
+   * A disk serializes reservation changes, so the loser of the race cannot remove the winner's key.
+   */
   private boolean canBePoweredOff(Node node) {
     List<Primitive> devices = coverage.firstUsableDevices(node);
     return !devices.isEmpty() && !FenceDeviceCoverage.usesReservations(devices.get(0));

@@ -52,7 +52,9 @@ final class ResourceCheck {
           "methods",
           "status");
 
-  /** The required parameters of the most common agents, for hosts that lack them. */
+  /**
+   * The required parameters of the most common agents, for use when the agent is not installed on this host.
+   */
   static final Map<String, List<String>> REQUIRED =
       Map.of(
           "IPaddr2", List.of("ip"),

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that location rules are explained with the input that the scheduler gave them. */
 class LocationRuleExplainerTest {
-  /** Explains the member of a group on a node in zone a. The group has zone a, its member b. */
+  /**
+   * Explains the placement of a group member on a node in zone a. The group specifies zone a, and the member zone b.
+   */
   private static LocationRuleExplainer explainer(String target, String operation)
       throws CibException {
     String cib =

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that custom policies can make the same decisions as built-in rules, and that explanations
- * name the user's rule.
+ * name the custom rule.
  */
 class UserPolicyTest {
   private static final String CIB =

@@ -10,12 +10,16 @@ import java.util.Set;
 
 /** Generates IDs that are unique within a configuration. */
 final class UniqueIdGenerator {
-  /** The ID of an element begins with that of its parent, so long IDs multiply the input's size. */
+  /**
+   * An element's ID is prefixed with its parent's ID, so long IDs would multiply the size of the input.
+   */
   private static final int MAX_LENGTH = 500;
 
   private final Set<String> taken = new HashSet<>();
 
-  /** The last suffix that was added to each wanted ID. */
+  /**
+   * For each requested ID, the last suffix that was appended to it.
+   */
   private final Map<String, Integer> suffixes = new HashMap<>();
 
   /**

@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
  * is current. If one is lost, or an old value returns, an outdated instance can be promoted.
  */
 public final class AgentEntries {
-  /** The start of the ID of a constraint that DRBD's fence handler creates. */
+  /**
+   * The ID prefix of the constraints that DRBD's fence handler creates.
+   */
   public static final String DRBD_FENCE_PREFIX = "drbd-fence-by-handler-";
 
   private static final String SET = "instance_attributes";
@@ -80,7 +82,8 @@ public final class AgentEntries {
     if (same != null) {
       return same;
     }
-    // Files usually omit the IDs of sets, so match a set that they share with agents by content.
+    // Files usually omit set IDs, so match a set that both the file and agents write to by its
+    // content.
     return node.children(SET).stream()
         .filter(other -> other.child("rule") == null && sharesName(set, other))
         .findFirst()

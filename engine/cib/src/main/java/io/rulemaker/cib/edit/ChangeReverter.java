@@ -143,7 +143,9 @@ public final class ChangeReverter {
     }
   }
 
-  /** Returns the children of {@code current} that {@code other} also has, in the latter's order. */
+  /**
+   * Returns the children of {@code current} that {@code other} also has, in the order of {@code other}.
+   */
   private static List<Element> counterparts(Element current, Element other) {
     return other.children().stream()
         .map(child -> counterpart(current, child))

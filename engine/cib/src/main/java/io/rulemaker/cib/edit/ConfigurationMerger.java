@@ -128,8 +128,7 @@ public final class ConfigurationMerger {
   }
 
   /**
-   * Sorts the options of each set as in {@code before}, with new ones last. Commands append them,
-   * so their order reflects only the history of the configuration.
+   * Sorts the options of each set in the order of {@code before}, with new options last. Commands append options, so their order reflects only the history of the configuration.
    */
   public static void keepOrder(Element target, Element before) {
     for (String section : List.of("crm_config", "rsc_defaults", "op_defaults")) {

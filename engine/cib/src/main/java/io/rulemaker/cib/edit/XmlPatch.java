@@ -20,7 +20,9 @@ public final class XmlPatch {
 
   private final Element patch;
 
-  /** An element that is inserted after all deletions, when its position is meaningful. */
+  /**
+   * An element whose insertion is deferred until after all deletions, so that its position is correct.
+   */
   private record Placement(Element parent, Element child, int position) {}
 
   /** Creates a patch from a {@code <diff>} element. */

@@ -87,7 +87,9 @@ record ParameterCheck(Integration integration) {
     };
   }
 
-  /** Returns how to enable TLS, if credentials would leave this machine without it. */
+  /**
+   * Returns advice on enabling TLS if credentials would otherwise leave this machine unencrypted.
+   */
   private Optional<String> missingTls() {
     boolean hasUser = has("user") || has("password") || has("token");
     return Optional.ofNullable(

@@ -66,7 +66,9 @@ public final class Dates {
     }
   }
 
-  /** Returns a date and time without its offset from UTC, and any other text as it is. */
+  /**
+   * Removes the UTC offset from a date and time. Any other text is returned unchanged.
+   */
   public static String withoutOffset(String text) {
     Matcher matcher = DATE_TIME.matcher(text.strip());
     int offset = matcher.matches() ? Math.max(matcher.start("z"), matcher.start("sg")) : -1;

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes secrets from text: known values, and whatever is written like a password. The text may
+ * Removes secrets from text: known values, and anything that looks like a password. The text may
  * come from an attacker, so every pattern takes linear time.
  */
 public final class Redactor {
@@ -46,7 +46,9 @@ public final class Redactor {
 
   private static final Pattern RESERVED_IN_URL = Pattern.compile("[^\\w.~-]++");
 
-  /** Other notations. Group 1 is the secret. */
+  /**
+   * Matches other password notations. Group 1 is the secret.
+   */
   private static final List<Pattern> NOTATIONS =
       List.of(
           Pattern.compile(
@@ -88,7 +90,9 @@ public final class Redactor {
         .replaceAll(run -> hex.formatHex(run.group().getBytes(UTF_8)));
   }
 
-  /** Adds a presumed password, unless it is too common to be told from other text. */
+  /**
+   * Adds a presumed password, unless it is too common to be distinguished from other text.
+   */
   public void addPassword(String value) {
     if (value.length() >= MIN_LENGTH
         && !value.matches("(?i)true|false|\\*+")
@@ -117,7 +121,9 @@ public final class Redactor {
         });
   }
 
-  /** Returns a text without the secrets that were added. */
+  /**
+   * Returns the text with the known secrets redacted.
+   */
   public String withoutKnownValues(String text) {
     String clean = text;
     for (String value : values) {
@@ -126,12 +132,16 @@ public final class Redactor {
     return clean;
   }
 
-  /** Returns a text without the secrets that were added, and without apparent passwords. */
+  /**
+   * Returns the text with the known secrets and all apparent passwords redacted.
+   */
   public String without(String text) {
     return withoutApparentPasswords(withoutKnownValues(text));
   }
 
-  /** Returns a text without whatever is written like a password or a private key. */
+  /**
+   * Returns the text with anything that looks like a password or a private key redacted.
+   */
   public static String withoutApparentPasswords(String text) {
     String clean = URL_CREDENTIALS.matcher(text).replaceAll(Redactor::hideGroup);
     for (Pattern notation : NOTATIONS) {

@@ -23,7 +23,9 @@ public final class SecretReference {
         && isValidName(value.substring("{secret:".length(), value.length() - 1));
   }
 
-  /** Returns whether a name is valid. A valid name cannot lead out of a directory. */
+  /**
+   * Returns whether a name is valid. A valid name cannot refer to a file outside the secrets directory.
+   */
   public static boolean isValidName(String name) {
     return NAME.matcher(name).matches();
   }

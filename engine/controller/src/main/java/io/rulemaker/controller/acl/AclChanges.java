@@ -75,7 +75,9 @@ final class AclChanges {
             .orElse(null);
   }
 
-  /** Returns whether the nearest permission above an element denies access. */
+  /**
+   * Returns whether the permission of the nearest ancestor denies access to an element.
+   */
   private boolean isExplicitlyDenied(Element element) {
     for (Element ancestor = element.parent(); ancestor != null; ancestor = ancestor.parent()) {
       if (grantedAfter.containsKey(ancestor)) {

@@ -49,8 +49,7 @@ public record ResilienceSummary(
   }
 
   /**
-   * Returns a digest of what invalidates a summary at once: the configuration version, the
-   * membership, standby, fail counts and tickets.
+   * Returns a digest of the state whose change immediately invalidates a summary: the configuration version, membership, standby, fail counts and tickets.
    */
   public static String basisOf(Element cib) {
     Set<String> facts = new TreeSet<>(Set.of(CibVersion.of(cib).configuration()));
@@ -73,7 +72,9 @@ public record ResilienceSummary(
     return Integer.toHexString(facts.toString().hashCode());
   }
 
-  /** Returns this summary with the verdict that holds for a possibly newer state of the cluster. */
+  /**
+   * Returns this summary with its verdict adjusted to the current, possibly newer, cluster state.
+   */
   public ResilienceSummary asOf(Element cib, boolean quorate) {
     SurvivalVerdict current =
         !quorate

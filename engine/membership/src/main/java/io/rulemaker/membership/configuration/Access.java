@@ -24,7 +24,9 @@ public final class Access {
   /** The attributes that hold digests of parameters, including hidden ones. */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
-  /** The size of a node's attributes, or of all tickets, beyond which users cannot add to them. */
+  /**
+   * The size limit for a node's attributes, or for all tickets. Users cannot add entries beyond it.
+   */
   private static final int QUOTA_CHARS = 1 << 20;
 
   private final String user;

@@ -43,7 +43,9 @@ final class Dampening {
     this.loop = loop;
   }
 
-  /** Returns whether so many attributes are pending that only root may add to them. */
+  /**
+   * Returns whether the limit on pending attributes is reached, after which only root may add more.
+   */
   boolean isFullForUsers() {
     return byName.size() >= MAX_PENDING_FOR_USERS;
   }

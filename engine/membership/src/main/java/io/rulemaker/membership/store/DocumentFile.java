@@ -62,8 +62,8 @@ public final class DocumentFile {
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
     byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
     if (!head.startsWith(MAGIC)) {
-      // The digest does not cover the version. Later formats must include it, so that a digest of
-      // the content alone identifies a file whose version number is damaged.
+      // The digest does not cover the format version. Later formats must include the version in the
+      // digest, so that a content-only digest reveals a file whose version number is corrupt.
       Matcher other = ANY_FORMAT.matcher(head);
       if (other.matches() && !head.endsWith(digest(content))) {
         FORMAT.check(other.group(1));

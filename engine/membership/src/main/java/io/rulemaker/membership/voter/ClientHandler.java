@@ -117,7 +117,8 @@ final class ClientHandler {
       term = leading.term().number();
       settled = leading.loop().isSettled();
     } else if (following != null && replica.term() == following.term()) {
-      // Until the leader has sent its status, this member's copy is as stale as without a leader.
+      // Until the leader has sent its status, this member's copy is stale, as if there were no
+      // leader.
       leader = following.leader();
       term = following.term();
       settled = replica.settled();

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param node the name of this node: a member, an executor, or a node that is waiting to be added
  * @param members the addresses by member name, one {@code host:port} per link; empty lists if the
  *     bus needs no addresses
- * @param key the file containing the key that all members share
+ * @param key the file containing this node's private key
  * @param data the directory for persistent data
  * @param socket the socket for local clients
  * @param socketGroup the group that may use the socket besides root; null for root's own group

@@ -37,10 +37,14 @@ public final class SurvivalRunner {
   private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> results;
 
-  /** The basis of the latest decision's input. */
+  /**
+   * The digest of the cluster state on which the latest decision was based.
+   */
   private String lastBasis = "";
 
-  /** The basis of the state that was last analyzed; empty if a decision has been made since. */
+  /**
+   * The digest of the last analyzed state; empty if a decision has been made since.
+   */
   private String analyzedBasis = "";
 
   private Element pendingInput;

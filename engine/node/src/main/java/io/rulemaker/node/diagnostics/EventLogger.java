@@ -101,7 +101,7 @@ public final class EventLogger {
   private static boolean isFailure(OperationRequest request, OperationResult result) {
     return switch (result.status()) {
       case CANCELLED -> false;
-      // A probe reports the state, whatever it is.
+      // Any probe result is a report of the resource's state, not a failure.
       case DONE -> !request.probes() && request.isUnexpectedExitCode(result.exitCode());
       default -> true;
     };

@@ -50,7 +50,9 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long MIN_CHECKPOINT_INTERVAL_MS = 5_000;
   private static final long MAX_CHECKPOINT_INTERVAL_MS = 60_000;
 
-  /** The file with the end of the timeline, which shows what ran before this member went down. */
+  /**
+   * The file that stores the most recent part of the timeline, which shows what was running before this member went down.
+   */
   private static final String CHECKPOINT = "timeline.checkpoint";
 
   static final VersionedJson JSON = new VersionedJson(new FormatVersion("timeline", 1));

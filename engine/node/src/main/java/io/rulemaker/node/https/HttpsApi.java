@@ -80,7 +80,7 @@ record HttpsApi(
   }
 
   /**
-   * Returns the state that a user may see. A viewer's role is its permission to read the status.
+   * Returns the state that a user may see. The viewer role alone grants read access to the status.
    */
   private StateCache visibleState(User user) {
     return user.role() == VIEWER ? cache : cache.restrictedTo(user.name(), member);
@@ -169,7 +169,7 @@ record HttpsApi(
     } catch (IllegalArgumentException e) {
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }
-    // The role of a sender is its permission to set these attributes, so it needs no ACL.
+    // The sender role alone authorizes setting these attributes, so no ACL is needed.
     LiveConnection connection =
         http.user().role() == SENDER ? member.forUser(null).connection() : connection(http.user());
     Caller sender = new Caller(http.user().name(), Caller.Role.OPERATOR);

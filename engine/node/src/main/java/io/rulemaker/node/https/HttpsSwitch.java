@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and stops a node's HTTPS server as the cluster's configuration demands. The classes of the
+ * Starts and stops a node's HTTPS server according to the cluster configuration. The classes of the
  * server are not loaded until the console is enabled.
  */
 public final class HttpsSwitch implements AutoCloseable {

@@ -227,7 +227,7 @@ public final class Metrics {
       instance.set("unknown", "true").set("active", Boolean.toString(!nodes.isEmpty()));
     }
     if (unknown.stale()) {
-      // Omit the other series, so that this node does not contradict those that have a leader.
+      // Omit the other series, so that this node does not contradict nodes that have a leader.
       byFlag.get("unknown").add(1, "resource", id);
       return;
     }

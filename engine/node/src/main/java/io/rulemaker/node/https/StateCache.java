@@ -55,7 +55,9 @@ final class StateCache {
     return read(Entry::state);
   }
 
-  /** Returns a cache of the state that the ACLs show to a user; this cache if they are disabled. */
+  /**
+   * Returns a cache of the state as filtered by a user's ACLs, or this cache if ACLs are disabled.
+   */
   StateCache restrictedTo(String user, MemberAccess members) {
     Element cib = state().cib();
     return cib != null && AccessControl.enabled(new ClusterSnapshot(cib, Cibs.nowSeconds()))

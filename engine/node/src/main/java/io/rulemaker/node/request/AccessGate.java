@@ -71,7 +71,8 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
         callback.accept(denied("a client cannot act as another user"));
       } else if (command instanceof Command.ChangeConfiguration change
           && change.undoAfterMs() == Command.ChangeConfiguration.REVERTS_UNCONFIRMED) {
-        // Such a change cancels the pending revert without the permission check of a confirmation.
+        // A change marked as a revert would cancel the pending revert, bypassing the permission
+        // check for confirmations.
         callback.accept(denied("only the node service can revert an unconfirmed change"));
       } else if (AccessControl.isExempt(user)) {
         member.ask(command, callback);

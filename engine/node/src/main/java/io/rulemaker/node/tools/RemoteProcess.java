@@ -56,12 +56,16 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   private int reservedBytes;
   private boolean repeatable = true;
 
-  /** Ends a call that must start over in the caller's own process. */
+  /**
+   * Thrown to abort a call that must be rerun in the caller's own process.
+   */
   static final class OwnProcessRequired extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Ends a call whose input does not fit in the budget. */
+  /**
+   * Thrown to abort a call whose input exceeds the size limit.
+   */
   static final class InputTooLarge extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -72,7 +76,9 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
     }
   }
 
-  /** Creates a caller that holds one permit of the budget for each byte received, until closed. */
+  /**
+   * Creates a caller. Each received byte holds one permit of the input budget until the caller is closed.
+   */
   RemoteProcess(ByteChannel channel, String user, Semaphore inputBudget) {
     this.user = user;
     this.in = new DataInputStream(Channels.newInputStream(channel));
@@ -84,7 +90,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   List<String> receiveCommandLine() {
     try {
       if (in.readUnsignedByte() != VERSION) {
-        // The client is newer than this service between a package upgrade and the restart.
+        // Between a package upgrade and the service restart, the client is newer than this service.
         throw new OwnProcessRequired();
       }
     } catch (IOException e) {

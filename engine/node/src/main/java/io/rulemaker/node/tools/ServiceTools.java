@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs tools and commands against the local member, with the access that each user has to it. */
+/** Runs tools and commands against the local member, with the permissions of the calling user. */
 public final class ServiceTools implements ToolServer.Handler {
   private final String node;
   private final MemberAccess members;

@@ -38,7 +38,9 @@ public final class ToolServer implements AutoCloseable {
   /** The time after which a client is disconnected. The client's own limit is slightly longer. */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
 
-  /** The input that the concurrent calls of a user other than root may have in total. */
+  /**
+   * The limit on the total input size of all concurrent calls by one non-root user.
+   */
   private static final int USER_INPUT_BYTES = 4 << 20;
 
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
@@ -58,7 +60,9 @@ public final class ToolServer implements AutoCloseable {
   /** Runs one call. */
   @FunctionalInterface
   public interface Handler {
-    /** Runs the tool that the first word names for a system user, and returns its exit code. */
+    /**
+     * Runs a command line on behalf of a system user, and returns the tool's exit code.
+     */
     int run(String user, List<String> words, CallingProcess process);
   }
 
@@ -149,7 +153,9 @@ public final class ToolServer implements AutoCloseable {
     }
   }
 
-  /** Disconnects the client, and ends the call when it next waits or sends a request. */
+  /**
+   * Disconnects the client, and aborts the call when it next blocks or sends a request.
+   */
   private void expire(SocketChannel channel, String user, Thread call) {
     LOG.warn("A tool call of user '{}' timed out after {} s; closing its connection", user, timeout.toSeconds());
     disconnect(channel);

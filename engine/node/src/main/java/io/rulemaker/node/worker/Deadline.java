@@ -42,7 +42,9 @@ public final class Deadline implements AutoCloseable {
     }
   }
 
-  /** Stops or resumes counting. */
+  /**
+   * Pauses or resumes the countdown.
+   */
   synchronized void setSuspended(boolean value) {
     suspended = value;
   }

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests the forwarding of dampened updates to a member that replies only on request. */
+/**
+ * Tests the forwarding of dampened updates, using a fake member whose replies the test controls.
+ */
 class DampenedUpdatesTest {
   private final List<Runnable> retries = new ArrayList<>();
   private final List<String> sent = new ArrayList<>();

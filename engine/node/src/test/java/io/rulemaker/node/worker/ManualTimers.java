@@ -6,7 +6,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Timers that a test fires manually. Only timers with one specific delay ever fire. */
 public final class ManualTimers implements TaskTimer {
-  /** The time limit whose ticks the test controls. */
+  /**
+   * The analysis time limit; the test fires its timer ticks manually.
+   */
   public static final long TIMEOUT_MS = 770_000;
 
   private final BlockingQueue<Runnable> ticks = new LinkedBlockingQueue<>();

@@ -54,7 +54,7 @@ final class AttributeCommand {
   }
 
   private static ToolException failed(ToolException cause) {
-    // Pacemaker has no text for its code of a schema violation here.
+    // Pacemaker has no message for the error code that it returns for a schema violation here.
     String text = cause.getMessage().replace(CibSchema.VIOLATION, "Unknown error 1016");
     return cause.status().exception("Error performing operation: " + text);
   }
@@ -68,7 +68,9 @@ final class AttributeCommand {
     return selector.find(cib).stream().filter(pair -> names.test(pair.get("name", ""))).toList();
   }
 
-  /** Prints the matching values, or else the default value. Fails if that is null. */
+  /**
+   * Prints the matching values, or the default value if none match. Fails if there is no default.
+   */
   void query(Predicate<String> names, String defaultValue) {
     List<Element> pairs = find(names);
     pairs.forEach(pair -> print(pair.get("name"), pair.get("value")));

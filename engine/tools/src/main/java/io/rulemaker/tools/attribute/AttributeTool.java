@@ -10,7 +10,9 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code crm_attribute} shares with its specialized variants. */
 abstract class AttributeTool extends Tool {
-  /** What to do with the attribute. The last option on the command line decides. */
+  /**
+   * The action to perform on the attribute. If several are given, the last one wins.
+   */
   enum Action {
     QUERY,
     UPDATE,
@@ -39,7 +41,9 @@ abstract class AttributeTool extends Tool {
       description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbose;
 
-  /** Null unless an option selects it. */
+  /**
+   * The selected action, or null if no option has selected one.
+   */
   Action action;
 
   /** The value of {@code --update}. */
@@ -86,7 +90,9 @@ abstract class AttributeTool extends Tool {
     return new AttributeCommand(call, output, this, section);
   }
 
-  /** Returns the section that the options select, or else the given one. */
+  /**
+   * Returns the section that the options select, or the given default if they select none.
+   */
   Section section(Section otherwise) {
     return lifetime == null ? otherwise : Section.parse(lifetime);
   }
@@ -108,7 +114,9 @@ abstract class AttributeTool extends Tool {
         .or(() -> call.process().variable("OCF_RESOURCE_INSTANCE"));
   }
 
-  /** In Pacemaker, the variants call {@code crm_attribute}, which reports most errors. */
+  /**
+   * Pacemaker's variants delegate to crm_attribute, so most errors carry that tool's name.
+   */
   @Override
   protected String errorText(ToolException failure) {
     boolean ofVariant = failure.status() == ExitStatus.USAGE && !(this instanceof CrmAttribute);

@@ -125,7 +125,7 @@ public final class CrmAttribute extends AttributeTool {
   }
 
   /**
-   * In a file, Pacemaker cannot update a node without attributes, and changes none if it has one.
+   * On a CIB file, Pacemaker fails to update a node that has no attributes, and changes nothing on a node that has only one.
    */
   private void changeMatches(AttributeCommand command) {
     int count = command.find(any -> true).size();

@@ -13,7 +13,9 @@ public final class CrmStandby extends AttributeTool {
     return new PairSelector(section, target, false, null, id, "standby");
   }
 
-  /** Without a lifetime, a query and a deletion cover the permanent and the transient value. */
+  /**
+   * If no lifetime is given, queries and deletions apply to both the permanent and the transient value.
+   */
   @Override
   protected ExitStatus run() {
     AttributeCommand command = command(section(Section.NODES));

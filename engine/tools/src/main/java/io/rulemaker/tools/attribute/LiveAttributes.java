@@ -80,7 +80,9 @@ final class LiveAttributes {
     }
   }
 
-  /** An existing attribute keeps its visibility: that on the node itself, or else on the others. */
+  /**
+   * An existing attribute stays private or public. Its setting on this node takes precedence over its setting on other nodes.
+   */
   private boolean isPrivate(Update update) {
     Map<String, String> regular = values(cib, update.name(), false);
     Map<String, String> hidden = values(cib, update.name(), true);

@@ -151,7 +151,9 @@ public final class Cibadmin extends Tool {
     }
   }
 
-  /** Returns the input or, if it is a whole CIB, its part that the scope selects. */
+  /**
+   * Returns the input. If the input is a whole CIB, returns only the section that {@code --scope} selects.
+   */
   private Element input() {
     Element selected =
         input != null && input.is("cib") && options.xpath == null

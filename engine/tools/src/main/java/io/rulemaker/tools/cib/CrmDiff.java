@@ -72,7 +72,7 @@ public final class CrmDiff extends Tool {
 
   @Override
   protected ExitStatus run() {
-    // A patch repeats the path of each change, so its size can be quadratic in that of the input.
+    // A patch repeats the path of each change, so its size can be quadratic in the input size.
     call.process().requireOwnProcessUnlessRoot();
     if (standardInput
         || Stream.of(originalFile, newFile, patchFile).anyMatch(CibXml::isCompressed)) {

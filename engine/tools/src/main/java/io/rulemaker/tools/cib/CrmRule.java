@@ -125,7 +125,9 @@ public final class CrmRule extends Tool {
     return status;
   }
 
-  /** A {@code date_spec} is compared with {@code --date} as it is written, whatever its offset. */
+  /**
+   * A date_spec is compared with --date literally, ignoring the date's UTC offset.
+   */
   private Cluster calendar(Cluster cluster, Element expression) {
     if (date == null || expression.child("date_spec") == null) {
       return cluster;

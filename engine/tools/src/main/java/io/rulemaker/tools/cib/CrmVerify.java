@@ -70,7 +70,7 @@ public final class CrmVerify extends Tool {
     try {
       return verify(read());
     } catch (ToolException e) {
-      // Unlike the other tools, this one never puts its errors into the XML result.
+      // Unlike the other tools, crm_verify never includes its errors in the XML result.
       call.process().printError(errorText(e) + "\n");
       return e.status();
     }
@@ -104,7 +104,7 @@ public final class CrmVerify extends Tool {
       findings.addAll(ProblemWording.of(problem, cluster.options().fencingEnabled));
     }
     findings.addAll(FindingSearch.inObjects(cib, cluster, hasStatus));
-    // crmsh passes -VV and displays every line that it does not know as an error.
+    // crmsh passes -VV and displays every unrecognized line as an error.
     findings.stream()
         .filter(finding -> verbose.length >= finding.verbosity())
         .forEach(finding -> call.process().printError(finding.text() + "\n"));

@@ -54,7 +54,9 @@ record LegacyPatch(Element diff) {
     return root;
   }
 
-  /** Returns what an element has and its counterpart lacks, or null if there is nothing. */
+  /**
+   * Returns the parts of an element that its counterpart lacks, or null if there are none.
+   */
   private static Element subtract(Element element, Element other, boolean isAddition) {
     if (other == null) {
       return element.isComment()
@@ -86,12 +88,16 @@ record LegacyPatch(Element diff) {
     return copy;
   }
 
-  /** Returns the part that has the version of the target, or else that of the source. */
+  /**
+   * Returns the part of the patch that holds the target version or, failing that, the source version.
+   */
   Element part(boolean ofTarget) {
     return diff.getOrCreateChild(ofTarget ? ADDED : REMOVED);
   }
 
-  /** Changes a document in place. Only the digest shows whether the patch fits. */
+  /**
+   * Applies the patch to a document in place. Only the digest can reveal a mismatched patch.
+   */
   void applyTo(Element document) {
     diff.childrenOf(REMOVED).stream().limit(1).forEach(tree -> remove(document, tree));
     diff.childrenOf(ADDED).stream().limit(1).forEach(tree -> add(document, tree));

@@ -34,7 +34,7 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   }
 
   /**
-   * Returns a copy of a CIB as the reproduced Pacemaker release would present it. crmsh needs an
+   * Returns a copy of a CIB as the emulated Pacemaker release would present it. crmsh needs an
    * installed schema, and DRBD's fence handlers do not understand membership timestamps.
    */
   private static Element presented(Element original) {

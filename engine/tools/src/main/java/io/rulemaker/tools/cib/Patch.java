@@ -26,7 +26,9 @@ final class Patch {
     return diff.get("format", "1").equals("1");
   }
 
-  /** Fails unless the patch leads from the given version to a newer one, or names no versions. */
+  /**
+   * Fails if the patch specifies versions but does not lead from the given version to a newer one.
+   */
   void requireApplicableTo(CibVersion current, Comparator<CibVersion> order) {
     if (isLegacy()
         ? !new LegacyPatch(diff).part(false).has("epoch")

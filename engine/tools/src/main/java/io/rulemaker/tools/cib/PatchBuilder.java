@@ -71,7 +71,9 @@ final class PatchBuilder {
     }
   }
 
-  /** Returns the original of each child that has one, and records the deleted children. */
+  /**
+   * Matches each child to its original, if any, and records the children that were deleted.
+   */
   private Map<Element, Element> matchChildren(Element source, Element target) {
     Map<Element, Element> originals = new IdentityHashMap<>();
     List<Element> unmatched = new ArrayList<>(target.children());
@@ -96,7 +98,9 @@ final class PatchBuilder {
     return originals;
   }
 
-  /** Compares two positions. A moved item is then left out, so that it does not shift the rest. */
+  /**
+   * Compares the old and new position of an item. A moved item is excluded from later comparisons, so that the remaining items do not appear to have moved.
+   */
   private static <T> boolean hasMoved(T original, List<T> before, T item, List<T> after) {
     int from = before.indexOf(original);
     int to = after.indexOf(item);

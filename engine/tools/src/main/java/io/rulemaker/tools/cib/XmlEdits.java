@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The changes of {@code cibadmin} to a part of a CIB. Elements match by tag and ID. */
+/**
+ * Applies the edits of {@code cibadmin} to a part of a CIB. Elements match by tag and ID.
+ */
 final class XmlEdits {
   private XmlEdits() {}
 
@@ -33,7 +35,9 @@ final class XmlEdits {
     return match.isPresent();
   }
 
-  /** Appends a copy of an object, in which increments start from zero. */
+  /**
+   * Appends a copy of an object. Increment expressions in the copy are evaluated from zero.
+   */
   static void add(Element parent, Element object) {
     Element added = parent.add(object.copy());
     added.walk(

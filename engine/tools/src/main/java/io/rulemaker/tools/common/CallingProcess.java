@@ -30,9 +30,7 @@ public interface CallingProcess {
   void printError(String text);
 
   /**
-   * Ensures that the tool runs in a process of the caller's own, where it may start programs, use
-   * the file system directly and compute without limits. Inside the node service, this method does
-   * not return: the call starts over in such a process. Call it before any output, input or change.
+   * Ensures that the tool runs in the caller's own process, where it may start programs, access files directly and use unlimited CPU time. Inside the node service, this method does not return; the client reruns the tool in its own process instead. Call it before any input, output or change.
    *
    * @return the working directory
    */

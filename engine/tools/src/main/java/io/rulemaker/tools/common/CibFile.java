@@ -91,7 +91,9 @@ public final class CibFile extends CibBackedCluster {
     replace(edited, true);
   }
 
-  /** Returns whether ACLs apply to the user, but do not mention the user. */
+  /**
+   * Returns whether ACLs are enforced for the user although the CIB has no ACL entry for that user.
+   */
   public boolean hasUnknownUser() {
     return view.isUnknown(document);
   }

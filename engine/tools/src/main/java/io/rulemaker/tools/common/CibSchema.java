@@ -115,7 +115,7 @@ public final class CibSchema {
   }
 
   /**
-   * Returns whether a CIB is from a newer release, although its schema is one of the reproduced.
+   * Returns whether a CIB has a supported schema but was written by a newer Pacemaker release.
    */
   static boolean hasNewerFeatures(Element cib) {
     return compare(cib.get("crm_feature_set", ""), FEATURE_SET) > 0
@@ -178,7 +178,9 @@ public final class CibSchema {
     validator.endElement("", element.name(), element.name());
   }
 
-  /** Checks IDs here, because Jing can do so only for schemas that a DTD could express. */
+  /**
+   * Checks IDs directly, because the Jing validator can do so only for DTD-compatible schemas.
+   */
   private static Optional<String> invalidId(Element configuration) {
     Set<String> ids = new HashSet<>();
     Set<String> references = new HashSet<>();

@@ -17,7 +17,7 @@ public final class CibXml {
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
-  // The first bytes of compressed data. No XML document starts with either.
+  // The first bytes of gzip and bzip2 data. No XML document starts with either.
   private static final byte GZIP = 0x1f;
   private static final byte BZIP2 = 'B';
 

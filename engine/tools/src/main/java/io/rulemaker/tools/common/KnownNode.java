@@ -43,7 +43,9 @@ public record KnownNode(String type, String name, String id) {
     return nodes;
   }
 
-  /** Like {@link #configured}, but adds those that only have an entry or a state, as in bundles. */
+  /**
+   * Like {@link #configured}, but also includes nodes that have only a node entry or a state, such as bundle nodes.
+   */
   public static List<KnownNode> all(Element cib) {
     Map<String, KnownNode> nodes = new LinkedHashMap<>();
     configured(cib).forEach(node -> nodes.putIfAbsent(node.name(), node));

@@ -4,8 +4,7 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.membership.Command;
 
 /**
- * The running cluster for a call that names a user in {@code CIB_user}, as privileged front ends
- * do. The cluster applies only the caller's ACLs, so the call is refused if that user has any.
+ * Provides access to the running cluster when a privileged front end sets {@code CIB_user}. The cluster applies only the caller's ACLs, so the call is refused if ACLs restrict that user.
  */
 record OnBehalfOf(String user, LiveCluster cluster) implements LiveCluster {
 

@@ -4,7 +4,9 @@ import java.util.Map;
 import java.util.Stack;
 import picocli.CommandLine;
 
-/** Gives an option the empty value if nothing or another option follows it. */
+/**
+ * Sets an option to the empty string if it is last on the command line or followed by another option.
+ */
 public final class OptionalValue implements CommandLine.IParameterPreprocessor {
   @Override
   @SuppressWarnings("JdkObsolete") // picocli's interface requires a Stack

@@ -7,7 +7,9 @@ import io.rulemaker.admin.common.AdminException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Repeats a change during an election, because an agent would treat the error as a failure. */
+/**
+ * Retries a change during an election, because an agent would treat the error as a failure.
+ */
 public final class Retry {
   /** The time between two attempts. */
   public static final long DELAY_MS = 500;
@@ -31,7 +33,9 @@ public final class Retry {
     }
   }
 
-  /** Returns whether to repeat a change that has failed after a number of attempts. */
+  /**
+   * Returns whether to retry a change that has failed the given number of times.
+   */
   public static boolean isDue(AdminException failure, int attempts) {
     return attempts < MAX_ATTEMPTS
         && (failure.kind() == AdminException.Kind.TRY_AGAIN

@@ -13,7 +13,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * {@link #run}. An instance serves one call.
  */
 public abstract class Tool {
-  /** The release of Pacemaker whose tools are reproduced. Clients such as crmsh parse it. */
+  /**
+   * The Pacemaker release that the tools emulate. Clients such as crmsh parse it.
+   */
   public static final String PACEMAKER_VERSION = "2.1.5";
 
   @Option(
@@ -46,7 +48,9 @@ public abstract class Tool {
     return ToolOutput.text(call);
   }
 
-  /** Returns the error message as the original tool prints it. */
+  /**
+   * Returns the error message as Pacemaker's tool prints it.
+   */
   protected String errorText(ToolException failure) {
     return call.tool() + ": " + failure.getMessage();
   }
@@ -77,7 +81,7 @@ public abstract class Tool {
 
   private ExitStatus parseAndRun() {
     CommandLine parser = parser();
-    // The original tools have an option for each part of their help, such as --help-output.
+    // Pacemaker's tools have an option for each help section, such as --help-output.
     Stream.concat(
             Stream.of("-h"),
             call.arguments().stream().filter(word -> word.matches("--help-[a-z]+")))
@@ -110,7 +114,9 @@ public abstract class Tool {
     return run();
   }
 
-  /** Returns a parser with the conventions of the original tools. */
+  /**
+   * Returns a parser that follows the conventions of Pacemaker's tools.
+   */
   protected CommandLine parser() {
     return new CommandLine(this)
         .setCommandName(call.tool())

@@ -1,2 +1,4 @@
-/** The queries that pcs and crmsh send to the programs of Pacemaker's daemons. */
+/**
+ * Emulates the queries that pcs and crmsh run against Pacemaker's daemon executables.
+ */
 package io.rulemaker.tools.daemon;

@@ -255,7 +255,7 @@ public final class StonithAdmin extends Tool {
     call.process().requireOwnProcess();
     Reply.State state = state();
     long sinceMs = System.currentTimeMillis() - toleranceMs;
-    // A node that has rejoined since then must be fenced again.
+    // A node that has rejoined since it was last fenced must be fenced again.
     boolean stillFenced = action.equals("on") || !state.members().contains(node);
     if (toleranceMs > 0
         && stillFenced

@@ -11,7 +11,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code corosync-cmapctl}: prints the keys of Corosync's database that have an equivalent. */
+/**
+ * {@code corosync-cmapctl}: prints the Corosync configuration keys that have a Rulemaker equivalent.
+ */
 @CommandLine.Command(description = "Print the members and their states as keys and values.")
 public final class CorosyncCmapctl extends CorosyncTool {
   @Option(names = "-g", description = "Match whole keys instead of prefixes.")

@@ -103,7 +103,9 @@ public final class Crmadmin extends Tool {
     return ExitStatus.OK;
   }
 
-  /** Returns the current state or, with a timeout, the first that satisfies a condition. */
+  /**
+   * Returns the current cluster state. If a timeout is set, waits for a state that satisfies the condition.
+   */
   private Reply.State await(Predicate<Reply.State> condition) {
     if (timeoutMs == 0) {
       return call.live().admin().state();

@@ -11,7 +11,9 @@ import java.util.Optional;
 /** The members and their links, in the terms of Corosync's tools. */
 record MemberView(Reply.State state) {
 
-  /** Numbers the members as the generated corosync.conf does: an ID in the CIB can be a name. */
+  /**
+   * Numbers the members as the generated corosync.conf does, because a node ID in the CIB need not be numeric.
+   */
   List<KnownNode> all() {
     return KnownNode.members(state.cib()).stream()
         .map(

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options that select what {@code crm_mon} displays. Sections apply from left to right. */
+/**
+ * The options that select what {@code crm_mon} displays. Options that include or exclude sections are applied in command-line order.
+ */
 final class DisplayOptions {
   private static final Set<Section> SUMMARY =
       EnumSet.of(Section.STACK, Section.DC, Section.TIMES, Section.COUNTS, Section.MAINT_MODE);
@@ -165,7 +167,9 @@ final class DisplayOptions {
     return all;
   }
 
-  /** Returns the prefix that the last request for bans gave. */
+  /**
+   * Returns the ID prefix from the last option that requested bans.
+   */
   String banPrefix() {
     return steps.stream()
         .filter(step -> step.include() && step.name().startsWith("bans"))

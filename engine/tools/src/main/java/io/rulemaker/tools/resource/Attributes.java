@@ -68,7 +68,8 @@ final class Attributes {
     }
     Element definition = resource.config.definition();
     if (options.setTag.equals(META)) {
-      // An instance also has the defaults of these limits, which are not configured values.
+      // A clone instance also carries default values for these limits, which must not be reported
+      // as configured.
       boolean isLimit =
           resource.enclosingClone() != null && name.matches("(clone|promoted|master)-(node-)?max");
       return definition.get(
@@ -91,7 +92,9 @@ final class Attributes {
     set(resource, value);
   }
 
-  /** Sets the attribute, and with {@code --recursive} also on all that are colocated with it. */
+  /**
+   * Sets the attribute on the resource and, with {@code --recursive}, on all colocated resources.
+   */
   void set(Resource resource, String value) {
     updated.add(resource);
     reportDuplicates(resource);

@@ -101,7 +101,9 @@ record Cleanup(Request request, boolean failuresOnly) {
     return Event.HistoryCleared.operation(options.operation, interval);
   }
 
-  /** Reports a failure, which the cluster then recovers like that of a monitor. */
+  /**
+   * Reports a resource failure, which the cluster handles like a failed monitor.
+   */
   void fail() {
     Resource resource = request.resource();
     Node node = request.requiredNode();

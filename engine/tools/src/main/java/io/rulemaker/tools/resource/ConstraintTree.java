@@ -21,7 +21,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Prints the locations of a resource and the colocations in both directions. */
+/**
+ * Prints the location constraints of a resource, and its colocations as primary and as dependent.
+ */
 final class ConstraintTree {
   private static final Comparator<Resource> BY_IMPORTANCE =
       Comparator.comparingInt((Resource resource) -> -resource.priority())
@@ -42,7 +44,9 @@ final class ConstraintTree {
     this.recursive = recursive;
   }
 
-  /** Returns the colocations in which a resource is the primary, or else the dependent. */
+  /**
+   * Returns the colocations of a resource, either as the primary or as the dependent.
+   */
   static List<Colocation> colocations(Cluster cluster, Resource resource, boolean asPrimary) {
     return reversed(cluster.colocations).stream()
         .filter(colocation -> other(colocation, !asPrimary) == resource)
@@ -102,7 +106,9 @@ final class ConstraintTree {
     }
   }
 
-  /** Returns the ID of the rule that produced a preference, or else that of its constraint. */
+  /**
+   * Returns the ID of the rule that produced a location score, or the constraint ID if there is no rule.
+   */
   private String displayId(LocationPreference location, List<LocationPreference> all) {
     long position =
         all.stream()
@@ -123,7 +129,9 @@ final class ConstraintTree {
         .orElse(location.id());
   }
 
-  /** Returns the ID of the set that contains both resources, or else that of the constraint. */
+  /**
+   * Returns the ID of the set that contains both resources, or the constraint ID if there is no such set.
+   */
   private String displayId(Colocation colocation) {
     return request
         .cluster()

@@ -80,7 +80,9 @@ record DigestReport(Request request) {
     return List.of(list.strip().split("\\s+"));
   }
 
-  /** Returns the recorded operation whose digests matter: preferably one with a restart digest. */
+  /**
+   * Returns the recorded operation whose digests are compared, preferring one with a restart digest.
+   */
   private Optional<Element> entry(Primitive resource, Node node) {
     return OperationListing.histories(request.cluster(), node.name).stream()
         .filter(history -> history.id().equals(resource.historyId()))
@@ -95,7 +97,7 @@ record DigestReport(Request request) {
       Primitive resource, Node node, String task, long interval) {
     Cluster cluster = request.cluster();
     Map<String, String> overrides = request.options.overrides();
-    // The order in which the names enter the hash table resolves their collisions.
+    // Insertion order matters, because it determines how the hash table resolves collisions.
     Map<String, String> configured = new LinkedHashMap<>();
     for (Element set :
         ConstraintTree.reversed(resource.config.definition().children("instance_attributes"))) {

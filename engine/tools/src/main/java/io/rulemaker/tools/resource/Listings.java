@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Prints resources: all of them, the definition of one, or where one is active. */
+/**
+ * Prints the resource list, or the definition or location of one resource.
+ */
 record Listings(Request request) {
 
   static String displayId(Resource resource) {

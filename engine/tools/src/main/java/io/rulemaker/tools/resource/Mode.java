@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The commands of {@code crm_resource}. If a command line has several, the last one counts. */
+/**
+ * The commands of {@code crm_resource}. If a command line has several, the last one wins.
+ */
 enum Mode {
   LIST("-L --list", null, "Show all resources and their state (default)."),
   LIST_RAW("-l --list-raw", null, "Show the ID of each primitive and instance."),
@@ -66,7 +68,7 @@ enum Mode {
       option.type(String.class).paramLabel(label);
     }
     if (this == VALIDATE || this == FORCE_CHECK) {
-      // The level is optional, and the next option is not a level.
+      // The level argument is optional, so do not consume a following option as the level.
       option.arity("0..1").preprocessor(new OptionalValue());
     }
     return option.build();

@@ -140,7 +140,9 @@ final class Moves {
     return new MoveTarget(node.name, promotedOnly ? "Promoted" : "Started", end());
   }
 
-  /** Announces and returns the end of the lifetime, or returns null if there is none. */
+  /**
+   * Prints and returns the expiry time of the constraint, or returns null if no lifetime is set.
+   */
   private String end() {
     if (options.lifetime == null) {
       return null;
@@ -177,14 +179,17 @@ final class Moves {
     removed.forEach(id -> request.inform("Removing constraint: %s", id));
   }
 
-  /** Removes the ban from a node, and the preference for it or for any node. */
+  /**
+   * Removes the resource's ban from a node, and its move constraint for that node or for any node.
+   */
   private void clear(Node node, boolean anyPreference) {
     String ban = PlacementEdit.banId(options.resource, node.name);
     remove(
         each ->
             ban.equals(each.id())
                 || (isPreference(each) && (anyPreference || node.name.equals(each.get("node")))));
-    // A preference with a lifetime is removed in a separate version of the file.
+    // A move constraint with a lifetime is removed in a separate change, which creates another CIB
+    // version.
     remove(each -> isPreference(each) && node.name.equals(PlacementEdit.nodeOf(each)));
   }
 

@@ -24,7 +24,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One call of {@code crm_resource}: its options, its output and the cluster as it was found. */
+/**
+ * One call of {@code crm_resource}: its options, its output and the initial cluster state.
+ */
 final class Request {
   /** Ends a call with a usage error that has already been printed. */
   static final class AlreadyReported extends RuntimeException {
@@ -44,7 +46,9 @@ final class Request {
     this.options = options;
   }
 
-  /** Returns an error that needs no other message than the meaning of its exit code. */
+  /**
+   * Returns an error whose only message is the description of its exit code.
+   */
   static ToolException failure(ExitStatus status) {
     return status.exception("");
   }
@@ -93,8 +97,7 @@ final class Request {
   }
 
   /**
-   * Returns the resource of {@code -r}. Without a number, an ID in a clone means the first
-   * instance.
+   * Returns the resource given by {@code -r}. The ID of a cloned resource without an instance number selects the first instance.
    */
   Resource resource() {
     String id = options.resource;
@@ -123,7 +126,9 @@ final class Request {
         .or(() -> Optional.ofNullable(cluster.resource(id)));
   }
 
-  /** Returns the resource of {@code -r} for a command that cannot act on a single instance. */
+  /**
+   * Returns the resource given by {@code -r}, for a command that cannot act on a single clone instance.
+   */
   Resource wholeResource() {
     Resource resource = resource();
     if (resource.parent instanceof Clone && options.resource.contains(":")) {
@@ -133,7 +138,9 @@ final class Request {
     return resource;
   }
 
-  /** Returns the node of {@code -N}, if that option is given. */
+  /**
+   * Returns the node given by {@code -N}, if any.
+   */
   Optional<Node> node() {
     return Optional.ofNullable(options.node)
         .map(
@@ -148,7 +155,9 @@ final class Request {
     return node().orElseThrow(() -> ExitStatus.USAGE.exception("Must supply a node name with -N"));
   }
 
-  /** Begins a list, which has its title and bullets only with {@code --text-fancy}. */
+  /**
+   * Begins a list. Its title and bullets are printed only with {@code --text-fancy}.
+   */
   OutlineWriter list(String title) {
     OutlineWriter out = new OutlineWriter(output::line, !output.isFancy());
     out.begin(title);

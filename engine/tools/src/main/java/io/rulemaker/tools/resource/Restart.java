@@ -28,7 +28,7 @@ record Restart(Request request) {
           .startsWith(Tool.PACEMAKER_VERSION)) {
         request.inform("warning: wait option may not work properly in mixed-version cluster");
       }
-      // A file never changes, so pending actions stay pending.
+      // Nothing executes actions on a CIB file, so pending actions never complete.
       Decision decision =
           new Scheduler(request.cluster().policies).decide(request.cluster(), ScoreListener.NONE);
       if (!decision.graph().synapses().isEmpty()) {

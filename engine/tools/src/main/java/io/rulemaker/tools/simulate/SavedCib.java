@@ -17,8 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Gives the simulated CIB the form in which Pacemaker 2.1 saves it: a schema that its tools know,
- * version counters that count each change, and its attributes in new status entries.
+ * Converts the simulated CIB to the form that Pacemaker 2.1 saves: with a schema that its tools support, version counters incremented for each change, and Pacemaker's attributes on new status entries.
  */
 final class SavedCib implements SimulationListener {
   private static final String ORIGIN = "crm-debug-origin";
@@ -31,7 +30,9 @@ final class SavedCib implements SimulationListener {
   /** The elements of the original status. */
   private final Set<Element> original = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /** The operations that name their node only while the simulation reads them. */
+  /**
+   * The operations that were temporarily given a node name for the simulation.
+   */
   private final List<Element> located = new ArrayList<>();
 
   /** The CIB before the requested change that is being applied; null if there is none. */
@@ -105,7 +106,9 @@ final class SavedCib implements SimulationListener {
     locateOperations();
   }
 
-  /** Lets call IDs order the operations of one second, which requires that each names its node. */
+  /**
+   * Adds the node name to each operation, so that operations within the same second are ordered by call ID.
+   */
   private void locateOperations() {
     for (Element state : cib.childrenOf("status", "node_state")) {
       for (Element entry : state.descendants("lrm_rsc_op")) {
@@ -155,7 +158,9 @@ final class SavedCib implements SimulationListener {
     before = null;
   }
 
-  /** Counts the creation of a node's state, and each part that was removed from it. */
+  /**
+   * Increments the version once for creating a node's state, and once for each part removed from it.
+   */
   private void countNodeChange(Element state) {
     Element old = before.child("status").child("node_state", "id", state.id());
     if (old == null || !old.copyWithoutChildren().contentEquals(state.copyWithoutChildren())) {

@@ -22,7 +22,9 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
     list("Failed Fencing Actions", Set.of(Section.FENCING_FAILED));
   }
 
-  /** Writes the other operations as text. */
+  /**
+   * Writes the operations that did not fail as text.
+   */
   public void writeOthers(Set<Section> sections) {
     Set<Section> others = EnumSet.of(Section.FENCING_PENDING, Section.FENCING_SUCCEEDED);
     others.retainAll(sections);

@@ -72,7 +72,9 @@ public record ResourceSection(View view, Page page) {
         .orElse(null);
   }
 
-  /** Writes the negative location constraints whose id has a prefix; they must have been read. */
+  /**
+   * Writes the negative location constraints whose ID starts with a prefix. The constraints must have been read already.
+   */
   public void writeBans(String prefix) {
     Map<String, String> ids = banIds();
     List<String> lines = new ArrayList<>();
@@ -98,7 +100,9 @@ public record ResourceSection(View view, Page page) {
     }
   }
 
-  /** Returns the displayed id of each location constraint, which is that of its rule, if any. */
+  /**
+   * Returns the ID to display for each location constraint: the ID of its rule if it has one.
+   */
   private Map<String, String> banIds() {
     Map<String, String> ids = new HashMap<>();
     for (Element constraint : view.cluster().cib.descendants("rsc_location")) {

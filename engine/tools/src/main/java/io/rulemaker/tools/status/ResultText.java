@@ -3,7 +3,9 @@ package io.rulemaker.tools.status;
 import io.rulemaker.cib.value.ExitText;
 import java.util.List;
 
-/** The words with which Pacemaker 2.1 describes the result of an operation. */
+/**
+ * The text that Pacemaker 2.1 uses to describe the result of an operation.
+ */
 public final class ResultText {
   private static final List<String> EXIT_CODES =
       List.of(

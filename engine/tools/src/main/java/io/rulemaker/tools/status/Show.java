@@ -2,22 +2,40 @@ package io.rulemaker.tools.status;
 
 /** The options that change how nodes and resources are displayed. */
 public enum Show {
-  /** Inactive resources. */
+  /**
+   * Show inactive resources.
+   */
   INACTIVE,
-  /** Pending operations instead of roles. */
+  /**
+   * Show pending operations instead of roles.
+   */
   PENDING,
-  /** Counts by agent instead of individual primitives. */
+  /**
+   * Show counts by agent instead of individual primitives.
+   */
   BRIEF,
-  /** Active resources below their nodes. */
+  /**
+   * Group active resources by node.
+   */
   BY_NODE,
-  /** Node ids and clone instances. */
+  /**
+   * Show node IDs and clone instances.
+   */
   DETAIL,
-  /** The recorded fields of failed actions instead of a sentence. */
+  /**
+   * Show the recorded fields of failed actions instead of a sentence.
+   */
   FAILURE_FIELDS,
-  /** The resources that bundles and guest nodes create implicitly. */
+  /**
+   * Show the resources that bundles and guest nodes create implicitly.
+   */
   IMPLICIT,
-  /** Descriptions of primitives instead of their nodes. */
+  /**
+   * Show the descriptions of primitives instead of their nodes.
+   */
   WITHOUT_NODE,
-  /** The times and results of recorded operations. */
+  /**
+   * Show the times and results of recorded operations.
+   */
   TIMING
 }

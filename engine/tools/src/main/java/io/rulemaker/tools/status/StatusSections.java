@@ -6,7 +6,9 @@ import java.util.Set;
 public final class StatusSections {
   private StatusSections() {}
 
-  /** Writes those of the nodes, resources, attributes, history and failures that are selected. */
+  /**
+   * Writes the selected sections: nodes, resources, attributes, history and failures.
+   */
   public static void write(View view, Page page, Set<Section> sections) {
     if (sections.contains(Section.NODES)) {
       new NodeSection(view, page).write();

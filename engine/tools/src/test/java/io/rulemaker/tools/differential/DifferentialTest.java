@@ -43,7 +43,9 @@ class DifferentialTest {
   private static final StringWriter violations = new StringWriter();
   private static ValidationDriver schema;
 
-  /** Runs the original tools ahead of ours, because most of the time is spent waiting for them. */
+  /**
+   * Runs Pacemaker's tools in advance, because they account for most of the test's run time.
+   */
   private static final ExecutorService originals = Executors.newFixedThreadPool(3);
 
   @TempDir static Path scratch;
@@ -113,7 +115,7 @@ class DifferentialTest {
     }
     for (int i = 0; i < ours.results().size(); i++) {
       String xml = ours.results().get(i).out();
-      // Pacemaker's own output violates its schema in a few cases, and ours is the same.
+      // Pacemaker's own output violates its schema in a few cases, and our output matches it.
       if (xml.startsWith("<pacemaker-result") && !isValid(xml)) {
         String errors = violations.toString();
         String original = theirs.results().get(i).out();

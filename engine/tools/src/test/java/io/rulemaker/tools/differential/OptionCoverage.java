@@ -18,14 +18,17 @@ import java.util.regex.Pattern;
 record OptionCoverage(List<Case> cases) {
   private static final Pattern OPTION = Pattern.compile("(?m)^ {1,4}(?:-(\\S), )?(--[\\w-]+)");
 
-  /** Returns the options that are in neither group, and the listed ones that need no entry. */
+  /**
+   * Returns the options that no case uses and that are not listed as exempt, and the exemptions that are unnecessary.
+   */
   List<String> problems(Path scratch) throws IOException, InterruptedException {
     Set<String> listed = listed();
     Set<String> untested = new TreeSet<>();
     for (String tool : Tools.names()) {
       if (!listed.remove(tool + " *")) {
         for (MatchResult option : options(tool, scratch)) {
-          // The help and the version are in our own words, and there is no debug output.
+          // These options are not compared: our help and version texts differ, and we have no debug
+          // output.
           if (!option.group(2).matches("--(help.*|version|verbose)") && !isUsed(tool, option)) {
             untested.add(tool + " " + option.group(2));
           }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a case printed and left behind.
+ * The output of a test case and the files that it produced.
  *
  * @param files the content of each file in the working directory, by name
  */
@@ -23,7 +23,9 @@ record Outcome(List<Result> results, Map<String, String> files) {
     return new Outcome(results.subList(0, results.size() - 1), Map.of());
   }
 
-  /** Returns the content of the files, without what depends on the time of the run. */
+  /**
+   * Returns the content of the files, with time-dependent values removed.
+   */
   String effect() {
     return withoutTimes(
         files.entrySet().stream()
@@ -31,7 +33,9 @@ record Outcome(List<Result> results, Map<String, String> files) {
             .collect(Collectors.joining()));
   }
 
-  /** Returns exit codes, output and effect, without what depends on the time of the run. */
+  /**
+   * Returns the exit codes, output and effect, with time-dependent values removed.
+   */
   String transcript() {
     return withoutTimes(
             results.stream()

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that the calls of a ticket manager reach the committed state of a ticket. */
+/**
+ * Tests that the calls of a ticket manager update the committed ticket state.
+ */
 class LiveTicketsTest {
   private final LiveCalls calls = new LiveCalls();
   private TicketRecord committed = TicketRecord.of(calls.cluster.cib);

@@ -241,13 +241,17 @@ public final class LeaderController {
     out.note(text);
   }
 
-  /** Reports a problem of the current transition, which lasts until a later one is complete. */
+  /**
+   * Reports a problem with the current transition. It stays in the status until a later transition completes.
+   */
   public void note(String text) {
     long transition = lastDecided;
     note(text, () -> lastCompleted <= transition);
   }
 
-  /** Records the progress of transitions, which ends the problems of earlier ones. */
+  /**
+   * Records the progress of transitions, and clears the problems reported for earlier ones.
+   */
   public void observe(Effect effect) {
     if (effect instanceof Effect.Decided decided) {
       lastDecided = decided.transition();

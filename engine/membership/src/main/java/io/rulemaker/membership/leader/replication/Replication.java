@@ -225,8 +225,8 @@ public final class Replication {
       if (!writeQuorum.mayWrite() && change.client != null && change.configuration != null) {
         Element requested = change.configuration;
         Optional<Reply> refusal = builder.build(change, committed.cib());
-        // Building modifies the change. Restore the requested configuration, because the change is
-        // built again when it is dequeued.
+        // Building the CIB modifies the change object. Restore the requested configuration, because
+        // the change is built again when it is dequeued.
         change.configuration = requested;
         if (refusal.isEmpty()) {
           Consumer<String> reject =

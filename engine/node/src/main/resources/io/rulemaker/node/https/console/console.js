@@ -102,7 +102,9 @@ function banner({status, silent, error}) {
     others.map(name => h('a', {class: 'button', href: consoleOf(name, status)}, name)));
 }
 
-/** Returns the URL of a member's console. If this page was opened by node name, so is that one. */
+/**
+ * Returns the URL of a member's console. Uses the node name if this page was opened by node name.
+ */
 function consoleOf(name, {node, hosts}) {
   const url = new URL(location.origin);
   const [first, ...domain] = url.hostname.split('.');
@@ -153,7 +155,7 @@ function animateMoves(before) {
   });
 }
 
-/** Follows the URL. A dialog keeps the previous page behind it. */
+/** Updates the view when the URL changes. A dialog is shown on top of the previous page. */
 function navigate() {
   const route = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
   update(route[0] in pages ? {route, policies: [], values: []} : {});

@@ -4,7 +4,7 @@ import {path} from './links.js';
 import {get} from './server.js';
 import {t} from './messages.js';
 
-/** Keeps rendering fast; the search field finds the other services. */
+/** Limits the number of services to keep rendering fast; the search field finds the others. */
 const MAX_COLUMNS = 60;
 
 /** The failure report, computed by the cluster after each change. */

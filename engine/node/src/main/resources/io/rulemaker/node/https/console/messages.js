@@ -2,7 +2,7 @@
 
 export const languages = {en: 'English', zh: '中文', ja: '日本語'};
 
-/** By key: English, Chinese, Japanese. {0} is the first argument. */
+/** The English, Chinese and Japanese text of each message, by key. {0} is the first argument. */
 const messages = {
   absent: ['offline', '不在集群中', 'クラスターにいない'],
   actions: ['Actions', '操作', '操作'],

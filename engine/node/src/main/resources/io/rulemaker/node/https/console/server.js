@@ -1,15 +1,18 @@
 // The client of the node's API; see /api/v1/openapi.json.
 
-// Not a relative URL: browsers refuse to fetch those if the page's URL contains credentials.
+// Use an absolute URL: browsers refuse relative ones if the page's URL contains credentials.
 const API = location.origin + '/api/v1';
 
 /** Tells the server not to trigger the browser's own login prompt. */
 const HEADERS = {'X-Requested-With': 'console'};
 
-/** The server sends two events per second. After this silence, the status is unknown. */
+/** The server sends two events per second. If none arrives for this long, the status is unknown. */
 const SILENCE_MS = 4000;
 
-/** After this silence, the connection is replaced: a host that lost power never closes it. */
+/**
+ * Reconnect after this long without an event, because a host that lost power never closes the
+ * connection.
+ */
 const RECONNECT_MS = 10000;
 
 const RETRY_MS = 1000;
