@@ -29,7 +29,8 @@ record OcfExecutor(AgentSettings settings, ProcessRunner processes, SecretStore 
     ResolvedSecrets secrets = new ResolvedSecrets(store);
     OperationRequest resolved =
         request.with(request.agent(), secrets.resolve(request.parameters()), request.meta());
-    // A failed stop or probe could get the node fenced, and rarely needs the secret.
+    // Tolerate a missing secret here: a failed stop or probe could get the node fenced, and these
+    // operations rarely need the secret.
     if (secrets.problem().isPresent() && !request.is(Task.STOP) && !request.probes()) {
       whenDone.accept(
           OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, secrets.problem().get()));

@@ -40,7 +40,9 @@ public final class ResolvedSecrets {
     return resolved;
   }
 
-  /** Resolves a value. A reference that cannot be resolved stays, and sets the {@link #problem}. */
+  /**
+   * Resolves a value. A reference that cannot be resolved is left in place, and sets {@link #problem}.
+   */
   public String resolve(String value) {
     return SecretReference.PATTERN
         .matcher(value)
@@ -68,12 +70,16 @@ public final class ResolvedSecrets {
     return Optional.ofNullable(problem);
   }
 
-  /** Returns a text without the secrets. */
+  /**
+   * Returns the text with the secrets redacted.
+   */
   public String redact(String text) {
     return redactor.withoutKnownValues(text);
   }
 
-  /** Returns an outcome without the secrets. */
+  /**
+   * Returns the outcome with the secrets redacted.
+   */
   public ProcessOutcome redact(ProcessOutcome outcome) {
     return outcome.withText(redact(outcome.output()), redact(outcome.errors()));
   }

@@ -22,7 +22,7 @@ public interface SecretStore {
   String read(String name) throws IOException;
 
   /**
-   * Returns the systemd credentials of the node service, then the files in its secrets directory.
+   * Returns a store that searches the node service's systemd credentials, and then its secrets directory.
    */
   static SecretStore standard() {
     String credentials =
@@ -30,7 +30,9 @@ public interface SecretStore {
     return in(List.of(Path.of(credentials), Path.of("/etc/rulemaker/secrets")));
   }
 
-  /** Returns a store with one file for each secret. The first directory that has it applies. */
+  /**
+   * Returns a store with one file per secret. The first directory that contains the file takes precedence.
+   */
   static SecretStore in(List<Path> directories) {
     return name -> {
       for (Path directory : directories) {

@@ -44,8 +44,8 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
     long timeoutMs = request.timeoutMs();
     switch (request.type()) {
       case START -> override(request, true, timeoutMs, leftMs -> change(request, leftMs, whenDone));
-      // While the unit is ordered before the node service, its stop would wait for that of the
-      // node service, which may in turn be waiting for this stop.
+      // Remove the ordering first. Otherwise the unit's stop would wait for the node service to
+      // stop, which may in turn be waiting for this stop.
       case STOP -> override(request, false, timeoutMs, leftMs -> change(request, leftMs, whenDone));
       case RELOAD -> change(request, timeoutMs, whenDone);
       case MONITOR -> monitor(request, timeoutMs, whenDone);
@@ -53,7 +53,9 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
     }
   }
 
-  /** Overrides a monitored unit that was already running when the cluster found it. */
+  /**
+   * Installs the drop-in for a monitored unit that was already running when the cluster found it.
+   */
   private void adopt(
       OperationRequest request,
       OperationResult result,

@@ -242,7 +242,9 @@ class AgentExecutorTest {
     assertDrainsAndTruncates(1_000_000);
   }
 
-  /** If the pipe is read too slowly, the agent times out. That also depends on the load. */
+  /**
+   * The agent times out if its pipe is read too slowly, so this test also depends on the machine's load.
+   */
   @Test
   @Tag("long")
   void verboseAgentDoesNotTimeOut() {

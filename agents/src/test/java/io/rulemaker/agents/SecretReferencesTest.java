@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that an agent receives the secrets that its parameters name, and that nobody else does. */
+/**
+ * Tests that an agent receives the secrets that its parameters refer to, and that the secrets appear nowhere else.
+ */
 class SecretReferencesTest {
   @TempDir Path directory;
 

@@ -99,7 +99,7 @@ public final class FenceAgents {
     if (secrets.problem().isPresent()) {
       return notStarted(secrets.problem().get());
     }
-    // Standard output stays intact: it is parsed, and a plug may be spelled like a password.
+    // Do not redact standard output: it is parsed, and a plug name may equal a password.
     return runResolved(agent, action, resolved, timeoutMs)
         .thenApply(outcome -> outcome.withText(outcome.output(), secrets.redact(outcome.errors())));
   }

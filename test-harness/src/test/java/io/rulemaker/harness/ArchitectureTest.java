@@ -71,7 +71,8 @@ class ArchitectureTest {
           "AgentLog",
           "InputSeries",
           "RecordingWriter",
-          // pcs keeps the CIB file open while a tool changes it, so it cannot be replaced.
+          // pcs keeps the CIB file open while a tool changes it, so the file must be written in
+          // place.
           "LocalProcess",
           // These classes write temporary or generated files.
           "DiskCache",

@@ -29,7 +29,9 @@ public record ProcessOutcome(
     return ending == Ending.EXITED && exitCode == 0;
   }
 
-  /** Returns a copy with other output. */
+  /**
+   * Returns a copy with the output replaced.
+   */
   public ProcessOutcome withText(String newOutput, String newErrors) {
     return new ProcessOutcome(ending, exitCode, newOutput, newErrors, elapsedMs);
   }

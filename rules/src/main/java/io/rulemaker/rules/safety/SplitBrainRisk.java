@@ -78,7 +78,7 @@ public enum SplitBrainRisk {
   }
 
   /**
-   * Returns whether a successful operation means that a resource has stopped, or been demoted, on a node.
+   * Returns whether a successful operation means that a resource no longer runs, or is no longer promoted, on its node.
    */
   public static boolean releases(String operation) {
     return RELEASING_OPERATIONS.contains(operation.toLowerCase(Locale.ROOT));

@@ -22,8 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Records the timeline on one member, as the node service does, and compares it and its incidents
- * with the truth. The README of this module lists the exemptions.
+ * Records the timeline on one member, as the node service does, and compares the timeline and its incidents with the actual state. The README of this module lists the exemptions.
  */
 final class DowntimeChecker {
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
@@ -68,7 +67,9 @@ final class DowntimeChecker {
     }
   }
 
-  /** Continues with a new builder, which knows only what a restarted service reads from disk. */
+  /**
+   * Switches to a new builder that has only the data that a restarted service would read from disk.
+   */
   private void restart() {
     service = observer.service();
     position = new Reply.Recorded("", 0, 0, List.of(), false, 0);
@@ -113,7 +114,9 @@ final class DowntimeChecker {
     }
   }
 
-  /** Checks the history until now. The cluster must have converged. */
+  /**
+   * Checks the history recorded so far. The cluster must have converged.
+   */
   void inspect() {
     if (service == null) {
       return; // The checker was not started.
@@ -133,7 +136,9 @@ final class DowntimeChecker {
     truth.services().forEach(name -> checkCompleteness(name, timeline, outages));
   }
 
-  /** A service that the timeline shows as running was not down. */
+  /**
+   * Checks that no service was down while the timeline shows it as running.
+   */
   private void checkRunPeriod(RunPeriod period, long endMs) {
     long fromMs = period.fromMs() + skewMs;
     long toMs = Math.min(period.toMs(), endMs) - skewMs;
@@ -143,7 +148,9 @@ final class DowntimeChecker {
     }
   }
 
-  /** The real downtime is within the reported bounds, and the upper bound is not inflated. */
+  /**
+   * Checks that the real downtime is within the reported bounds, and that the upper bound is not inflated.
+   */
   private void checkBounds(Outage outage) {
     if (!truth.services().contains(outage.service())) {
       return; // Connections to executors are not simulated as services.
@@ -156,7 +163,9 @@ final class DowntimeChecker {
     cluster.all().forEach(machine -> checkNotInvented(outage, machine.name()));
   }
 
-  /** An outage includes no time in which the cluster could know that the service ran on a node. */
+  /**
+   * Checks that no reported outage covers a time at which the cluster could have known that the service was running.
+   */
   private void checkNotInvented(Outage outage, String node) {
     long fromMs = outage.fromMs();
     long toMs = fromMs + outage.durationMs();
@@ -180,13 +189,17 @@ final class DowntimeChecker {
     }
   }
 
-  /** Returns whether all nodes were connected, and the leader responded, until the second time. */
+  /**
+   * Returns whether all nodes were connected, and the leader was responsive, throughout a period.
+   */
   private boolean wasObserved(long fromMs, long toMs) {
     return truth.wasConnected(fromMs, toMs)
         && !confirmedMs.subSet(toMs - TimelineBuilder.POLL_INTERVAL_MS, toMs).isEmpty();
   }
 
-  /** Returns whether the recording has a gap at a time: it continues only with a new segment. */
+  /**
+   * Returns whether the recording has a gap at the given time, that is, whether it resumes only with a new segment.
+   */
   private boolean wasMissed(long atMs) {
     Long confirmed = confirmedMs.ceiling(atMs);
     return confirmed == null || hasGap(atMs - skewMs, confirmed + skewMs + 1);
@@ -196,7 +209,9 @@ final class DowntimeChecker {
     return !segmentsMs.subSet(fromMs, toMs).isEmpty();
   }
 
-  /** Each long outage of a service that ran before and is still required is in an incident. */
+  /**
+   * Checks that an incident covers each long outage of a service that was running and is still required.
+   */
   private void checkCompleteness(String name, Timeline timeline, List<Outage> outages) {
     for (Period real : truth.periods(name, null, timeline.fromMs(), timeline.toMs())) {
       if (real.state() != DOWN || real.ms() <= Incident.QUIET_MS + toleranceMs()) {
@@ -224,7 +239,9 @@ final class DowntimeChecker {
     }
   }
 
-  /** Returns one detection interval, plus the error of the clocks at both ends of a period. */
+  /**
+   * Returns one detection interval, plus the clock error at both ends of a period.
+   */
   private long toleranceMs() {
     return detectionMs + 2 * skewMs;
   }

@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Records what really runs in a simulated cluster, independently of what the cluster reports. */
+/**
+ * Records what actually runs in a simulated cluster, independently of what the cluster reports.
+ */
 final class ServiceTruth implements Watcher {
   /** The real state of an instance. */
   enum State {
@@ -27,7 +29,9 @@ final class ServiceTruth implements Watcher {
     UP
   }
 
-  /** A service that takes no step for this long is regarded as paused. */
+  /**
+   * A node service that takes no step for this long is considered paused.
+   */
   private static final long PAUSE_MS = 2_000;
 
   private final VirtualCluster cluster;
@@ -81,7 +85,8 @@ final class ServiceTruth implements Watcher {
           .add(cluster.time().nowMs());
     }
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    // A silent failure is not detected by a notification, or by a monitor that began before it.
+    // A silent failure is not detected by a notification, or by a monitor that began before the
+    // failure.
     boolean passed = request.recurring() && !request.isUnexpectedExitCode(result.exitCode());
     boolean undetected =
         request.is(Task.NOTIFY) || (passed && state(request.resource(), node) == State.EITHER);
@@ -162,7 +167,9 @@ final class ServiceTruth implements Watcher {
     }
   }
 
-  /** Returns whether all nodes were up and connected from the first time until the second. */
+  /**
+   * Returns whether all nodes were up and connected throughout a period.
+   */
   boolean wasConnected(long fromMs, long toMs) {
     Map.Entry<Long, Boolean> change = connected.lowerEntry(toMs);
     return change.getValue() && change.getKey() <= fromMs;
@@ -199,7 +206,9 @@ final class ServiceTruth implements Watcher {
     return history.keySet();
   }
 
-  /** A period with one state. */
+  /**
+   * A period during which the state does not change.
+   */
   record Period(State state, long fromMs, long toMs) {
     long ms() {
       return toMs - fromMs;
@@ -238,7 +247,9 @@ final class ServiceTruth implements Watcher {
     return periods;
   }
 
-  /** Returns for how long a service was in a state within a period; see {@link #periods}. */
+  /**
+   * Returns how long a service was in a state within a period; see {@link #periods}.
+   */
   long totalMs(String service, String node, State state, long fromMs, long toMs) {
     return periods(service, node, fromMs, toMs).stream()
         .filter(period -> period.state() == state)

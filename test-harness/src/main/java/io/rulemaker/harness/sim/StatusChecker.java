@@ -26,8 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Queries random members at random times, and compares their status, health and metrics with the
- * truth. The README of this module lists the exemptions.
+ * Queries random members at random times, and compares their status, health and metrics with the actual state. The README of this module lists the exemptions.
  */
 final class StatusChecker {
   private static final int MAX_INTERVAL_MS = 20_000;
@@ -44,7 +43,9 @@ final class StatusChecker {
     this.random = random;
   }
 
-  /** Schedules the next query, which schedules the one after it. */
+  /**
+   * Schedules the next query. Each query schedules its successor.
+   */
   void start() {
     cluster.time().after(random.between(1, MAX_INTERVAL_MS), this::sample);
   }
@@ -153,7 +154,9 @@ final class StatusChecker {
     }
   }
 
-  /** A member that reports no problem knows of no member that is online but powered off. */
+  /**
+   * Checks that a member that reports no problem does not show a powered-off member as online.
+   */
   private void checkHealth(StatusView view, long sinceMs) {
     boolean ok = Health.check(view.state(), () -> view).text().equals("ok");
     for (var node : view.cluster().nodes) {

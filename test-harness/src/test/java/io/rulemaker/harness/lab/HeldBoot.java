@@ -52,7 +52,7 @@ final class HeldBoot implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    // Keep the copy of the script, because the blocked boots still run it.
+    // Keep the copy of the script, because the blocked boots are still running it.
     Files.copy(
         real, script, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
     Files.createFile(go);

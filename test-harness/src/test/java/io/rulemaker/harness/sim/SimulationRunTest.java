@@ -19,7 +19,9 @@ class SimulationRunTest {
     assertClean(COUNT, seed -> SimulationRun.run(seed, false, false, null));
   }
 
-  /** Each of these runs once showed a false status or timeline. */
+  /**
+   * Regression seeds: each of these runs once reported an incorrect status or timeline.
+   */
   @Test
   void statusAndDowntimeAreAccurateAfterConnectionLoss() {
     assertClean(

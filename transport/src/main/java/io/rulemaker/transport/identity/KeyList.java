@@ -53,7 +53,7 @@ public record KeyList(Map<String, EnrolledKey> entries) {
   }
 
   /**
-   * Returns the current entry of a node that was admitted earlier; empty if its access has been revoked.
+   * Returns the current entry of a node that was admitted earlier; empty if it no longer has access.
    */
   public Optional<EnrolledKey> successorOf(EnrolledKey earlier) {
     return find(earlier.node())

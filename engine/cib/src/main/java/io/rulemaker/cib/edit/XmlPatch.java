@@ -61,7 +61,9 @@ public final class XmlPatch {
     apply(patch.children("change"), document, 0, false);
   }
 
-  /** Applies changes whose paths name the root element from the given offset. */
+  /**
+   * Applies changes, ignoring the first {@code offset} characters of each change's path.
+   */
   private static void apply(List<Element> changes, Element root, int offset, boolean strict)
       throws EditException {
     List<Placement> placements = new ArrayList<>();

@@ -57,7 +57,9 @@ class ConfinedJvmTest {
     }
   }
 
-  /** Computes forever. */
+  /**
+   * Runs an endless loop.
+   */
   static final class Spinner {
     public static void main(String[] arguments) {
       while (true) {

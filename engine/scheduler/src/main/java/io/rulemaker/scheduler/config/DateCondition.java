@@ -42,7 +42,9 @@ public final class DateCondition {
           ChronoUnit.MINUTES,
           ChronoUnit.SECONDS);
 
-  /** The fields of a {@code date_spec}. The first that is out of range determines the timing. */
+  /**
+   * The fields of a {@code date_spec}. The first field that is out of range determines the timing.
+   */
   private static final List<Map.Entry<String, TemporalField>> FIELDS =
       List.of(
           Map.entry("years", ChronoField.YEAR),
@@ -62,7 +64,9 @@ public final class DateCondition {
     return timing(cluster, condition) == Timing.WITHIN;
   }
 
-  /** Evaluates a condition at the time of the cluster, and reports it there if it is malformed. */
+  /**
+   * Evaluates a condition at the cluster's current time. Records a problem if the condition is malformed.
+   */
   public static Timing timing(Cluster cluster, Element condition) {
     String operation = condition.get("operation", "in_range").toLowerCase(Locale.ROOT);
     return switch (operation) {

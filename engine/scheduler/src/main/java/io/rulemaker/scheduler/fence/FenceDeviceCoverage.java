@@ -73,8 +73,7 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns whether the other members can rely on a node's watchdog. In a running cluster, the
-   * members' promises decide; in a bare configuration, every member is assumed to have a watchdog.
+   * Returns whether the other members can rely on a node's watchdog. In a running cluster, this depends on the node's promise to self-fence. Without a status, every member is assumed to have a watchdog.
    */
   private boolean resetsItself(Node node) {
     if (node.remote || !reliesOnWatchdogs()) {
@@ -102,8 +101,7 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns the devices of the first level that can fence a node or, if it has no levels, the first
-   * such device. Returns an empty list if no device can fence the node.
+   * Returns the devices of the first fencing level that can fence a node or, if the node has no levels, the first device that can. Returns an empty list if no device can fence the node.
    */
   public List<Primitive> firstUsableDevices(Node node) {
     Stream<List<Primitive>> usable =
@@ -273,7 +271,7 @@ public final class FenceDeviceCoverage {
           "add the meta attribute provides=unfencing to device '%s': no node registers its key"
               .formatted(id));
     }
-    // Several values mean that rules select the key, usually by node.
+    // If there are several values, rules select the key, usually by node.
     String key = ConfiguredParameter.of(cluster, device, "key");
     boolean shared =
         key.matches("\\S+")

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The bans that follow from location constraints alone, and so hold until the configuration
+ * The bans that follow from location constraints alone, and therefore apply until the configuration
  * changes. They determine which nodes may use a fence device (L-28).
  *
  * <p>Rules that depend on the time or on the status are skipped. A node selects its devices only
@@ -47,7 +47,8 @@ public final class PermanentBans {
     ConfigurationReader.read(configured);
     configured.nodes.forEach(node -> permanentAttributes.addAll(node.attributes.keySet()));
     permanentAttributes.remove("#is_dc");
-    // A constraint may name the resource inside a clone, which otherwise only the history resolves.
+    // A constraint may name the resource inside a clone, a name that is otherwise resolved only
+    // through the history.
     for (Resource resource : List.copyOf(configured.resourcesById.values())) {
       configured.resourcesById.putIfAbsent(InstanceIds.stripInstanceNumber(resource.id), resource);
     }
@@ -56,7 +57,9 @@ public final class PermanentBans {
         .forEach(this::add);
   }
 
-  /** Returns whether the scores of a resource, its group and its clone total less than 0. */
+  /**
+   * Returns whether the sum of the scores of a resource, its group and its clone is negative.
+   */
   public boolean isBanned(Resource resource, String nodeName) {
     if (!constrained.computeIfAbsent(resource.rootIncludingBundle(), this::mayBeConstrained)) {
       return false;
@@ -72,7 +75,9 @@ public final class PermanentBans {
     return total < 0;
   }
 
-  /** Returns false if every location constraint names a resource outside a top-level resource. */
+  /**
+   * Returns whether any location constraint may apply to a top-level resource or its descendants.
+   */
   private boolean mayBeConstrained(Resource root) {
     return Constraints.elements(observed).stream()
         .filter(constraint -> constraint.is("rsc_location"))

@@ -93,7 +93,9 @@ public final class ConfiguredPolicies {
     return copy;
   }
 
-  /** Returns whether the policies of a {@code <configuration>} hide no other elements. */
+  /**
+   * Returns whether the {@code policies} section of a configuration contains only policies, with no other elements nested in it.
+   */
   public static boolean isPlain(Element configuration) {
     return configuration.children(SECTION).stream()
         .flatMap(section -> section.children().stream())
@@ -223,8 +225,7 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Adds an empty policies or integrations section where a configuration lacks one that the former
-   * configuration has. {@link #keep} then does not bring back the former content.
+   * Adds an empty policies or integrations section if the configuration lacks one that the former configuration has. This prevents {@link #keep} from restoring the former content.
    */
   public static void dropOmitted(Element former, Element configuration) {
     for (String name : List.of(SECTION, Integration.SECTION)) {

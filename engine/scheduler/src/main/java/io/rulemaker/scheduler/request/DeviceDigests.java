@@ -28,7 +28,8 @@ final class DeviceDigests {
   private DeviceDigests(Cluster cluster, Action fencing) {
     this.cluster = cluster;
     this.target = fencing.node();
-    // A difference makes any operation required, but a new password must never cause a reboot.
+    // A digest mismatch makes the operation required, but a changed password must never cause a
+    // reboot.
     this.comparesPrivate =
         !cluster.sanitizedInput && "on".equals(fencing.meta.get("stonith_action"));
   }

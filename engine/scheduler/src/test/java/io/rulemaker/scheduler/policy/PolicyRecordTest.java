@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the storage of the policy state in the CIB. */
 class PolicyRecordTest {
-  /** A leader would write forever if it read back a different record than it wrote. */
+  /**
+   * If a leader read back a different record than it wrote, it would rewrite the record forever.
+   */
   @Test
   void roundTripsThroughCibWithoutLeavingStaleAttributes() throws CibException {
     String file = "/etc/my policies/100%41,$1:\t.drl";

@@ -89,7 +89,7 @@ record LegacyPatch(Element diff) {
   }
 
   /**
-   * Returns the part of the patch that holds the target version or, failing that, the source version.
+   * Returns the part of the patch that holds the version of the target, or of the source.
    */
   Element part(boolean ofTarget) {
     return diff.getOrCreateChild(ofTarget ? ADDED : REMOVED);

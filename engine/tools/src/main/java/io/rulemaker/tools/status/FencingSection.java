@@ -23,7 +23,7 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
   }
 
   /**
-   * Writes the operations that did not fail as text.
+   * Writes the pending and successful operations as text.
    */
   public void writeOthers(Set<Section> sections) {
     Set<Section> others = EnumSet.of(Section.FENCING_PENDING, Section.FENCING_SUCCEEDED);

@@ -26,7 +26,8 @@ done
   static Set<String> listArtifacts(Lab lab, String host) throws LabException {
     return lab.script(host, LIST_ARTIFACTS_SCRIPT)
         .lines()
-        // The node service starts its worker processes on demand, and keeps them for a while.
+        // Ignore worker processes: the node service starts them on demand, and keeps them for a
+        // while.
         .filter(line -> !line.contains(WorkerMain.class.getName()))
         .collect(Collectors.toCollection(TreeSet::new));
   }

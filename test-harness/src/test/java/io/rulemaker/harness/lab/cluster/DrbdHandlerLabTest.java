@@ -43,7 +43,7 @@ class DrbdHandlerLabTest {
   @Test
   void fenceHandlerBansPeerThatIsAlreadyFenced() throws LabException {
     try (LiveCluster cluster = start()) {
-      // The survivor becomes the leader, and then presents the CIB that it has stored.
+      // The surviving node becomes the leader, and then serves the CIB that it has stored.
       String leader = cluster.lab().run("node1", "crmadmin", "--dc_lookup", "--quiet").strip();
       int survivor = leader.equals("node1") ? 1 : 0;
       cluster.lab().powerOff(leader);

@@ -79,7 +79,9 @@ class ExporterLabTest {
         .output();
   }
 
-  /** Expects each sample, given without the common prefix; {@code *} matches any text. */
+  /**
+   * Asserts that each sample is present. Samples omit the common prefix, and {@code *} matches any text.
+   */
   private static void assertMetrics(LiveCluster cluster, String samples) throws LabException {
     String metrics = scrape(cluster);
     String log = cluster.lab().run("node1", "cat", "/tmp/exporter.log");

@@ -20,13 +20,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rotates keys under load, and brings a removed host back with its old files, on each bus. */
+/**
+ * Tests key rotation under load, and the return of a removed host with its old key files, on each bus.
+ */
 @Tag("long")
 class NodeKeysLabTest {
   private static final String ADDRESS = "192.168.1.26";
   private static final long LIMIT_MS = 120_000;
 
-  /** Longer than the time for which a replaced key remains usable. */
+  /**
+   * The observation period, which exceeds the time for which a replaced key remains usable.
+   */
   private static final long OBSERVATION_MS = 35_000;
 
   private static final String KEY = "/etc/rulemaker/node.key";
@@ -83,7 +87,9 @@ class NodeKeysLabTest {
     assertEquals(term, stack.state(lab, "web1").orElseThrow().term(), "no election took place");
   }
 
-  /** Runs a command on each host. Those of the followers cross the bus in both directions. */
+  /**
+   * Runs a command on each host. Commands on followers cross the bus in both directions.
+   */
   private void changeAttributes(int value) throws LabException {
     for (String host : HOSTS) {
       Command change =

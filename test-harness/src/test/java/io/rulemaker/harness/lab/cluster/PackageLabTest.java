@@ -177,7 +177,9 @@ class PackageLabTest {
     }
   }
 
-  /** A worker that is still starting notices the end of the service only once it has started. */
+  /**
+   * A worker that is still starting notices that the service has exited only after its startup completes.
+   */
   private void awaitNoJvm(String host) throws LabException {
     WebCluster.await(
         "no JVM remains", LIMIT_MS, () -> lab.script(host, "pgrep java || true").isEmpty());

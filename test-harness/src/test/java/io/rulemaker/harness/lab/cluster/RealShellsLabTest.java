@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 class RealShellsLabTest {
   private static final String HOST = "node1";
 
-  /** Puts the programs and the node list where the packages do. */
+  /**
+   * Installs the programs and the node list at the same paths as the packages.
+   */
   private static final String INSTALL =
       """
       for tool in /var/lib/rulemaker/tools/*; do
