@@ -41,7 +41,8 @@ public final class ResolvedSecrets {
   }
 
   /**
-   * Resolves a value. A reference that cannot be resolved is left in place, and sets {@link #problem}.
+   * Resolves a value. A reference that cannot be resolved is left in place, and sets {@link
+   * #problem}.
    */
   public String resolve(String value) {
     return SecretReference.PATTERN
@@ -70,16 +71,12 @@ public final class ResolvedSecrets {
     return Optional.ofNullable(problem);
   }
 
-  /**
-   * Returns the text with the secrets redacted.
-   */
+  /** Returns the text with the secrets redacted. */
   public String redact(String text) {
     return redactor.withoutKnownValues(text);
   }
 
-  /**
-   * Returns the outcome with the secrets redacted.
-   */
+  /** Returns the outcome with the secrets redacted. */
   public ProcessOutcome redact(ProcessOutcome outcome) {
     return outcome.withText(redact(outcome.output()), redact(outcome.errors()));
   }

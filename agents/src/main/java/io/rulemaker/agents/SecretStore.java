@@ -22,7 +22,8 @@ public interface SecretStore {
   String read(String name) throws IOException;
 
   /**
-   * Returns a store that searches the node service's systemd credentials, and then its secrets directory.
+   * Returns a store that searches the node service's systemd credentials, and then its secrets
+   * directory.
    */
   static SecretStore standard() {
     String credentials =
@@ -31,7 +32,8 @@ public interface SecretStore {
   }
 
   /**
-   * Returns a store with one file per secret. The first directory that contains the file takes precedence.
+   * Returns a store with one file per secret. The first directory that contains the file takes
+   * precedence.
    */
   static SecretStore in(List<Path> directories) {
     return name -> {

@@ -24,7 +24,9 @@ public record SystemdSettings(String systemctl, Path runtimeUnits, boolean useSc
       Set.of(Task.START, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
 
   /**
-   * Disable default dependencies, so that systemd leaves stopping the scope at shutdown to the cluster. Enable delegation, so that systemd does not stop the scope when one of its processes runs out of memory.
+   * Disable default dependencies, so that systemd leaves stopping the scope at shutdown to the
+   * cluster. Enable delegation, so that systemd does not stop the scope when one of its processes
+   * runs out of memory.
    */
   private static final List<String> SCOPE =
       List.of(

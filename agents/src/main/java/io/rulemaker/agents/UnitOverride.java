@@ -28,9 +28,7 @@ record UnitOverride(Path runtimeUnits, String unit) {
     return Files.deleteIfExists(file());
   }
 
-  /**
-   * Drop-ins are applied in name order, so this name takes precedence over the usual ones.
-   */
+  /** Drop-ins are applied in name order, so this name takes precedence over the usual ones. */
   private Path file() {
     return runtimeUnits.resolve(unit + ".d").resolve("zz-rulemaker.conf");
   }

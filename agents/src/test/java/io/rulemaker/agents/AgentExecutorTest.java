@@ -243,7 +243,8 @@ class AgentExecutorTest {
   }
 
   /**
-   * The agent times out if its pipe is read too slowly, so this test also depends on the machine's load.
+   * The agent times out if its pipe is read too slowly, so this test also depends on the machine's
+   * load.
    */
   @Test
   @Tag("long")

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that an agent receives the secrets that its parameters refer to, and that the secrets appear nowhere else.
+ * Tests that an agent receives the secrets that its parameters refer to, and that the secrets
+ * appear nowhere else.
  */
 class SecretReferencesTest {
   @TempDir Path directory;

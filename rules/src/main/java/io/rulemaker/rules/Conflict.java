@@ -72,9 +72,7 @@ public record Conflict(
     return winners;
   }
 
-  /**
-   * Returns a copy whose outcome is a third value, proposed by neither rule.
-   */
+  /** Returns a copy whose outcome is a third value, proposed by neither rule. */
   public Conflict withOutcome(String value) {
     return new Conflict(setting, safer, saferValue, other, otherValue, value);
   }

@@ -275,7 +275,8 @@ class BuiltInChangeTest {
   }
 
   /**
-   * A custom rule can match conclusions of built-in rules, but those conclusions are not included in the results of the custom rules.
+   * A custom rule can match conclusions of built-in rules, but those conclusions are not included
+   * in the results of the custom rules.
    */
   @Test
   void exposesBuiltInConclusionsToCustomRules() throws PolicyException {

@@ -32,9 +32,7 @@ public sealed interface Invariant {
     }
   }
 
-  /**
-   * No service moves repeatedly in an otherwise idle cluster, and no policy gets disabled.
-   */
+  /** No service moves repeatedly in an otherwise idle cluster, and no policy gets disabled. */
   record NoOscillation(Source source) implements Invariant {}
 
   /**

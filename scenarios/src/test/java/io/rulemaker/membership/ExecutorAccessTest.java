@@ -11,9 +11,7 @@ import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Verifies that an executor can change only its own state.
- */
+/** Verifies that an executor can change only its own state. */
 class ExecutorAccessTest {
   private final ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
   private final Machine leader = cluster.machine("a");

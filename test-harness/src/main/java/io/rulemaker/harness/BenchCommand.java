@@ -30,10 +30,10 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Benchmark the scheduler on large generated clusters, and print median times."
- + " Measures one decision in a new Rulemaker process, and in crm_simulate if it is"
- + " installed. In a warm JVM, it also measures a full decision, and an incremental"
- + " decision after a monitor failure. The largest clusters need a larger heap:"
- + " RULEMAKER_JAVA_OPTS=-Xmx8g."
+          + " Measures one decision in a new Rulemaker process, and in crm_simulate if it is"
+          + " installed. In a warm JVM, it also measures a full decision, and an incremental"
+          + " decision after a monitor failure. The largest clusters need a larger heap:"
+          + " RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
     exitCodeList = {"0:success", "64:invalid option or argument"})
 final class BenchCommand extends HarnessCommand implements Callable<Integer> {

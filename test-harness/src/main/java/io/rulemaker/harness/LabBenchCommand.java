@@ -89,7 +89,7 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts.",
         "tools: compare the run times of crm_mon, cibadmin and crm_attribute with those"
- + " of Pacemaker's versions."
+            + " of Pacemaker's versions."
       })
   private List<BenchmarkKind> benchmarks;
 

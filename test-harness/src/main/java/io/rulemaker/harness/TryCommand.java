@@ -48,7 +48,7 @@ final class TryCommand extends HarnessCommand {
       name = "peer",
       description = {
         "Compare decisions on random clusters with those of crm_simulate. For each new"
- + " difference, saves a minimal cluster that reproduces it."
+            + " difference, saves a minimal cluster that reproduces it."
       },
       exitCodeList = {
         "0:the decisions match, apart from known differences",
@@ -182,7 +182,7 @@ final class TryCommand extends HarnessCommand {
               names = "--liveness",
               description =
                   "Keep a quorum of members healthy, inject permanent faults into the others, and"
- + " check that the resources recover within a time limit.")
+                      + " check that the resources recover within a time limit.")
           boolean liveness)
       throws CommandFailure {
     if (liveness && witness) {
@@ -346,8 +346,8 @@ final class TryCommand extends HarnessCommand {
               names = "--kafka",
               description =
                   "Connect all nodes through a real Kafka broker. The executors run in two"
- + " additional processes; the failure is injected by killing one of these"
- + " processes.")
+                      + " additional processes; the failure is injected by killing one of these"
+                      + " processes.")
           boolean kafka)
       throws InterruptedException, CommandFailure {
     ExecutorBench.Size size = new ExecutorBench.Size(count, lost, places);

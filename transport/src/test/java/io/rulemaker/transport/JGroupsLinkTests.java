@@ -25,9 +25,7 @@ abstract class JGroupsLinkTests {
   private final PeerGroup group;
   private final Map<String, Peer> peers = new HashMap<>();
 
-  /**
-   * Prints the output of all members, because a failed wait shows the output of only one.
-   */
+  /** Prints the output of all members, because a failed wait shows the output of only one. */
   @RegisterExtension
   final TestWatcher diagnostics =
       new TestWatcher() {

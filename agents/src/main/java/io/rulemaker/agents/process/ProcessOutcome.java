@@ -29,9 +29,7 @@ public record ProcessOutcome(
     return ending == Ending.EXITED && exitCode == 0;
   }
 
-  /**
-   * Returns a copy with the output replaced.
-   */
+  /** Returns a copy with the output replaced. */
   public ProcessOutcome withText(String newOutput, String newErrors) {
     return new ProcessOutcome(ending, exitCode, newOutput, newErrors, elapsedMs);
   }

@@ -30,10 +30,10 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain the placement of a resource or the reason for an action. For a"
- + " resource, shows each score with its source, each ban, and why the chosen node"
- + " won. Given a NODE, shows why the resource does not run there. Suggests a"
- + " command only if it is safe and has the intended effect in a simulation. For an"
- + " action such as web_stop_0, shows why it is scheduled.",
+            + " resource, shows each score with its source, each ban, and why the chosen node"
+            + " won. Given a NODE, shows why the resource does not run there. Suggests a"
+            + " command only if it is safe and has the intended effect in a simulation. For an"
+            + " action such as web_stop_0, shows why it is scheduled.",
     exitCodeList = {
       "0:success",
       "64:invalid option or argument",

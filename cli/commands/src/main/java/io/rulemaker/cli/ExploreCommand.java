@@ -94,7 +94,7 @@ final class ExploreCommand implements Callable<Integer> {
       defaultValue = "10",
       description =
           "Number of random steps (faults and repairs) in each simulation run (default:"
- + " ${DEFAULT-VALUE}).")
+              + " ${DEFAULT-VALUE}).")
   private int steps;
 
   @Option(

@@ -29,9 +29,7 @@ record ExploreReport(
     Set<String> neverRan) {
   private static final int MAX_NAME_LENGTH = 60;
 
-  /**
-   * A finding, and the file in which its scenario was saved.
-   */
+  /** A finding, and the file in which its scenario was saved. */
   record Failure(String expected, String actual, int run, List<String> steps, String file) {}
 
   /** Creates the output directory and checks that it is writable, before a long search begins. */

@@ -49,9 +49,7 @@ public final class Main {
     return run(args, console, Map.of());
   }
 
-  /**
-   * Runs a command against the given cluster and returns its exit code.
-   */
+  /** Runs a command against the given cluster and returns its exit code. */
   public static int run(String[] args, Console console, LiveConnector live) {
     return run(args, console, live, Map.of());
   }
@@ -83,7 +81,8 @@ public final class Main {
   }
 
   /**
-   * Executes a command line. A leading {@code -f FILE} makes it operate on that file instead of the running cluster.
+   * Executes a command line. A leading {@code -f FILE} makes it operate on that file instead of the
+   * running cluster.
    */
   private static int execute(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {

@@ -156,8 +156,9 @@ final class PolicyCommand {
       @Mixin ClusterInput input,
       @Option(
               names = "--time",
-              description = "Show the evaluation time of each custom rule in milliseconds, instead of its"
- + " conclusions.")
+              description =
+                  "Show the evaluation time of each custom rule in milliseconds, instead of its"
+                      + " conclusions.")
           boolean time,
       @Option(
               names = "--facts",

@@ -113,9 +113,7 @@ public final class ConfigurationQueries {
     return states;
   }
 
-  /**
-   * Returns the role of each HTTPS user. Returns no users if ACLs restrict the caller.
-   */
+  /** Returns the role of each HTTPS user. Returns no users if ACLs restrict the caller. */
   public Map<String, String> consoleUsers() {
     Map<String, String> roles = new TreeMap<>();
     ConsoleSettings.of(cib().child("configuration"))

@@ -62,8 +62,8 @@ public final class DocumentChanges {
 
   /**
    * Makes the configuration and the active policies match the files in one change, and reports the
-   * plan first. Keeps the entries that the cluster maintains, and the parts that files cannot declare: shadow
-   * policies, integrations and the console section.
+   * plan first. Keeps the entries that the cluster maintains, and the parts that files cannot
+   * declare: shadow policies, integrations and the console section.
    */
   public static Change sync(ConfigurationFiles files) {
     return fromSources(
@@ -83,7 +83,8 @@ public final class DocumentChanges {
   }
 
   /**
-   * Returns the configuration that the files declare, or the current configuration if the two are equivalent.
+   * Returns the configuration that the files declare, or the current configuration if the two are
+   * equivalent.
    */
   private static Element declared(ConfigurationFiles files, Element current) throws EditException {
     Element declared = empty(current);
@@ -277,9 +278,7 @@ public final class DocumentChanges {
         });
   }
 
-  /**
-   * Wraps a change so that it first warns about each source whose console section is ignored.
-   */
+  /** Wraps a change so that it first warns about each source whose console section is ignored. */
   private static Change fromSources(List<ConfigurationSource> sources, Change change) {
     return context -> {
       for (ConfigurationSource source : sources) {

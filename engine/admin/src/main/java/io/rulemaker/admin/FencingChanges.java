@@ -80,7 +80,8 @@ public final class FencingChanges {
   }
 
   /**
-   * Removes the completed fencing operations of a node from the history. A null node selects all nodes.
+   * Removes the completed fencing operations of a node from the history. A null node selects all
+   * nodes.
    */
   public static Change clearHistory(String node) {
     return context ->

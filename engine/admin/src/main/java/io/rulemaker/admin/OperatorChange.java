@@ -23,9 +23,7 @@ import java.util.List;
  */
 public record OperatorChange(String before, String after, String what) {
 
-  /**
-   * Finds the latest operator change. Fails if a gap in the member's history could hide it.
-   */
+  /** Finds the latest operator change. Fails if a gap in the member's history could hide it. */
   static OperatorChange last(LiveConnection connection) {
     CibVersion expected = CibVersion.of(connection.state().cib());
     Reply.StoredVersion change = null;

@@ -176,9 +176,7 @@ public final class ResourceChanges {
     return cleanup(id, node, null);
   }
 
-  /**
-   * Clears the failures of one operation; see {@link Event.HistoryCleared} for its name format.
-   */
+  /** Clears the failures of one operation; see {@link Event.HistoryCleared} for its name format. */
   public static Change cleanup(String id, String node, String operation) {
     return clearHistory(id, node, true, operation);
   }
@@ -300,7 +298,8 @@ public final class ResourceChanges {
   }
 
   /**
-   * Returns the date at which an ISO 8601 duration ends, counted from now, or null if the duration is null.
+   * Returns the date at which an ISO 8601 duration ends, counted from now, or null if the duration
+   * is null.
    */
   public static String expiry(String lifetime) {
     if (lifetime == null) {

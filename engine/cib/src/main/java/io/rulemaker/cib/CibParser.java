@@ -125,7 +125,8 @@ final class CibParser {
   }
 
   /**
-   * Namespace prefixes are dropped, so names that differ only in their prefix would be written as duplicates.
+   * Namespace prefixes are dropped, so names that differ only in their prefix would be written as
+   * duplicates.
    */
   private void requireDistinctNames(XMLStreamReader reader) throws CibException {
     Set<String> names = new HashSet<>();

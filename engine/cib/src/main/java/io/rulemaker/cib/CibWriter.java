@@ -9,7 +9,8 @@ import java.io.UncheckedIOException;
  */
 public final class CibWriter {
   /**
-   * The maximum indentation depth. It exceeds the depth of any real CIB, and prevents indentation from inflating hostile input a hundredfold.
+   * The maximum indentation depth. It exceeds the depth of any real CIB, and prevents indentation
+   * from inflating hostile input a hundredfold.
    */
   private static final int MAX_INDENTED_LEVELS = 20;
 

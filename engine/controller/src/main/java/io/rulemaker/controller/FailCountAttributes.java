@@ -37,9 +37,7 @@ public final class FailCountAttributes {
     return Score.text(Score.INFINITY).equals(count);
   }
 
-  /**
-   * Returns whether a leader has marked an executor as lost, which prevents connecting to it.
-   */
+  /** Returns whether a leader has marked an executor as lost, which prevents connecting to it. */
   public static boolean isMarkedLost(Element cib, String executor) {
     return StatusDocument.statesOf(cib).stream()
         .anyMatch(state -> isStartImpossible(state, executor));

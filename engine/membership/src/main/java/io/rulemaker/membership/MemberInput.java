@@ -99,7 +99,8 @@ public sealed interface MemberInput {
   /** The executor or the fencer of this node reports an event. */
   record LocalEvent(Event event) implements MemberInput {
     /**
-     * Returns the event. An operation result gets a timestamp, because it may reach the leader late.
+     * Returns the event. An operation result gets a timestamp, because it may reach the leader
+     * late.
      */
     public Event dated(long wallMs) {
       return event instanceof Event.OperationFinished end

@@ -22,7 +22,8 @@ final class KeyRevocation {
 
   /**
    * The number of consecutive checks for which a node with an expired key must be absent. The delay
-   * lets a cluster start after all of its certificates have expired, and tolerates temporary clock errors.
+   * lets a cluster start after all of its certificates have expired, and tolerates temporary clock
+   * errors.
    */
   static final int GRACE_CHECKS = 60;
 

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the automatic revocation of keys by a member.
- */
+/** Tests the automatic revocation of keys by a member. */
 class KeyRevocationTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
 

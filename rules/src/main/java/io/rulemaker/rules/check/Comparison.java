@@ -75,16 +75,12 @@ record Comparison(Expression left, String operator, boolean negated, List<Expres
     return RELATIONAL.contains(operator);
   }
 
-  /**
-   * Returns whether the comparison is true only if the left operand equals one of the values.
-   */
+  /** Returns whether the comparison is true only if the left operand equals one of the values. */
   boolean selects() {
     return operator.equals("==") || operator.equals("in") && !negated;
   }
 
-  /**
-   * Returns whether the comparison is true only if the left operand equals none of the values.
-   */
+  /** Returns whether the comparison is true only if the left operand equals none of the values. */
   boolean excludes() {
     return operator.equals("!=") || operator.equals("in") && negated;
   }

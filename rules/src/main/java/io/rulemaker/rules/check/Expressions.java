@@ -89,9 +89,7 @@ final class Expressions {
     return value == null ? null : value.toString();
   }
 
-  /**
-   * Returns the branches of a conditional expression. Any other expression is returned as is.
-   */
+  /** Returns the branches of a conditional expression. Any other expression is returned as is. */
   static List<Expression> alternatives(Expression expression) {
     return unwrap(expression) instanceof ConditionalExpr choice
         ? Stream.of(choice.getThenExpr(), choice.getElseExpr())
@@ -100,9 +98,7 @@ final class Expressions {
         : List.of(unwrap(expression));
   }
 
-  /**
-   * Returns the operands of a conjunction. Any other expression is returned as is.
-   */
+  /** Returns the operands of a conjunction. Any other expression is returned as is. */
   static List<Expression> conjuncts(Expression expression) {
     return unwrap(expression) instanceof BinaryExpr both
             && both.getOperator() == BinaryExpr.Operator.AND

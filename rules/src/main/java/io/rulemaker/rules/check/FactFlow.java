@@ -115,9 +115,7 @@ final class FactFlow {
                 .anyMatch(test -> test.toString().equals("resource == " + source(resource))));
   }
 
-  /**
-   * Rejects patterns that no fact can ever match, and conclusions that nothing consumes.
-   */
+  /** Rejects patterns that no fact can ever match, and conclusions that nothing consumes. */
   void check(RuleAnalysis rule, String packageName, BuiltInPackage builtIn) {
     for (Match match : rule.matches) {
       Type type = match.type();

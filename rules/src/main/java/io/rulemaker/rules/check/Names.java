@@ -101,7 +101,8 @@ final class Names {
   }
 
   /**
-   * Returns the error for an invalid import, and imports the closest match to avoid follow-up errors.
+   * Returns the error for an invalid import, and imports the closest match to avoid follow-up
+   * errors.
    */
   private Diagnostic unknownImport(ImportDescr wanted) {
     String name = wanted.getTarget();

@@ -29,9 +29,7 @@ final class PatternLint {
           "DecisionTime.minute", List.of(0, 59),
           "DecisionTime.weekday", List.of(1, 7));
 
-  /**
-   * Limits the number of comparisons, because the search for contradictions is quadratic.
-   */
+  /** Limits the number of comparisons, because the search for contradictions is quadratic. */
   private static final int MAX_COMPARISONS = 100;
 
   private static final Map<Character, Long> SECONDS_PER_UNIT = Map.of('d', 86_400L, 'h', 3600L);
@@ -213,7 +211,8 @@ final class PatternLint {
   }
 
   /**
-   * Warns about a condition that tests only part of a name, because it does not match the implied facts of a group.
+   * Warns about a condition that tests only part of a name, because it does not match the implied
+   * facts of a group.
    */
   private void checkPartialNames() {
     List<String> constraints = match.tests().stream().map(Expressions::source).toList();

@@ -16,9 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.PatternDescr;
 
-/**
- * Collects the checkers' findings about one rule, query or function.
- */
+/** Collects the checkers' findings about one rule, query or function. */
 final class RuleAnalysis {
   /**
    * A pattern on facts in the session.

@@ -24,7 +24,8 @@ final class Scope {
   private final Map<String, Variable> variables;
 
   /**
-   * For each variable that is bound in the rule but not visible here, the reason why it is not visible.
+   * For each variable that is bound in the rule but not visible here, the reason why it is not
+   * visible.
    */
   private final Map<String, String> hidden;
 

@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Finds rules whose conclusion contains a constant that risks split brain (see {@link SplitBrainRisk}) but that lack the {@code EndangersData} annotation. Computed values are checked at run time.
+ * Finds rules whose conclusion contains a constant that risks split brain (see {@link
+ * SplitBrainRisk}) but that lack the {@code EndangersData} annotation. Computed values are checked
+ * at run time.
  */
 public final class SplitBrainCheck {
   private SplitBrainCheck() {}

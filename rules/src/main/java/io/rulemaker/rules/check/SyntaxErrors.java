@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Explains a syntax error. Drools' parsers report only the position at which parsing failed, so this
- * class looks for common mistakes in the tokens of the rule up to that position.
+ * Explains a syntax error. Drools' parsers report only the position at which parsing failed, so
+ * this class looks for common mistakes in the tokens of the rule up to that position.
  */
 final class SyntaxErrors {
   private static final String REGULAR_EXPRESSION = "matches, with a regular expression";

@@ -77,9 +77,7 @@ public enum SplitBrainRisk {
     return "ignore".equalsIgnoreCase(value) || "nothing".equalsIgnoreCase(value);
   }
 
-  /**
-   * Returns whether a successful operation means that a resource no longer runs, or is no longer promoted, on its node.
-   */
+  /** Returns whether a successful operation stops or demotes a resource, or moves it off a node. */
   public static boolean releases(String operation) {
     return RELEASING_OPERATIONS.contains(operation.toLowerCase(Locale.ROOT));
   }

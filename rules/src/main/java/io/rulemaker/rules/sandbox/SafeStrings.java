@@ -27,13 +27,12 @@ public final class SafeStrings {
   private static final int READS_PER_STEP = 10;
 
   /**
-   * For every this many characters in a regular expression, each read is charged as one additional read.
+   * For every this many characters in a regular expression, each read is charged as one additional
+   * read.
    */
   private static final int PATTERN_LENGTH_PER_READ = 50;
 
-  /**
-   * The number of anchor repetitions that take as long as one checkpoint.
-   */
+  /** The number of anchor repetitions that take as long as one checkpoint. */
   private static final int REPETITIONS_PER_CHECKPOINT = 50;
 
   private static final int COMPARISONS_PER_STEP = 256;

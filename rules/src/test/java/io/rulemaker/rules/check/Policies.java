@@ -27,7 +27,8 @@ final class Policies {
   }
 
   /**
-   * Returns the errors, each prefixed with {@code X}. If there are none, returns the warnings, each prefixed with {@code W}.
+   * Returns the errors, each prefixed with {@code X}. If there are none, returns the warnings, each
+   * prefixed with {@code W}.
    */
   static List<String> diagnostics(String text) {
     CheckedPolicy policy = check(text);

@@ -28,7 +28,8 @@ class SafeStringsTest {
   private static final List<String> TEXTS = List.of("", "a", "Ab", "aab,b-1", "(?!z.)|]&\\");
 
   /**
-   * Each expression backtracks for millions of steps without reading input, but still terminates if the limit is not enforced.
+   * Each expression backtracks for millions of steps without reading input, but still terminates if
+   * the limit is not enforced.
    */
   static Stream<String> expressionsThatDoNotRead() {
     return Stream.of(

@@ -62,7 +62,8 @@ final class OscillationCheck implements Watcher {
   }
 
   /**
-   * Clears the recorded attempts on a node after a failure, because repeating them is recovery, not oscillation.
+   * Clears the recorded attempts on a node after a failure, because repeating them is recovery, not
+   * oscillation.
    */
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {

@@ -34,9 +34,7 @@ final class Interruptions {
     matcher = new ActionMatcher(cluster.cib());
   }
 
-  /**
-   * Records that an action has begun. The resource is empty for fencing.
-   */
+  /** Records that an action has begun. The resource is empty for fencing. */
   void began(String task, String resource, String node) {
     if (waiting != null && matcher.matches(waiting.action(), task, resource, node)) {
       due = waiting.events();

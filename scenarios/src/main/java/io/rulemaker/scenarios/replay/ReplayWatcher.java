@@ -48,7 +48,8 @@ final class ReplayWatcher implements Watcher {
   }
 
   /**
-   * Marks nodes as members from the start, because a join would make the state of their services unknown.
+   * Marks nodes as members from the start, because a join would make the state of their services
+   * unknown.
    */
   void resumes(List<String> nodes) {
     connected.addAll(nodes);

@@ -49,7 +49,8 @@ public class RandomChoices {
   }
 
   /**
-   * Returns the fraction of {@code pcmk_delay_max}, from 0 to 1, that a machine waits before fencing.
+   * Returns the fraction of {@code pcmk_delay_max}, from 0 to 1, that a machine waits before
+   * fencing.
    */
   public double fencingDelayShare(boolean isFirstMachine) {
     return random.nextDouble();

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * agent is installed and can control the power of every machine. Device selection, delays, retries
  * and timeouts are handled by the production fencer.
  *
- * <p>Two kinds of agents have the same limitations as the real ones. {@code fence_kdump} always fails,
- * because no simulated kernel dumps. SCSI reservation agents need unfencing, and have no effect
- * once their own host has been fenced.
+ * <p>Two kinds of agents have the same limitations as the real ones. {@code fence_kdump} always
+ * fails, because no simulated kernel dumps. SCSI reservation agents need unfencing, and have no
+ * effect once their own host has been fenced.
  */
 public final class SimulatedFenceDevices {
   private static final String METADATA =

@@ -40,9 +40,7 @@ public final class SimulatedMachine {
   private final SimulatedWatchdog watchdog;
   private final long clockErrorMs;
 
-  /**
-   * How much faster this machine's clock runs than true time, in parts per million.
-   */
+  /** How much faster this machine's clock runs than true time, in parts per million. */
   private final long driftPpm;
 
   private final boolean votes;

@@ -17,9 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests each invariant with one scenario that violates it and one that narrowly satisfies it.
- */
+/** Tests each invariant with one scenario that violates it and one that narrowly satisfies it. */
 class InvariantsTest {
   private static final String NODES =
       """

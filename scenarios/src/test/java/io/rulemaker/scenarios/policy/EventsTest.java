@@ -60,7 +60,8 @@ class EventsTest {
   }
 
   /**
-   * Asserts that conditions hold after a fault on the leader, which runs a group and a promoted instance.
+   * Asserts that conditions hold after a fault on the leader, which runs a group and a promoted
+   * instance.
    */
   private void assertEvents(String fault, String... conditions) throws Exception {
     passes(

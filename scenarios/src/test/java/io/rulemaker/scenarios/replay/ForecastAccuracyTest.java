@@ -309,7 +309,8 @@ class ForecastAccuracyTest {
     private ReplayResult result;
 
     /**
-     * The time at which a monitor found each resource stopped. Forecasts count downtime from that time.
+     * The time at which a monitor found each resource stopped. Forecasts count downtime from that
+     * time.
      */
     private final Map<String, Long> detectedMs = new TreeMap<>();
 

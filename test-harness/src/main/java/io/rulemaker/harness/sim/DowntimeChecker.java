@@ -22,7 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Records the timeline on one member, as the node service does, and compares the timeline and its incidents with the actual state. The README of this module lists the exemptions.
+ * Records the timeline on one member, as the node service does, and compares the timeline and its
+ * incidents with the actual state. The README of this module lists the exemptions.
  */
 final class DowntimeChecker {
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
@@ -114,9 +115,7 @@ final class DowntimeChecker {
     }
   }
 
-  /**
-   * Checks the history recorded so far. The cluster must have converged.
-   */
+  /** Checks the history recorded so far. The cluster must have converged. */
   void inspect() {
     if (service == null) {
       return; // The checker was not started.
@@ -136,9 +135,7 @@ final class DowntimeChecker {
     truth.services().forEach(name -> checkCompleteness(name, timeline, outages));
   }
 
-  /**
-   * Checks that no service was down while the timeline shows it as running.
-   */
+  /** Checks that no service was down while the timeline shows it as running. */
   private void checkRunPeriod(RunPeriod period, long endMs) {
     long fromMs = period.fromMs() + skewMs;
     long toMs = Math.min(period.toMs(), endMs) - skewMs;
@@ -149,7 +146,8 @@ final class DowntimeChecker {
   }
 
   /**
-   * Checks that the real downtime is within the reported bounds, and that the upper bound is not inflated.
+   * Checks that the real downtime is within the reported bounds, and that the upper bound is not
+   * inflated.
    */
   private void checkBounds(Outage outage) {
     if (!truth.services().contains(outage.service())) {
@@ -164,7 +162,8 @@ final class DowntimeChecker {
   }
 
   /**
-   * Checks that no reported outage covers a time at which the cluster could have known that the service was running.
+   * Checks that no reported outage covers a time at which the cluster could have known that the
+   * service was running.
    */
   private void checkNotInvented(Outage outage, String node) {
     long fromMs = outage.fromMs();
@@ -198,7 +197,8 @@ final class DowntimeChecker {
   }
 
   /**
-   * Returns whether the recording has a gap at the given time, that is, whether it resumes only with a new segment.
+   * Returns whether the recording has a gap at the given time, that is, whether it resumes only
+   * with a new segment.
    */
   private boolean wasMissed(long atMs) {
     Long confirmed = confirmedMs.ceiling(atMs);
@@ -210,7 +210,8 @@ final class DowntimeChecker {
   }
 
   /**
-   * Checks that an incident covers each long outage of a service that was running and is still required.
+   * Checks that an incident covers each long outage of a service that was running and is still
+   * required.
    */
   private void checkCompleteness(String name, Timeline timeline, List<Outage> outages) {
     for (Period real : truth.periods(name, null, timeline.fromMs(), timeline.toMs())) {
@@ -239,9 +240,7 @@ final class DowntimeChecker {
     }
   }
 
-  /**
-   * Returns one detection interval, plus the clock error at both ends of a period.
-   */
+  /** Returns one detection interval, plus the clock error at both ends of a period. */
   private long toleranceMs() {
     return detectionMs + 2 * skewMs;
   }

@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Records what actually runs in a simulated cluster, independently of what the cluster reports.
- */
+/** Records what actually runs in a simulated cluster, independently of what the cluster reports. */
 final class ServiceTruth implements Watcher {
   /** The real state of an instance. */
   enum State {
@@ -29,9 +27,7 @@ final class ServiceTruth implements Watcher {
     UP
   }
 
-  /**
-   * A node service that takes no step for this long is considered paused.
-   */
+  /** A node service that takes no step for this long is considered paused. */
   private static final long PAUSE_MS = 2_000;
 
   private final VirtualCluster cluster;
@@ -167,9 +163,7 @@ final class ServiceTruth implements Watcher {
     }
   }
 
-  /**
-   * Returns whether all nodes were up and connected throughout a period.
-   */
+  /** Returns whether all nodes were up and connected throughout a period. */
   boolean wasConnected(long fromMs, long toMs) {
     Map.Entry<Long, Boolean> change = connected.lowerEntry(toMs);
     return change.getValue() && change.getKey() <= fromMs;
@@ -206,9 +200,7 @@ final class ServiceTruth implements Watcher {
     return history.keySet();
   }
 
-  /**
-   * A period during which the state does not change.
-   */
+  /** A period during which the state does not change. */
   record Period(State state, long fromMs, long toMs) {
     long ms() {
       return toMs - fromMs;
@@ -247,9 +239,7 @@ final class ServiceTruth implements Watcher {
     return periods;
   }
 
-  /**
-   * Returns how long a service was in a state within a period; see {@link #periods}.
-   */
+  /** Returns how long a service was in a state within a period; see {@link #periods}. */
   long totalMs(String service, String node, State state, long fromMs, long toMs) {
     return periods(service, node, fromMs, toMs).stream()
         .filter(period -> period.state() == state)

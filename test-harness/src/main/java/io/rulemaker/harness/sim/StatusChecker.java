@@ -26,7 +26,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Queries random members at random times, and compares their status, health and metrics with the actual state. The README of this module lists the exemptions.
+ * Queries random members at random times, and compares their status, health and metrics with the
+ * actual state. The README of this module lists the exemptions.
  */
 final class StatusChecker {
   private static final int MAX_INTERVAL_MS = 20_000;
@@ -43,9 +44,7 @@ final class StatusChecker {
     this.random = random;
   }
 
-  /**
-   * Schedules the next query. Each query schedules its successor.
-   */
+  /** Schedules the next query. Each query schedules its successor. */
   void start() {
     cluster.time().after(random.between(1, MAX_INTERVAL_MS), this::sample);
   }
@@ -154,9 +153,7 @@ final class StatusChecker {
     }
   }
 
-  /**
-   * Checks that a member that reports no problem does not show a powered-off member as online.
-   */
+  /** Checks that a member that reports no problem does not show a powered-off member as online. */
   private void checkHealth(StatusView view, long sinceMs) {
     boolean ok = Health.check(view.state(), () -> view).text().equals("ok");
     for (var node : view.cluster().nodes) {

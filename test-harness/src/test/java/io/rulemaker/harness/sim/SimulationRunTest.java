@@ -19,9 +19,7 @@ class SimulationRunTest {
     assertClean(COUNT, seed -> SimulationRun.run(seed, false, false, null));
   }
 
-  /**
-   * Regression seeds: each of these runs once reported an incorrect status or timeline.
-   */
+  /** Regression seeds: each of these runs once reported an incorrect status or timeline. */
   @Test
   void statusAndDowntimeAreAccurateAfterConnectionLoss() {
     assertClean(

@@ -45,7 +45,8 @@ public record EnrolledKey(
           .thenComparing(EnrolledKey::toString);
 
   /**
-   * The state of a key. For a given enrollment and generation, a key never returns to an earlier state.
+   * The state of a key. For a given enrollment and generation, a key never returns to an earlier
+   * state.
    */
   public enum State {
     VALID,

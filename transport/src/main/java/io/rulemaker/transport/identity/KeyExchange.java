@@ -102,9 +102,7 @@ public final class KeyExchange implements AutoCloseable {
         PURPOSE, Bytes.utf8(sharedList().text()), identity.key(), NodeKey.MAX_CHAIN_LENGTH);
   }
 
-  /**
-   * Schedules an announcement, because another node may be missing keys.
-   */
+  /** Schedules an announcement, because another node may be missing keys. */
   public void requestAnnouncement() {
     requested.set(true);
   }

@@ -53,7 +53,8 @@ public record KeyList(Map<String, EnrolledKey> entries) {
   }
 
   /**
-   * Returns the current entry of a node that was admitted earlier; empty if it no longer has access.
+   * Returns the current entry of a node that was admitted earlier; empty if it no longer has
+   * access.
    */
   public Optional<EnrolledKey> successorOf(EnrolledKey earlier) {
     return find(earlier.node())
@@ -79,7 +80,8 @@ public record KeyList(Map<String, EnrolledKey> entries) {
   }
 
   /**
-   * Enrolls a key, replacing any earlier key of its node. The enrollment number is derived from the current time, so that it also supersedes entries that are missing from this list.
+   * Enrolls a key, replacing any earlier key of its node. The enrollment number is derived from the
+   * current time, so that it also supersedes entries that are missing from this list.
    */
   public KeyList enroll(PublicNodeKey key, int memberNumber) {
     return enroll(key, memberNumber, System.currentTimeMillis());

@@ -20,8 +20,8 @@ import javax.crypto.KeyAgreement;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Authenticates the sender of a message. Two nodes derive a secret for each direction from their keys (ECDH
- * and HKDF-SHA256), and a message for all nodes is signed (ECDSA). Thread-safe.
+ * Authenticates the sender of a message. Two nodes derive a secret for each direction from their
+ * keys (ECDH and HKDF-SHA256), and a message for all nodes is signed (ECDSA). Thread-safe.
  *
  * <p>Each proof begins with a header that identifies the sender's key. Shortly after a renewal, the
  * header also contains the new certificate, so that no receiver has to learn it beforehand.
@@ -82,7 +82,8 @@ public final class MessageAuthenticator {
   }
 
   /**
-   * Returns whether a {@link #tag} names a key of this node. The check is cheap, but does not authenticate the message.
+   * Returns whether a {@link #tag} names a key of this node. The check is cheap, but does not
+   * authenticate the message.
    */
   public boolean isAddressedToSelf(byte[] tag) {
     return readReceiver(ByteBuffer.wrap(tag)).isPresent();
@@ -101,7 +102,8 @@ public final class MessageAuthenticator {
   }
 
   /**
-   * Returns an authentication tag for a message from this node to a peer; empty if the peer has no valid key.
+   * Returns an authentication tag for a message from this node to a peer; empty if the peer has no
+   * valid key.
    */
   public Optional<byte[]> tag(String peer, String purpose, byte[] body) {
     return secretTo(peer)

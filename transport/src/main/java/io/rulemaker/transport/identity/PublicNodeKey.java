@@ -50,7 +50,8 @@ public record PublicNodeKey(String cluster, String node, String encoded) {
   }
 
   /**
-   * Returns a 63-bit ID taken from the key. It distinguishes the keys of one node, but does not authenticate them.
+   * Returns a 63-bit ID taken from the key. It distinguishes the keys of one node, but does not
+   * authenticate them.
    */
   public long id() {
     byte[] bytes = Base64.getUrlDecoder().decode(encoded);

@@ -270,7 +270,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   }
 
   /**
-   * Authenticates the sender of a message, because TLS proves only that it came from some enrolled node.
+   * Authenticates the sender of a message, because TLS proves only that it came from some enrolled
+   * node.
    */
   private void receive(String sender, byte[] tag, byte[] body) {
     if (authenticator.isAuthentic(sender, PURPOSE, body, tag)) {

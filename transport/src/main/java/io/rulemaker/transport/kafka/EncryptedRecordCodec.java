@@ -161,9 +161,7 @@ final class EncryptedRecordCodec {
     return record;
   }
 
-  /**
-   * Returns the body of a record; empty unless it was written by the sender named in its label.
-   */
+  /** Returns the body of a record; empty unless it was written by the sender named in its label. */
   private Optional<byte[]> authenticate(Label label, byte[] value) {
     if (value == null || !label.isWellFormed()) {
       return Optional.empty();

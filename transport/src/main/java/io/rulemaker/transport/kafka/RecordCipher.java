@@ -96,9 +96,7 @@ final class RecordCipher {
     }
   }
 
-  /**
-   * Decrypts a message; empty unless the sender named in its label encrypted it for this node.
-   */
+  /** Decrypts a message; empty unless the sender named in its label encrypted it for this node. */
   Optional<byte[]> decrypt(Label label, byte[] value) {
     ByteBuffer in = ByteBuffer.wrap(value);
     SecretKeySpec secret = authenticator.secretFrom(label.from(), in).orElse(null);
@@ -144,7 +142,8 @@ final class RecordCipher {
   }
 
   /**
-   * Appends an authentication tag per member to a heartbeat that only members read. Tags are used because verifying the signatures of hundreds of executors would be too expensive.
+   * Appends an authentication tag per member to a heartbeat that only members read. Tags are used
+   * because verifying the signatures of hundreds of executors would be too expensive.
    */
   byte[] tagForMembers(Label label, byte[] body) {
     ByteArrayOutputStream value = new ByteArrayOutputStream();

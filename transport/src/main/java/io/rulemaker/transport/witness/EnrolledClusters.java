@@ -45,7 +45,8 @@ public final class EnrolledClusters {
   }
 
   /**
-   * Enrolls the cluster of a member, and returns the enrollment file. Deleting the file revokes the enrollment.
+   * Enrolls the cluster of a member, and returns the enrollment file. Deleting the file revokes the
+   * enrollment.
    */
   public static Path enroll(Path enrollments, PublicNodeKey member) throws IOException {
     if (!Files.isDirectory(enrollments)) {

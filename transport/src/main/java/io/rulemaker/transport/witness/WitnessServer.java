@@ -41,7 +41,8 @@ public final class WitnessServer implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 192;
 
   /**
-   * The maximum number of connections of one cluster. A new connection beyond this limit replaces the oldest one.
+   * The maximum number of connections of one cluster. A new connection beyond this limit replaces
+   * the oldest one.
    */
   static final int MAX_CONNECTIONS_PER_CLUSTER = 8;
 
@@ -115,7 +116,10 @@ public final class WitnessServer implements AutoCloseable {
       socket.setSoTimeout(IDLE_TIMEOUT_MS);
       session.serve(socket);
     } catch (ProtocolException | UnsupportedFormatException e) {
-      LOG.warn("Closed the connection from {} after a protocol error: {}", raw.getInetAddress(), e.getMessage());
+      LOG.warn(
+          "Closed the connection from {} after a protocol error: {}",
+          raw.getInetAddress(),
+          e.getMessage());
     } catch (IOException | UncheckedIOException | CertificateException e) {
       LOG.debug(
           "Lost the connection to the member at {}: {}", raw.getInetAddress(), e.getMessage());

@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.helpers.NOPLogger;
 
-/**
- * Tests failure handling in the sender without a broker.
- */
+/** Tests failure handling in the sender without a broker. */
 @Timeout(60)
 class MessageSenderTest {
   private final KafkaSettings settings =

@@ -101,9 +101,7 @@ final class AdoptionBlockers {
     blockers.forEach(findings::block);
   }
 
-  /**
-   * A device that specifies no disks uses the disks of the sbd daemon.
-   */
+  /** A device that specifies no disks uses the disks of the sbd daemon. */
   private static boolean usesDisks(SbdDevice device, List<String> disks) {
     return device.configuredDisks().isEmpty()
         || resolved(device.configuredDisks()).equals(resolved(disks));

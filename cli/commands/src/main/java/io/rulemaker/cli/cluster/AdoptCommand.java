@@ -88,7 +88,7 @@ public final class AdoptCommand implements Callable<Integer> {
         names = "--check",
         description =
             "Report the settings that prevent the migration or would behave differently"
- + " under Rulemaker. Changes nothing.")
+                + " under Rulemaker. Changes nothing.")
     private boolean check;
 
     @Option(

@@ -45,7 +45,8 @@ record HostKeys(NodeConfig config) {
   }
 
   /**
-   * Stores this node's first key together with the cluster's key list. An empty list creates a new cluster.
+   * Stores this node's first key together with the cluster's key list. An empty list creates a new
+   * cluster.
    */
   void create(KeyPair pair, KeyList list) {
     String cluster = list.cluster().orElseGet(KeyFiles::newClusterId);

@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
     name = "init",
     description =
         "Create a cluster with this host as its first member. Writes this host's"
- + " private key (readable only by root), node.yaml, and an initial configuration"
- + " that lists the nodes.")
+            + " private key (readable only by root), node.yaml, and an initial configuration"
+            + " that lists the nodes.")
 public final class InitCommand extends InvitationCommand {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
 

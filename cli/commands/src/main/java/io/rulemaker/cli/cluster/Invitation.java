@@ -82,7 +82,8 @@ final class Invitation implements AutoCloseable {
       rejection("the code was already used or has expired; request a new invitation");
 
   /**
-   * The protocol version, sent as the first byte of a request. The rejection format is the same in all versions.
+   * The protocol version, sent as the first byte of a request. The rejection format is the same in
+   * all versions.
    */
   static final FormatVersion FORMAT = new FormatVersion("join request", 1);
 

@@ -106,8 +106,8 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       description =
           "Address on which this node listens. Use it for a node that node.yaml does not"
- + " list, such as an executor. Repeat for each network, in the same order as the"
- + " members' addresses.")
+              + " list, such as an executor. Repeat for each network, in the same order as the"
+              + " members' addresses.")
   private List<String> addresses;
 
   @Option(

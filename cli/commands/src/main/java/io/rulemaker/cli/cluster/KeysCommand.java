@@ -31,8 +31,8 @@ import picocli.CommandLine.ParentCommand;
     name = "keys",
     description =
         "Manage the keys of the nodes. Each node has its own key and renews it"
- + " automatically. Run commands that change keys as root on a connected member,"
- + " which distributes the change to the other nodes.")
+            + " automatically. Run commands that change keys as root on a connected member,"
+            + " which distributes the change to the other nodes.")
 public final class KeysCommand {
   @ParentCommand private ClusterCommand cluster;
 
@@ -63,7 +63,9 @@ public final class KeysCommand {
     output.show(rows, rows.stream().map(Row::line).toList());
   }
 
-  @Command(name = "show", description = "Print the public key of this node, for use with 'cluster keys enroll'.")
+  @Command(
+      name = "show",
+      description = "Print the public key of this node, for use with 'cluster keys enroll'.")
   void show(@Mixin Output output) throws CommandFailure {
     String key = keys(output).own().toString();
     output.show(Map.of("key", key), key);
@@ -71,8 +73,9 @@ public final class KeysCommand {
 
   @Command(
       name = "create",
-      description = "Create a new key for this node if its key file was lost. Then admit the node"
- + " with 'cluster keys enroll' on a member.")
+      description =
+          "Create a new key for this node if its key file was lost. Then admit the node"
+              + " with 'cluster keys enroll' on a member.")
   void create(@Mixin Output output) throws CommandFailure {
     HostKeys keys = keys(output);
     Path file = cluster.config().key();
@@ -92,7 +95,10 @@ public final class KeysCommand {
       @Mixin Output output,
       @Option(names = "--executor", description = "Admit the node as an executor.")
           boolean executor,
-      @Parameters(paramLabel = "KEY", description = "Public key of the node to admit, as printed by 'cluster keys show' on that node.")
+      @Parameters(
+              paramLabel = "KEY",
+              description =
+                  "Public key of the node to admit, as printed by 'cluster keys show' on that node.")
           String text)
       throws CommandFailure {
     PublicNodeKey key = Arguments.publicKey(text);
@@ -140,8 +146,9 @@ public final class KeysCommand {
               names = "--timeout",
               paramLabel = "TIME",
               defaultValue = "60s",
-              description = "Wait at most this long for the nodes to replace their keys (default:"
- + " ${DEFAULT-VALUE}).")
+              description =
+                  "Wait at most this long for the nodes to replace their keys (default:"
+                      + " ${DEFAULT-VALUE}).")
           String timeout)
       throws CommandFailure {
     int seconds = (int) TimeUnit.MILLISECONDS.toSeconds(Arguments.durationMs("--timeout", timeout));

@@ -58,7 +58,7 @@ public final class RestoreCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Allow the archive to restore files under this directory. By default, only"
- + " files in the directory of node.yaml are restored. May be repeated.")
+              + " files in the directory of node.yaml are restored. May be repeated.")
   private List<Path> allowed = new ArrayList<>();
 
   @Option(
@@ -162,7 +162,8 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the files to write. Only the operator's options, not the archive, determine the allowed destinations.
+   * Returns the files to write. Only the operator's options, not the archive, determine the allowed
+   * destinations.
    */
   private Map<Path, byte[]> files(Map<String, byte[]> entries, Path directory) {
     List<Path> roots = new ArrayList<>(List.of(directory));

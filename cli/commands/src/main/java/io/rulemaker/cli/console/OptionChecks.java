@@ -23,9 +23,7 @@ public final class OptionChecks {
     }
   }
 
-  /**
-   * Fails if {@code option} is combined with any option other than the allowed ones.
-   */
+  /** Fails if {@code option} is combined with any option other than the allowed ones. */
   public void alone(String option, String... allowed) {
     List<OptionSpec> accepted =
         Stream.concat(Stream.of(option), Stream.of(allowed)).map(this::find).toList();

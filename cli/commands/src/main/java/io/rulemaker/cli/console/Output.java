@@ -142,9 +142,7 @@ public final class Output {
     }
   }
 
-  /**
-   * Fails if JSON output is combined with options that apply only to text output.
-   */
+  /** Fails if JSON output is combined with options that apply only to text output. */
   public void rejectJsonIf(boolean specified, String options) {
     if (specified && format() == Format.JSON) {
       throw INVALID_ARGUMENT.exception("The options %s have no JSON output: omit them.", options);

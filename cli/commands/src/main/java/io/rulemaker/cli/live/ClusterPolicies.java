@@ -73,7 +73,7 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       name = "list",
       description =
           "List the cluster's custom policies. Shows which built-in rules each policy"
- + " overrides and, for a disabled policy, why it failed.")
+              + " overrides and, for a disabled policy, why it failed.")
   static void list(@Mixin LiveSession session) {
     PolicyQueries queries = session.admin().policies();
     List<PolicyQueries.PolicySummary> policies = queries.list();

@@ -60,11 +60,11 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       name = "load",
       description = {
         "Load configuration files and policies as one change. Adds new objects and"
- + " replaces objects with the same ID. Other objects are kept unless --sync is"
- + " given.",
+            + " replaces objects with the same ID. Other objects are kept unless --sync is"
+            + " given.",
         "A file contains XML, crmsh statements or a policy (.drl); - means standard"
- + " input. XML can also be passed directly instead of a file name. A directory is"
- + " searched recursively for .crm, .crmsh, .xml and .drl files."
+            + " input. XML can also be passed directly instead of a file name. A directory is"
+            + " searched recursively for .crm, .crmsh, .xml and .drl files."
       })
   static int load(
       @Mixin ChangeSession session,
@@ -77,7 +77,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               names = "--sync",
               description =
                   "Also delete the objects, options and policies that the files omit. First shows"
- + " the diff, the resulting actions and the effect on fault tolerance.")
+                      + " the diff, the resulting actions and the effect on fault tolerance.")
           boolean sync,
       @Option(
               names = "--check",
@@ -128,7 +128,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               names = "--reject-outdated",
               description =
                   "Fail if the file is a CIB that is older than the active configuration. Has no"
- + " effect with --base or --scope.")
+                      + " effect with --base or --scope.")
           boolean rejectOutdated,
       @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
@@ -203,9 +203,9 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       name = "edit",
       description =
           "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
- + " replaces the configuration, unless another client has changed it in the"
- + " meantime. If IDs are given, only those objects are replaced and checked for"
- + " concurrent changes.")
+              + " replaces the configuration, unless another client has changed it in the"
+              + " meantime. If IDs are given, only those objects are replaced and checked for"
+              + " concurrent changes.")
   static void edit(
       @Mixin ChangeSession session,
       @Option(

@@ -63,7 +63,7 @@ public final class ConfigureIds extends ClusterChangeCommand {
       name = "erase",
       description =
           "Delete the whole configuration. Nodes, console settings and console users are"
- + " kept. Requires --force if resources exist.")
+              + " kept. Requires --force if resources exist.")
   static void erase(@Mixin ChangeSession session) {
     session.apply(DocumentChanges.erase());
   }

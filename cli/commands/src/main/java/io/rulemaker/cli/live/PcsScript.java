@@ -43,9 +43,7 @@ final class PcsScript {
               + "|ban|clear|move-with-constraint)))( .*)?",
           Pattern.DOTALL);
 
-  /**
-   * Matches the commands that only prepare hosts or show the status, and do not change the CIB.
-   */
+  /** Matches the commands that only prepare hosts or show the status, and do not change the CIB. */
   private static final Pattern SKIPPED =
       Pattern.compile("pcs (status|host auth|cluster (auth|start|enable))( .*)?");
 
@@ -107,9 +105,7 @@ final class PcsScript {
     return words.stream().anyMatch(word -> word.startsWith("-f"));
   }
 
-  /**
-   * Returns the node names that follow the cluster name in a {@code cluster setup} command.
-   */
+  /** Returns the node names that follow the cluster name in a {@code cluster setup} command. */
   private static List<String> nodesOfSetup(List<String> arguments) {
     return arguments.stream()
         .takeWhile(word -> !COROSYNC_SECTIONS.contains(word))

@@ -63,8 +63,8 @@ public final class ResourceCommand extends ClusterChangeCommand {
       description = {
         "Show where a resource is running.",
         "With --here or --on, prints nothing and exits with 0 if the resource runs on"
- + " that node, otherwise with 1. A group is considered running on a node only if"
- + " all its members run there."
+            + " that node, otherwise with 1. A group is considered running on a node only if"
+            + " all its members run there."
       })
   static int where(
       @Mixin LiveSession session,

@@ -15,8 +15,8 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       description = {
         "Move a resource to a node, or away from its current node.",
         "Creates the location constraint cli-prefer-RESOURCE. Without NODE, bans the"
- + " resource from its current node instead. The constraint remains until"
- + " --lifetime expires or 'resource clear' removes it."
+            + " resource from its current node instead. The constraint remains until"
+            + " --lifetime expires or 'resource clear' removes it."
       })
   static void move(@Mixin ChangeSession session, @Mixin Target target) {
     session.apply(ResourceChanges.move(target.id, target.node, target.lifetime, target.promoted));

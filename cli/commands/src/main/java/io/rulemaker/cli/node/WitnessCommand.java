@@ -41,9 +41,7 @@ import picocli.CommandLine.Parameters;
 public final class WitnessCommand {
   private static final String KEY = "witness.key";
 
-  /**
-   * The option that specifies the enrollment directory.
-   */
+  /** The option that specifies the enrollment directory. */
   static final class EnrollmentOption {
     @Option(
         names = "--enrolled",
@@ -58,13 +56,16 @@ public final class WitnessCommand {
       name = "enroll",
       description =
           "Allow a cluster to use this witness. Takes effect without a restart. The"
- + " witness obtains the keys of the other members, and any later key changes, from"
- + " the enrolled member.",
+              + " witness obtains the keys of the other members, and any later key changes, from"
+              + " the enrolled member.",
       exitCodeList = {"64:invalid option or argument", "74:the directory is not writable"})
   void enroll(
       @Mixin Output output,
       @Mixin EnrollmentOption enrolled,
-      @Parameters(paramLabel = "KEY", description = "Public key of a member, as printed by 'cluster keys show' on that member.")
+      @Parameters(
+              paramLabel = "KEY",
+              description =
+                  "Public key of a member, as printed by 'cluster keys show' on that member.")
           String key) {
     output.rejectXml();
     try {

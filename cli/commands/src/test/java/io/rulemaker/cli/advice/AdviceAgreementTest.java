@@ -59,7 +59,8 @@ class AdviceAgreementTest {
   }
 
   /**
-   * With this seed, the failure of one clone instance stops all instances, but only its own stop hangs.
+   * With this seed, the failure of one clone instance stops all instances, but only its own stop
+   * hangs.
    */
   @Test
   void stopHangsOnlyOnNodeOfFailedInstance() throws Exception {
@@ -160,7 +161,8 @@ class AdviceAgreementTest {
   }
 
   /**
-   * Runs {@code explain} for every resource and node, and applies each suggested command. In every third cluster, a resource has an earlier failure.
+   * Runs {@code explain} for every resource and node, and applies each suggested command. In every
+   * third cluster, a resource has an earlier failure.
    */
   private void checkSuggestions(int seed, ReplayedSetup started) throws Exception {
     Set<String> nodes = started.services().get("p0");

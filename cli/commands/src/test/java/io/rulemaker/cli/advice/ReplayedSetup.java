@@ -19,15 +19,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The final state of a simulated cluster after it has started and run the given replay steps.
- */
+/** The final state of a simulated cluster after it has started and run the given replay steps. */
 final class ReplayedSetup {
   private ConvergedState state;
 
-  /**
-   * Derives the actions of a step from the state after the previous step.
-   */
+  /** Derives the actions of a step from the state after the previous step. */
   interface Step {
     List<StepAction> actions(ReplayedSetup state);
   }
@@ -68,9 +64,7 @@ final class ReplayedSetup {
     return state.observed().cib.copy().set("execution-date", Long.toString(state.observed().now));
   }
 
-  /**
-   * Returns where each service actually runs, regardless of what the cluster reports.
-   */
+  /** Returns where each service actually runs, regardless of what the cluster reports. */
   Map<String, Set<String>> services() {
     Map<String, Set<String>> services = new TreeMap<>();
     for (Element primitive : state.observed().cib.child("configuration").descendants("primitive")) {

@@ -100,7 +100,8 @@ class ConfigurationFilesTest extends LiveConnectionTest {
   }
 
   @Test
-  void replaceAcceptsOutdatedCibUnlessRejectOutdatedIsSet(@TempDir Path directory) throws IOException {
+  void replaceAcceptsOutdatedCibUnlessRejectOutdatedIsSet(@TempDir Path directory)
+      throws IOException {
     String old = Files.writeString(directory.resolve("old.xml"), cluster.text()).toString();
     ok("property", "set", "batch-limit=3");
     refused(103, "configure", "replace", old, "--reject-outdated");

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests {@code configure load --sync} on a cluster that adds its own entries to the configuration on every change.
+ * Tests {@code configure load --sync} on a cluster that adds its own entries to the configuration
+ * on every change.
  */
 class ConfigurationSyncTest extends LiveConnectionTest {
   @TempDir Path directory;

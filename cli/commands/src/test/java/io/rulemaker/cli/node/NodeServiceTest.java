@@ -95,7 +95,8 @@ class NodeServiceTest {
   }
 
   /**
-   * Enables the console and adds a user through the second node, then waits for the first node to listen.
+   * Enables the console and adds a user through the second node, then waits for the first node to
+   * listen.
    */
   private void enableConsole() throws Exception {
     String socket = nodes.get(1).socket().toString();

@@ -89,9 +89,7 @@ record MetadataCheck(AgentUse use, AgentMetadata metadata, BiConsumer<String, St
             || name.equals(use.given().get(HOST_ARGUMENT)));
   }
 
-  /**
-   * Checks that a fence agent is given the machine to fence.
-   */
+  /** Checks that a fence agent is given the machine to fence. */
   private void checkTarget() {
     String argument = use.given().getOrDefault(HOST_ARGUMENT, "plug");
     boolean hasPlug = PLUG.contains(argument) || PLUG.stream().anyMatch(use.given()::containsKey);

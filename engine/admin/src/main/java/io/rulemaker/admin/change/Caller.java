@@ -31,7 +31,8 @@ public record Caller(String name, Role role) {
   }
 
   /**
-   * Returns the caller of a low-level tool. The caller counts as an agent if the environment names a resource, which is also true for the DRBD handlers that the kernel starts.
+   * Returns the caller of a low-level tool. The caller counts as an agent if the environment names
+   * a resource, which is also true for the DRBD handlers that the kernel starts.
    *
    * @param environment looks up a variable of the calling process
    */

@@ -191,7 +191,8 @@ public final class ChangeContext {
   }
 
   /**
-   * Makes each edit report its diff, its actions and its effect on fault tolerance before it is committed. An edit that is retried after a conflict reports them again.
+   * Makes each edit report its diff, its actions and its effect on fault tolerance before it is
+   * committed. An edit that is retried after a conflict reports them again.
    */
   public void showPlan() {
     showsPlan = true;

@@ -29,13 +29,9 @@ record PreviewSimulation(Reply.State state, long now, List<Event> events, Depth 
   /** How much to compute. Each level includes the previous ones. */
   enum Depth {
     ACTIONS,
-    /**
-     * Computes the diff, and the failures that the cluster would no longer survive.
-     */
+    /** Computes the diff, and the failures that the cluster would no longer survive. */
     WARNINGS,
-    /**
-     * Also computes whether the cluster survives every single failure.
-     */
+    /** Also computes whether the cluster survives every single failure. */
     SURVIVABILITY
   }
 

@@ -32,9 +32,7 @@ public final class MatchingObjects {
     return find(root, path, node -> node);
   }
 
-  /**
-   * Like {@link #find}, but a matching attribute selects its element, and "/" selects the root.
-   */
+  /** Like {@link #find}, but a matching attribute selects its element, and "/" selects the root. */
   public static List<Element> findOwners(Element root, String path) throws EditException {
     return find(
             root,

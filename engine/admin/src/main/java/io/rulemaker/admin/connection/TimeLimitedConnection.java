@@ -10,9 +10,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * A connection that applies a timeout to each reply. Do not reuse it after a timeout.
- */
+/** A connection that applies a timeout to each reply. Do not reuse it after a timeout. */
 public record TimeLimitedConnection(LiveConnection connection, Duration limit)
     implements LiveConnection {
 

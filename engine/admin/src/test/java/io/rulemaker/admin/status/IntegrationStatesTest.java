@@ -6,9 +6,7 @@ import io.rulemaker.cib.Element;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests which node's record of an integration's delivery progress is used.
- */
+/** Tests which node's record of an integration's delivery progress is used. */
 class IntegrationStatesTest {
   private final Element cib = new Element("cib");
 

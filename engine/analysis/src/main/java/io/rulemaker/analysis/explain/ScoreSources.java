@@ -54,7 +54,8 @@ final class ScoreSources {
           Map.entry("target-role", "is disabled (target-role)"));
 
   /**
-   * Hints for bans whose cause lies outside the configuration, by source name. They never suggest configuration changes, which must first be verified by a simulation.
+   * Hints for bans whose cause lies outside the configuration, by source name. They never suggest
+   * configuration changes, which must first be verified by a simulation.
    */
   private static final Map<String, String> HINTS =
       Map.ofEntries(

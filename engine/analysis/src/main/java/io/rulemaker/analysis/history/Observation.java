@@ -38,7 +38,8 @@ record Observation(State service, State promoted) {
   }
 
   /**
-   * Interprets an entry of the operation history. The source of a migration may already have handed the resource over.
+   * Interprets an entry of the operation history. The source of a migration may already have handed
+   * the resource over.
    */
   static Observation of(Element entry) {
     Task task = Task.of(entry.get("operation", ""));

@@ -43,7 +43,8 @@ final class ServiceStates {
   private final Map<Instance, NavigableMap<Long, State>> changes = new LinkedHashMap<>();
 
   /**
-   * The set of required services, keyed by the time it takes effect. Before the first entry, all services are required.
+   * The set of required services, keyed by the time it takes effect. Before the first entry, all
+   * services are required.
    */
   private final NavigableMap<Long, Set<String>> required = new TreeMap<>();
 

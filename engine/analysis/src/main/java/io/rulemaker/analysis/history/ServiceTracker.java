@@ -30,9 +30,7 @@ final class ServiceTracker {
    */
   private final Map<String, Long> lostMs = new HashMap<>();
 
-  /**
-   * For each node that is known to be down, the last time at which it was known to be running.
-   */
+  /** For each node that is known to be down, the last time at which it was known to be running. */
   private final Map<String, Long> downMs = new HashMap<>();
 
   /** The nodes that have rejoined, and whose resources may not have been probed yet. */
@@ -45,7 +43,8 @@ final class ServiceTracker {
   private final Set<String> executors = new HashSet<>();
 
   /**
-   * The instances that are presumed to be running because their executor has reported no change, with the time since which that executor may have been disconnected.
+   * The instances that are presumed to be running because their executor has reported no change,
+   * with the time since which that executor may have been disconnected.
    */
   private final Map<Instance, Long> presumedMs = new HashMap<>();
 
@@ -77,7 +76,8 @@ final class ServiceTracker {
   }
 
   /**
-   * Records whether the partition has quorum. Without quorum, another partition may be running any service.
+   * Records whether the partition has quorum. Without quorum, another partition may be running any
+   * service.
    */
   void quorum(long atMs, boolean quorate) {
     states.set(Instance.EVERYTHING, atMs, quorate ? STOPPED : UNKNOWN);
@@ -94,7 +94,8 @@ final class ServiceTracker {
   }
 
   /**
-   * Records that an executor's restored history is the last one that it reported before it was lost.
+   * Records that an executor's restored history is the last one that it reported before it was
+   * lost.
    */
   void disconnected(String executor, long fromMs) {
     lostMs.put(executor, fromMs);
@@ -104,9 +105,7 @@ final class ServiceTracker {
     }
   }
 
-  /**
-   * Marks the presumed instances on connected executors as confirmed running again.
-   */
+  /** Marks the presumed instances on connected executors as confirmed running again. */
   private void resumePresumed() {
     presumedMs.keySet().stream()
         .filter(instance -> !lostMs.containsKey(instance.node()))
@@ -215,7 +214,8 @@ final class ServiceTracker {
   }
 
   /**
-   * Sets a state from {@code sinceMs} onwards, but only for the periods in which the state is unknown.
+   * Sets a state from {@code sinceMs} onwards, but only for the periods in which the state is
+   * unknown.
    */
   private void restore(Instance instance, State state, long sinceMs, long missedMs) {
     long unknownMs = states.current(instance) == UNKNOWN ? states.sinceMs(instance) : missedMs;

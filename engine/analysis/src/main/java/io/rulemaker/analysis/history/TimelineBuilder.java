@@ -62,9 +62,7 @@ public final class TimelineBuilder {
   private long term = -1;
   private boolean quorate = true;
 
-  /**
-   * The time up to which no message has been missed; -1 if the recording is not live.
-   */
+  /** The time up to which no message has been missed; -1 if the recording is not live. */
   private long confirmedMs = -1;
 
   /**
@@ -119,9 +117,7 @@ public final class TimelineBuilder {
     services.idle(atMs);
   }
 
-  /**
-   * Returns the time up to which the timeline is known to be complete.
-   */
+  /** Returns the time up to which the timeline is known to be complete. */
   public long completeMs() {
     return confirmedMs < 0 ? toMs : confirmedMs;
   }

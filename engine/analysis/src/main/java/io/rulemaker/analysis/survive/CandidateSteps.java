@@ -33,7 +33,8 @@ final class CandidateSteps {
   private final List<Node> nodes;
 
   /**
-   * The top-level resources on which the target resource may depend, starting with its own top-level resource.
+   * The top-level resources on which the target resource may depend, starting with its own
+   * top-level resource.
    */
   private final Set<Resource> related = new LinkedHashSet<>();
 
@@ -58,9 +59,7 @@ final class CandidateSteps {
     }
   }
 
-  /**
-   * Returns the steps that remove location constraints, the most intrusive first.
-   */
+  /** Returns the steps that remove location constraints, the most intrusive first. */
   List<Step> constraintSteps() {
     List<Step> deletions = new ArrayList<>();
     Map<String, Step> others = new LinkedHashMap<>();
@@ -88,16 +87,15 @@ final class CandidateSteps {
   }
 
   /**
-   * A rule based on an attribute or on the time is a deliberate safeguard, so never suggest deleting it.
+   * A rule based on an attribute or on the time is a deliberate safeguard, so never suggest
+   * deleting it.
    */
   private boolean isStaticBan(Element location) {
     return location.get("score", "").startsWith("-")
         && nodes.stream().anyMatch(node -> node.name.equals(location.get("node")));
   }
 
-  /**
-   * Adds a step that copies the value of a permanent attribute from another node to this node.
-   */
+  /** Adds a step that copies the value of a permanent attribute from another node to this node. */
   private void addAttributeStep(Element expression, List<Step> steps) {
     String name = expression.get("attribute", "");
     Node node = nodes.get(0);

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  */
 final class FailureDomains {
   /**
-   * Matches attribute names that contain a location word, except those of promotion scores and time zones.
+   * Matches attribute names that contain a location word, except those of promotion scores and time
+   * zones.
    */
   private static final Pattern LOCATION =
       Pattern.compile(

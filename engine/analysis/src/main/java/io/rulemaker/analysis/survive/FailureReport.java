@@ -309,7 +309,8 @@ public final class FailureReport {
   }
 
   /**
-   * Returns whether the cluster survives all of the given failures. The answer is no if the cluster already has an outage.
+   * Returns whether the cluster survives all of the given failures. The answer is no if the cluster
+   * already has an outage.
    *
    * @param kind the name of such a failure, such as {@code single failure}
    */

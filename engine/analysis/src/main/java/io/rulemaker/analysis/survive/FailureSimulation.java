@@ -176,7 +176,8 @@ final class FailureSimulation implements SimulationListener {
   }
 
   /**
-   * Removes the fencing actions that cannot succeed, so that the actions that wait for them never run.
+   * Removes the fencing actions that cannot succeed, so that the actions that wait for them never
+   * run.
    */
   private TransitionGraph withoutImpossibleFencing(Decision decision, TransitionGraph graph) {
     FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());

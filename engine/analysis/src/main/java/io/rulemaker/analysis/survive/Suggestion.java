@@ -30,9 +30,7 @@ import java.util.stream.Stream;
  * safely.
  */
 public final class Suggestion {
-  /**
-   * Limits on the search. The number of simulated transitions grows quadratically with them.
-   */
+  /** Limits on the search. The number of simulated transitions grows quadratically with them. */
   private static final int MAX_STEPS = 12;
 
   private static final int MAX_MOVES = 4;
@@ -153,7 +151,9 @@ public final class Suggestion {
   }
 
   /**
-   * Returns whether an outcome is safe: no additional node is fenced, fencing works as before, no service is lost, no disk is newly mounted twice, and no instance is promoted against its agent's promotion score.
+   * Returns whether an outcome is safe: no additional node is fenced, fencing works as before, no
+   * service is lost, no disk is newly mounted twice, and no instance is promoted against its
+   * agent's promotion score.
    */
   private boolean isSafe(Outcome outcome) {
     return unchanged.fenced().containsAll(outcome.fenced())

@@ -70,7 +70,8 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns whether, in a partition between one member and all the others, both sides would keep running.
+   * Returns whether, in a partition between one member and all the others, both sides would keep
+   * running.
    */
   boolean splitsInTwo(String member) {
     // The witness votes for only one side.

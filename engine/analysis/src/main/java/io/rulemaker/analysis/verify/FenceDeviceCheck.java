@@ -72,7 +72,8 @@ final class FenceDeviceCheck {
   }
 
   /**
-   * Describes the outlet or board that a device switches to fence a node; empty if it is not configured.
+   * Describes the outlet or board that a device switches to fence a node; empty if it is not
+   * configured.
    */
   private List<String> outlets(Primitive device, Node node) {
     String agent = device.config.agent().type();

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Determines whether two disconnected members that both keep quorum would fence each other. A request that has reached a device takes effect even if its sender is fenced in the meantime, so one member must wait at least the duration of a fencing operation.
+ * Determines whether two disconnected members that both keep quorum would fence each other. A
+ * request that has reached a device takes effect even if its sender is fenced in the meantime, so
+ * one member must wait at least the duration of a fencing operation.
  */
 public final class FenceRace {
-  /**
-   * The shortest random delay that is recommended to operators.
-   */
+  /** The shortest random delay that is recommended to operators. */
   private static final long MIN_RANDOM_DELAY_MS = 15_000;
 
   private final Cluster cluster;
@@ -29,7 +29,8 @@ public final class FenceRace {
   }
 
   /**
-   * Returns a warning if neither of two members has a fencing delay. Only {@code survive} also checks whether the delay exceeds the duration of a fencing operation.
+   * Returns a warning if neither of two members has a fencing delay. Only {@code survive} also
+   * checks whether the delay exceeds the duration of a fencing operation.
    */
   Optional<Problem> warning() {
     List<Node> members = cluster.nodes.stream().filter(node -> !node.remote).toList();

@@ -53,7 +53,8 @@ final class ResourceCheck {
           "status");
 
   /**
-   * The required parameters of the most common agents, for use when the agent is not installed on this host.
+   * The required parameters of the most common agents, for use when the agent is not installed on
+   * this host.
    */
   static final Map<String, List<String>> REQUIRED =
       Map.of(

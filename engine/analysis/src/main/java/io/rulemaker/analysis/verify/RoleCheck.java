@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /** Checks that a primitive has the clone settings and the monitors that its roles need. */
 public record RoleCheck(Cluster cluster, Primitive primitive) {
   /**
-   * The agents that work only in a promotable clone, mapped to whether they also need notifications.
+   * The agents that work only in a promotable clone, mapped to whether they also need
+   * notifications.
    */
   private static final Map<String, Boolean> PROMOTABLE_AGENTS =
       Map.of(
@@ -28,9 +29,7 @@ public record RoleCheck(Cluster cluster, Primitive primitive) {
           "SAPHana", false,
           "SAPHanaController", false);
 
-  /**
-   * Returns whether this check knows an agent's requirements without reading its metadata.
-   */
+  /** Returns whether this check knows an agent's requirements without reading its metadata. */
   public static boolean knows(String agentType) {
     return PROMOTABLE_AGENTS.containsKey(agentType);
   }

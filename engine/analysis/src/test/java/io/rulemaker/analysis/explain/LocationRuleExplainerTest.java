@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Checks that location rules are explained with the input that the scheduler gave them. */
 class LocationRuleExplainerTest {
   /**
-   * Explains the placement of a group member on a node in zone a. The group specifies zone a, and the member zone b.
+   * Explains the placement of a group member on a node in zone a. The group specifies zone a, and
+   * the member zone b.
    */
   private static LocationRuleExplainer explainer(String target, String operation)
       throws CibException {

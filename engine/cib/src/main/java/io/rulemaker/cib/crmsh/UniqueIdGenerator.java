@@ -11,15 +11,14 @@ import java.util.Set;
 /** Generates IDs that are unique within a configuration. */
 final class UniqueIdGenerator {
   /**
-   * An element's ID is prefixed with its parent's ID, so long IDs would multiply the size of the input.
+   * An element's ID is prefixed with its parent's ID, so long IDs would multiply the size of the
+   * input.
    */
   private static final int MAX_LENGTH = 500;
 
   private final Set<String> taken = new HashSet<>();
 
-  /**
-   * For each requested ID, the last suffix that was appended to it.
-   */
+  /** For each requested ID, the last suffix that was appended to it. */
   private final Map<String, Integer> suffixes = new HashMap<>();
 
   /**

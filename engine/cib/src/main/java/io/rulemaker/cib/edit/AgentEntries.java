@@ -11,9 +11,7 @@ import java.util.stream.Collectors;
  * is current. If one is lost, or an old value returns, an outdated instance can be promoted.
  */
 public final class AgentEntries {
-  /**
-   * The ID prefix of the constraints that DRBD's fence handler creates.
-   */
+  /** The ID prefix of the constraints that DRBD's fence handler creates. */
   public static final String DRBD_FENCE_PREFIX = "drbd-fence-by-handler-";
 
   private static final String SET = "instance_attributes";

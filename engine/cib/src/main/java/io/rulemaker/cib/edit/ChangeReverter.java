@@ -144,7 +144,8 @@ public final class ChangeReverter {
   }
 
   /**
-   * Returns the children of {@code current} that {@code other} also has, in the order of {@code other}.
+   * Returns the children of {@code current} that {@code other} also has, in the order of {@code
+   * other}.
    */
   private static List<Element> counterparts(Element current, Element other) {
     return other.children().stream()

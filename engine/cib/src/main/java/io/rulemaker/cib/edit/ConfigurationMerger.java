@@ -128,7 +128,8 @@ public final class ConfigurationMerger {
   }
 
   /**
-   * Sorts the options of each set in the order of {@code before}, with new options last. Commands append options, so their order reflects only the history of the configuration.
+   * Sorts the options of each set in the order of {@code before}, with new options last. Commands
+   * append options, so their order reflects only the history of the configuration.
    */
   public static void keepOrder(Element target, Element before) {
     for (String section : List.of("crm_config", "rsc_defaults", "op_defaults")) {

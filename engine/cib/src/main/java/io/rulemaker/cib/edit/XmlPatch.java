@@ -21,7 +21,8 @@ public final class XmlPatch {
   private final Element patch;
 
   /**
-   * An element whose insertion is deferred until after all deletions, so that its position is correct.
+   * An element whose insertion is deferred until after all deletions, so that its position is
+   * correct.
    */
   private record Placement(Element parent, Element child, int position) {}
 
@@ -61,9 +62,7 @@ public final class XmlPatch {
     apply(patch.children("change"), document, 0, false);
   }
 
-  /**
-   * Applies changes, ignoring the first {@code offset} characters of each change's path.
-   */
+  /** Applies changes, ignoring the first {@code offset} characters of each change's path. */
   private static void apply(List<Element> changes, Element root, int offset, boolean strict)
       throws EditException {
     List<Placement> placements = new ArrayList<>();

@@ -17,9 +17,7 @@ public record ConsoleSettings(int port, Map<String, Account> users) {
   public static final int DISABLED = 0;
   public static final int MAX_PORT = 65_535;
 
-  /**
-   * The name of the nvpair that holds the token hash. Reports redact pairs with this name.
-   */
+  /** The name of the nvpair that holds the token hash. Reports redact pairs with this name. */
   private static final String TOKEN_HASH = "token-hash";
 
   /** The role of a user, and the hash of the user's token. */
@@ -30,7 +28,8 @@ public record ConsoleSettings(int port, Map<String, Account> users) {
   }
 
   /**
-   * Reads the settings from a configuration, which may be null. An invalid port disables the console.
+   * Reads the settings from a configuration, which may be null. An invalid port disables the
+   * console.
    */
   public static ConsoleSettings of(Element configuration) {
     Element section = configuration == null ? null : configuration.child(SECTION);
@@ -74,9 +73,7 @@ public record ConsoleSettings(int port, Map<String, Account> users) {
                 .addPair("console-token-" + name, TOKEN_HASH, account.tokenHash()));
   }
 
-  /**
-   * Replaces the console section of a configuration with the current one, keeping its position.
-   */
+  /** Replaces the console section of a configuration with the current one, keeping its position. */
   public static void keep(Element current, Element configuration) {
     removeFrom(configuration);
     Element section = current == null ? null : current.child(SECTION);

@@ -66,9 +66,7 @@ public final class Dates {
     }
   }
 
-  /**
-   * Removes the UTC offset from a date and time. Any other text is returned unchanged.
-   */
+  /** Removes the UTC offset from a date and time. Any other text is returned unchanged. */
   public static String withoutOffset(String text) {
     Matcher matcher = DATE_TIME.matcher(text.strip());
     int offset = matcher.matches() ? Math.max(matcher.start("z"), matcher.start("sg")) : -1;

@@ -46,9 +46,7 @@ public final class Redactor {
 
   private static final Pattern RESERVED_IN_URL = Pattern.compile("[^\\w.~-]++");
 
-  /**
-   * Matches other password notations. Group 1 is the secret.
-   */
+  /** Matches other password notations. Group 1 is the secret. */
   private static final List<Pattern> NOTATIONS =
       List.of(
           Pattern.compile(
@@ -90,9 +88,7 @@ public final class Redactor {
         .replaceAll(run -> hex.formatHex(run.group().getBytes(UTF_8)));
   }
 
-  /**
-   * Adds a presumed password, unless it is too common to be distinguished from other text.
-   */
+  /** Adds a presumed password, unless it is too common to be distinguished from other text. */
   public void addPassword(String value) {
     if (value.length() >= MIN_LENGTH
         && !value.matches("(?i)true|false|\\*+")
@@ -121,9 +117,7 @@ public final class Redactor {
         });
   }
 
-  /**
-   * Returns the text with the known secrets redacted.
-   */
+  /** Returns the text with the known secrets redacted. */
   public String withoutKnownValues(String text) {
     String clean = text;
     for (String value : values) {
@@ -132,16 +126,12 @@ public final class Redactor {
     return clean;
   }
 
-  /**
-   * Returns the text with the known secrets and all apparent passwords redacted.
-   */
+  /** Returns the text with the known secrets and all apparent passwords redacted. */
   public String without(String text) {
     return withoutApparentPasswords(withoutKnownValues(text));
   }
 
-  /**
-   * Returns the text with anything that looks like a password or a private key redacted.
-   */
+  /** Returns the text with anything that looks like a password or a private key redacted. */
   public static String withoutApparentPasswords(String text) {
     String clean = URL_CREDENTIALS.matcher(text).replaceAll(Redactor::hideGroup);
     for (Pattern notation : NOTATIONS) {

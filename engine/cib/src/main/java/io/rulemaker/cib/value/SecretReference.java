@@ -24,7 +24,8 @@ public final class SecretReference {
   }
 
   /**
-   * Returns whether a name is valid. A valid name cannot refer to a file outside the secrets directory.
+   * Returns whether a name is valid. A valid name cannot refer to a file outside the secrets
+   * directory.
    */
   public static boolean isValidName(String name) {
     return NAME.matcher(name).matches();

@@ -57,9 +57,7 @@ class ConfinedJvmTest {
     }
   }
 
-  /**
-   * Runs an endless loop.
-   */
+  /** Runs an endless loop. */
   static final class Spinner {
     public static void main(String[] arguments) {
       while (true) {

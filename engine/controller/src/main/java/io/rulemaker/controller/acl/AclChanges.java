@@ -75,9 +75,7 @@ final class AclChanges {
             .orElse(null);
   }
 
-  /**
-   * Returns whether the permission of the nearest ancestor denies access to an element.
-   */
+  /** Returns whether the permission of the nearest ancestor denies access to an element. */
   private boolean isExplicitlyDenied(Element element) {
     for (Element ancestor = element.parent(); ancestor != null; ancestor = ancestor.parent()) {
       if (grantedAfter.containsKey(ancestor)) {

@@ -17,9 +17,7 @@ public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
     FENCING,
     RESOURCE,
     ATTRIBUTE,
-    /**
-     * An incident has ended and its report is complete.
-     */
+    /** An incident has ended and its report is complete. */
     INCIDENT;
 
     /** Returns the name that is passed to agents. */

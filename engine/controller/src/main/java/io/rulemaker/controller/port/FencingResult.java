@@ -16,9 +16,7 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
   /** The name of the pseudo-device for the target's own watchdog (L-32). */
   public static final String WATCHDOG = "watchdog";
 
-  /**
-   * The prefix of the reason that is reported when fencing succeeded although a device failed.
-   */
+  /** The prefix of the reason that is reported when fencing succeeded although a device failed. */
   public static final String DEVICE_FAILED = "fell back after the failure of device ";
 
   public FencingResult {

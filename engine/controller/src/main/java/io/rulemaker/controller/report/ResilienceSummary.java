@@ -49,7 +49,8 @@ public record ResilienceSummary(
   }
 
   /**
-   * Returns a digest of the state whose change immediately invalidates a summary: the configuration version, membership, standby, fail counts and tickets.
+   * Returns a digest of the state whose change immediately invalidates a summary: the configuration
+   * version, membership, standby, fail counts and tickets.
    */
   public static String basisOf(Element cib) {
     Set<String> facts = new TreeSet<>(Set.of(CibVersion.of(cib).configuration()));

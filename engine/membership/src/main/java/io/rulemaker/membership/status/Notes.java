@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * The conditions that a leader reports to the operator. Each is listed once, for as long as it applies.
+ * The conditions that a leader reports to the operator. Each is listed once, for as long as it
+ * applies.
  */
 public final class Notes {
   private static final int MAX_NOTES = 50;
@@ -16,9 +17,7 @@ public final class Notes {
 
   private final Map<String, Condition> conditions = new LinkedHashMap<>();
 
-  /**
-   * Adds a condition. A condition that is already listed keeps its original timestamp.
-   */
+  /** Adds a condition. A condition that is already listed keeps its original timestamp. */
   public void add(String text, long wallMs, BooleanSupplier lasts) {
     Condition known = conditions.get(text);
     String since = " (since " + Instant.ofEpochSecond(wallMs / 1000) + ")";

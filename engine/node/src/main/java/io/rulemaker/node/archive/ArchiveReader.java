@@ -12,9 +12,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /** Reads archives written by {@link ArchiveWriter}. */
 public final class ArchiveReader {
-  /**
-   * Matches a name that points outside the archive's directory or contains a control character.
-   */
+  /** Matches a name that points outside the archive's directory or contains a control character. */
   private static final Pattern UNSAFE_NAME = Pattern.compile("^/|(^|/)\\.\\.(/|$)|\\p{Cc}");
 
   private ArchiveReader() {}

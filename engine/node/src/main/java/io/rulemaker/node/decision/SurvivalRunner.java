@@ -37,14 +37,10 @@ public final class SurvivalRunner {
   private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> results;
 
-  /**
-   * The digest of the cluster state on which the latest decision was based.
-   */
+  /** The digest of the cluster state on which the latest decision was based. */
   private String lastBasis = "";
 
-  /**
-   * The digest of the last analyzed state; empty if a decision has been made since.
-   */
+  /** The digest of the last analyzed state; empty if a decision has been made since. */
   private String analyzedBasis = "";
 
   private Element pendingInput;

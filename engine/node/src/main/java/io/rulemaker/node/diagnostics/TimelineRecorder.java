@@ -51,7 +51,8 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long MAX_CHECKPOINT_INTERVAL_MS = 60_000;
 
   /**
-   * The file that stores the most recent part of the timeline, which shows what was running before this member went down.
+   * The file that stores the most recent part of the timeline, which shows what was running before
+   * this member went down.
    */
   private static final String CHECKPOINT = "timeline.checkpoint";
 
@@ -167,7 +168,9 @@ public final class TimelineRecorder implements AutoCloseable {
     } catch (IOException e) {
       LOG.warn(
           "Cannot read the saved timeline '{}'; downtime before this restart will not be"
- + " reported: {}", checkpoint, e.getMessage());
+              + " reported: {}",
+          checkpoint,
+          e.getMessage());
     }
     if (saved != null) {
       synchronized (timeline) {

@@ -17,9 +17,7 @@ import org.eclipse.jetty.server.Request;
 final class Sessions {
   static final Duration LIFETIME = Duration.ofHours(12);
 
-  /**
-   * The session limit per user. A login beyond this limit ends the user's oldest session.
-   */
+  /** The session limit per user. A login beyond this limit ends the user's oldest session. */
   static final int MAX_PER_USER = 32;
 
   private static final String COOKIE = "__Host-rulemaker";

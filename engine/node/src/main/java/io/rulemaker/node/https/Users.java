@@ -48,8 +48,11 @@ final class Users {
             User.of(name, account)
                 .ifPresentOrElse(
                     user -> users.put(name, user),
-                    () -> LOG.error("Ignoring HTTPS user '{}' because its entry is invalid; remove it with"
- + " 'rulemaker cluster user remove'", name)));
+                    () ->
+                        LOG.error(
+                            "Ignoring HTTPS user '{}' because its entry is invalid; remove it with"
+                                + " 'rulemaker cluster user remove'",
+                            name)));
     snapshot = new Snapshot(users);
   }
 

@@ -56,16 +56,12 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   private int reservedBytes;
   private boolean repeatable = true;
 
-  /**
-   * Thrown to abort a call that must be rerun in the caller's own process.
-   */
+  /** Thrown to abort a call that must be rerun in the caller's own process. */
   static final class OwnProcessRequired extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  /**
-   * Thrown to abort a call whose input exceeds the size limit.
-   */
+  /** Thrown to abort a call whose input exceeds the size limit. */
   static final class InputTooLarge extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -77,7 +73,8 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   }
 
   /**
-   * Creates a caller. Each received byte holds one permit of the input budget until the caller is closed.
+   * Creates a caller. Each received byte holds one permit of the input budget until the caller is
+   * closed.
    */
   RemoteProcess(ByteChannel channel, String user, Semaphore inputBudget) {
     this.user = user;

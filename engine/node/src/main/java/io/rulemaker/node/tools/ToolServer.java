@@ -38,9 +38,7 @@ public final class ToolServer implements AutoCloseable {
   /** The time after which a client is disconnected. The client's own limit is slightly longer. */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
 
-  /**
-   * The limit on the total input size of all concurrent calls by one non-root user.
-   */
+  /** The limit on the total input size of all concurrent calls by one non-root user. */
   private static final int USER_INPUT_BYTES = 4 << 20;
 
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
@@ -60,9 +58,7 @@ public final class ToolServer implements AutoCloseable {
   /** Runs one call. */
   @FunctionalInterface
   public interface Handler {
-    /**
-     * Runs a command line on behalf of a system user, and returns the tool's exit code.
-     */
+    /** Runs a command line on behalf of a system user, and returns the tool's exit code. */
     int run(String user, List<String> words, CallingProcess process);
   }
 
@@ -126,7 +122,8 @@ public final class ToolServer implements AutoCloseable {
         call(user, process);
       }
     } catch (UncheckedIOException e) {
-      LOG.debug("Lost the connection to a command-line tool run by user '{}': {}", user, e.getMessage());
+      LOG.debug(
+          "Lost the connection to a command-line tool run by user '{}': {}", user, e.getMessage());
     } finally {
       deadline.cancel(false);
       users.remove(channel);
@@ -153,11 +150,12 @@ public final class ToolServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Disconnects the client, and aborts the call when it next blocks or sends a request.
-   */
+  /** Disconnects the client, and aborts the call when it next blocks or sends a request. */
   private void expire(SocketChannel channel, String user, Thread call) {
-    LOG.warn("A tool call of user '{}' timed out after {} s; closing its connection", user, timeout.toSeconds());
+    LOG.warn(
+        "A tool call of user '{}' timed out after {} s; closing its connection",
+        user,
+        timeout.toSeconds());
     disconnect(channel);
     call.interrupt();
   }

@@ -42,9 +42,7 @@ public final class Deadline implements AutoCloseable {
     }
   }
 
-  /**
-   * Pauses or resumes the countdown.
-   */
+  /** Pauses or resumes the countdown. */
   synchronized void setSuspended(boolean value) {
     suspended = value;
   }

@@ -6,9 +6,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Timers that a test fires manually. Only timers with one specific delay ever fire. */
 public final class ManualTimers implements TaskTimer {
-  /**
-   * The analysis time limit; the test fires its timer ticks manually.
-   */
+  /** The analysis time limit; the test fires its timer ticks manually. */
   public static final long TIMEOUT_MS = 770_000;
 
   private final BlockingQueue<Runnable> ticks = new LinkedBlockingQueue<>();

@@ -65,7 +65,8 @@ public final class DateCondition {
   }
 
   /**
-   * Evaluates a condition at the cluster's current time. Records a problem if the condition is malformed.
+   * Evaluates a condition at the cluster's current time. Records a problem if the condition is
+   * malformed.
    */
   public static Timing timing(Cluster cluster, Element condition) {
     String operation = condition.get("operation", "in_range").toLowerCase(Locale.ROOT);

@@ -73,7 +73,9 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns whether the other members can rely on a node's watchdog. In a running cluster, this depends on the node's promise to self-fence. Without a status, every member is assumed to have a watchdog.
+   * Returns whether the other members can rely on a node's watchdog. In a running cluster, this
+   * depends on the node's promise to self-fence. Without a status, every member is assumed to have
+   * a watchdog.
    */
   private boolean resetsItself(Node node) {
     if (node.remote || !reliesOnWatchdogs()) {
@@ -101,7 +103,8 @@ public final class FenceDeviceCoverage {
   }
 
   /**
-   * Returns the devices of the first fencing level that can fence a node or, if the node has no levels, the first device that can. Returns an empty list if no device can fence the node.
+   * Returns the devices of the first fencing level that can fence a node or, if the node has no
+   * levels, the first device that can. Returns an empty list if no device can fence the node.
    */
   public List<Primitive> firstUsableDevices(Node node) {
     Stream<List<Primitive>> usable =

@@ -57,9 +57,7 @@ public final class PermanentBans {
         .forEach(this::add);
   }
 
-  /**
-   * Returns whether the sum of the scores of a resource, its group and its clone is negative.
-   */
+  /** Returns whether the sum of the scores of a resource, its group and its clone is negative. */
   public boolean isBanned(Resource resource, String nodeName) {
     if (!constrained.computeIfAbsent(resource.rootIncludingBundle(), this::mayBeConstrained)) {
       return false;

@@ -94,7 +94,8 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Returns whether the {@code policies} section of a configuration contains only policies, with no other elements nested in it.
+   * Returns whether the {@code policies} section of a configuration contains only policies, with no
+   * other elements nested in it.
    */
   public static boolean isPlain(Element configuration) {
     return configuration.children(SECTION).stream()
@@ -225,7 +226,8 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Adds an empty policies or integrations section if the configuration lacks one that the former configuration has. This prevents {@link #keep} from restoring the former content.
+   * Adds an empty policies or integrations section if the configuration lacks one that the former
+   * configuration has. This prevents {@link #keep} from restoring the former content.
    */
   public static void dropOmitted(Element former, Element configuration) {
     for (String name : List.of(SECTION, Integration.SECTION)) {

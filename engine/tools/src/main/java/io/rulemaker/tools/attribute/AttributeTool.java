@@ -10,9 +10,7 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code crm_attribute} shares with its specialized variants. */
 abstract class AttributeTool extends Tool {
-  /**
-   * The action to perform on the attribute. If several are given, the last one wins.
-   */
+  /** The action to perform on the attribute. If several are given, the last one wins. */
   enum Action {
     QUERY,
     UPDATE,
@@ -41,9 +39,7 @@ abstract class AttributeTool extends Tool {
       description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbose;
 
-  /**
-   * The selected action, or null if no option has selected one.
-   */
+  /** The selected action, or null if no option has selected one. */
   Action action;
 
   /** The value of {@code --update}. */
@@ -90,9 +86,7 @@ abstract class AttributeTool extends Tool {
     return new AttributeCommand(call, output, this, section);
   }
 
-  /**
-   * Returns the section that the options select, or the given default if they select none.
-   */
+  /** Returns the section that the options select, or the given default if they select none. */
   Section section(Section otherwise) {
     return lifetime == null ? otherwise : Section.parse(lifetime);
   }
@@ -114,9 +108,7 @@ abstract class AttributeTool extends Tool {
         .or(() -> call.process().variable("OCF_RESOURCE_INSTANCE"));
   }
 
-  /**
-   * Pacemaker's variants delegate to crm_attribute, so most errors carry that tool's name.
-   */
+  /** Pacemaker's variants delegate to crm_attribute, so most errors carry that tool's name. */
   @Override
   protected String errorText(ToolException failure) {
     boolean ofVariant = failure.status() == ExitStatus.USAGE && !(this instanceof CrmAttribute);

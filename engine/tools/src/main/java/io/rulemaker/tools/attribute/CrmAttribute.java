@@ -22,8 +22,9 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-P", "--pattern"},
       paramLabel = "REGEX",
-      description = "Select all attributes whose names match this regular expression. Changes"
- + " require --lifetime=reboot.")
+      description =
+          "Select all attributes whose names match this regular expression. Changes"
+              + " require --lifetime=reboot.")
   private String pattern;
 
   @Option(
@@ -50,7 +51,8 @@ public final class CrmAttribute extends AttributeTool {
   @Option(
       names = {"-n", "--name", "--attr-name"},
       paramLabel = "NAME",
-      description = "Name of the attribute or cluster option. If omitted, a query prints all attributes.")
+      description =
+          "Name of the attribute or cluster option. If omitted, a query prints all attributes.")
   void name(String text) {
     name = text;
   }
@@ -59,8 +61,9 @@ public final class CrmAttribute extends AttributeTool {
       names = {"-p", "--promotion"},
       paramLabel = "[RESOURCE]",
       preprocessor = OptionalValue.class,
-      description = "Query or change the promotion score of this resource (default: the resource of"
- + " the calling agent).")
+      description =
+          "Query or change the promotion score of this resource (default: the resource of"
+              + " the calling agent).")
   void promotion(String resource) {
     promoted = resource;
     name = null;
@@ -125,7 +128,8 @@ public final class CrmAttribute extends AttributeTool {
   }
 
   /**
-   * On a CIB file, Pacemaker fails to update a node that has no attributes, and changes nothing on a node that has only one.
+   * On a CIB file, Pacemaker fails to update a node that has no attributes, and changes nothing on
+   * a node that has only one.
    */
   private void changeMatches(AttributeCommand command) {
     int count = command.find(any -> true).size();

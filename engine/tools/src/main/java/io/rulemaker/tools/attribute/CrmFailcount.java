@@ -20,8 +20,9 @@ public final class CrmFailcount extends AttributeTool {
   @Option(
       names = {"-r", "--resource", "--resource-id"},
       paramLabel = "ID",
-      description = "Resource whose fail count to read or clear (default: the resource of the"
- + " calling agent).")
+      description =
+          "Resource whose fail count to read or clear (default: the resource of the"
+              + " calling agent).")
   private String resource;
 
   @Option(

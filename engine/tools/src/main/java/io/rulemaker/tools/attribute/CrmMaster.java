@@ -11,8 +11,9 @@ public final class CrmMaster extends AttributeTool {
   @Option(
       names = {"-r", "--resource"},
       paramLabel = "ID",
-      description = "Resource whose promotion score to read or change (default: the resource of the"
- + " calling agent).")
+      description =
+          "Resource whose promotion score to read or change (default: the resource of the"
+              + " calling agent).")
   private String resource;
 
   @Override

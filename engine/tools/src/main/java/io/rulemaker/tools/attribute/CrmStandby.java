@@ -14,7 +14,8 @@ public final class CrmStandby extends AttributeTool {
   }
 
   /**
-   * If no lifetime is given, queries and deletions apply to both the permanent and the transient value.
+   * If no lifetime is given, queries and deletions apply to both the permanent and the transient
+   * value.
    */
   @Override
   protected ExitStatus run() {

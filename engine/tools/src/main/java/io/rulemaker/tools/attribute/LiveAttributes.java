@@ -81,7 +81,8 @@ final class LiveAttributes {
   }
 
   /**
-   * An existing attribute stays private or public. Its setting on this node takes precedence over its setting on other nodes.
+   * An existing attribute stays private or public. Its setting on this node takes precedence over
+   * its setting on other nodes.
    */
   private boolean isPrivate(Update update) {
     Map<String, String> regular = values(cib, update.name(), false);

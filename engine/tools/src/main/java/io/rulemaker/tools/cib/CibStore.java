@@ -14,14 +14,10 @@ interface CibStore {
     Element apply(Element cib);
   }
 
-  /**
-   * Returns a copy of the part of the CIB that the caller may read.
-   */
+  /** Returns a copy of the part of the CIB that the caller may read. */
   Element read();
 
-  /**
-   * Returns the version comparator that determines whether an input is outdated.
-   */
+  /** Returns the version comparator that determines whether an input is outdated. */
   Comparator<CibVersion> versionOrder();
 
   /** Applies an edit of selected elements. */

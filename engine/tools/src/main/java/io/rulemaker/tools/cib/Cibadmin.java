@@ -152,7 +152,8 @@ public final class Cibadmin extends Tool {
   }
 
   /**
-   * Returns the input. If the input is a whole CIB, returns only the section that {@code --scope} selects.
+   * Returns the input. If the input is a whole CIB, returns only the section that {@code --scope}
+   * selects.
    */
   private Element input() {
     Element selected =

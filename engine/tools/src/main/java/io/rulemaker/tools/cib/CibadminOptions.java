@@ -85,7 +85,7 @@ final class CibadminOptions {
       paramLabel = "STYLE",
       description =
           "Annotate the CIB with the ACL permissions of --user. STYLE is text, color or"
- + " namespace.")
+              + " namespace.")
   String accessStyle;
 
   @Option(
@@ -110,7 +110,10 @@ final class CibadminOptions {
       description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbose;
 
-  @Parameters(arity = "0..1", paramLabel = "SCHEMA", description = "With --empty, the schema version of the generated CIB.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "SCHEMA",
+      description = "With --empty, the schema version of the generated CIB.")
   String schema;
 
   @Option(
@@ -192,7 +195,8 @@ final class CibadminOptions {
 
   @Option(
       names = {"-5", "--md5-sum"},
-      description = "Print the MD5 digest of the input XML, in the form used for CIB files on disk.")
+      description =
+          "Print the MD5 digest of the input XML, in the form used for CIB files on disk.")
   void digest(boolean given) {
     operation = Operation.DIGEST;
   }

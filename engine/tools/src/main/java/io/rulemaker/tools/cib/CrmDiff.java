@@ -45,8 +45,9 @@ public final class CrmDiff extends Tool {
 
   @Option(
       names = {"-c", "--cib"},
-      description = "Treat the inputs as CIBs: add a digest when creating a patch, and check the"
- + " CIB version when applying one.")
+      description =
+          "Treat the inputs as CIBs: add a digest when creating a patch, and check the"
+              + " CIB version when applying one.")
   private boolean asCib;
 
   @Option(
@@ -56,8 +57,9 @@ public final class CrmDiff extends Tool {
 
   @Option(
       names = {"-s", "--stdin"},
-      description = "Read from standard input any XML that is not given with --original-string or"
- + " --new-string.")
+      description =
+          "Read from standard input any XML that is not given with --original-string or"
+              + " --new-string.")
   private boolean standardInput;
 
   @Option(

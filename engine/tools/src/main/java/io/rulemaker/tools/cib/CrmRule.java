@@ -125,9 +125,7 @@ public final class CrmRule extends Tool {
     return status;
   }
 
-  /**
-   * A date_spec is compared with --date literally, ignoring the date's UTC offset.
-   */
+  /** A date_spec is compared with --date literally, ignoring the date's UTC offset. */
   private Cluster calendar(Cluster cluster, Element expression) {
     if (date == null || expression.child("date_spec") == null) {
       return cluster;

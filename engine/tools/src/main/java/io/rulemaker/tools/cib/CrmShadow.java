@@ -52,8 +52,9 @@ public final class CrmShadow extends Tool {
 
   @Option(
       names = {"-a", "--all"},
-      description = "With --commit, apply the whole shadow CIB instead of only its configuration."
- + " Fails if the shadow CIB is outdated.")
+      description =
+          "With --commit, apply the whole shadow CIB instead of only its configuration."
+              + " Fails if the shadow CIB is outdated.")
   private boolean all;
 
   @Option(

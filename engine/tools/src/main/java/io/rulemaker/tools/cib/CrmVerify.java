@@ -55,8 +55,9 @@ public final class CrmVerify extends Tool {
 
   @Option(
       names = {"-V", "--verbose"},
-      description = "Print each error. Specify twice to include warnings, and three times to"
- + " include advice.")
+      description =
+          "Print each error. Specify twice to include warnings, and three times to"
+              + " include advice.")
   private boolean[] verbose = {};
 
   @Override

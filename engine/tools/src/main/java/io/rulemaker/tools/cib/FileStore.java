@@ -27,9 +27,7 @@ record FileStore(CibFile file) implements CibStore {
     file.replace(checked(edit), true);
   }
 
-  /**
-   * Leaves the epoch unchanged, because Pacemaker does not increment it for this operation.
-   */
+  /** Leaves the epoch unchanged, because Pacemaker does not increment it for this operation. */
   @Override
   public void add(Edit edit) {
     file.replace(checked(edit), false);

@@ -18,9 +18,7 @@ record Finding(Level level, String text) {
         "(%s) \t%s: %s".formatted(source, level == Level.ERROR ? "error" : "warning", message));
   }
 
-  /**
-   * Returns how many times {@code -V} must be given for the finding to be printed.
-   */
+  /** Returns how many times {@code -V} must be given for the finding to be printed. */
   int verbosity() {
     return switch (level) {
       case ERROR -> 1;

@@ -42,8 +42,9 @@ public final class Iso8601 extends Tool {
   @Option(
       names = {"-D", "--duration"},
       paramLabel = "DURATION",
-      description = "Parse and print this ISO 8601 duration. If a date is given, also add the"
- + " duration to it.")
+      description =
+          "Parse and print this ISO 8601 duration. If a date is given, also add the"
+              + " duration to it.")
   private String duration;
 
   @Option(

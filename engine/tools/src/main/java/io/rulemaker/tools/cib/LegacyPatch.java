@@ -54,9 +54,7 @@ record LegacyPatch(Element diff) {
     return root;
   }
 
-  /**
-   * Returns the parts of an element that its counterpart lacks, or null if there are none.
-   */
+  /** Returns the parts of an element that its counterpart lacks, or null if there are none. */
   private static Element subtract(Element element, Element other, boolean isAddition) {
     if (other == null) {
       return element.isComment()
@@ -88,16 +86,12 @@ record LegacyPatch(Element diff) {
     return copy;
   }
 
-  /**
-   * Returns the part of the patch that holds the version of the target, or of the source.
-   */
+  /** Returns the part of the patch that holds the version of the target, or of the source. */
   Element part(boolean ofTarget) {
     return diff.getOrCreateChild(ofTarget ? ADDED : REMOVED);
   }
 
-  /**
-   * Applies the patch to a document in place. Only the digest can reveal a mismatched patch.
-   */
+  /** Applies the patch to a document in place. Only the digest can reveal a mismatched patch. */
   void applyTo(Element document) {
     diff.childrenOf(REMOVED).stream().limit(1).forEach(tree -> remove(document, tree));
     diff.childrenOf(ADDED).stream().limit(1).forEach(tree -> add(document, tree));

@@ -71,9 +71,7 @@ final class PatchBuilder {
     }
   }
 
-  /**
-   * Matches each child to its original, if any, and records the children that were deleted.
-   */
+  /** Matches each child to its original, if any, and records the children that were deleted. */
   private Map<Element, Element> matchChildren(Element source, Element target) {
     Map<Element, Element> originals = new IdentityHashMap<>();
     List<Element> unmatched = new ArrayList<>(target.children());
@@ -99,7 +97,8 @@ final class PatchBuilder {
   }
 
   /**
-   * Compares the old and new position of an item. A moved item is excluded from later comparisons, so that the remaining items do not appear to have moved.
+   * Compares the old and new position of an item. A moved item is excluded from later comparisons,
+   * so that the remaining items do not appear to have moved.
    */
   private static <T> boolean hasMoved(T original, List<T> before, T item, List<T> after) {
     int from = before.indexOf(original);

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Applies the edits of {@code cibadmin} to a part of a CIB. Elements match by tag and ID.
- */
+/** Applies the edits of {@code cibadmin} to a part of a CIB. Elements match by tag and ID. */
 final class XmlEdits {
   private XmlEdits() {}
 
@@ -35,9 +33,7 @@ final class XmlEdits {
     return match.isPresent();
   }
 
-  /**
-   * Appends a copy of an object. Increment expressions in the copy are evaluated from zero.
-   */
+  /** Appends a copy of an object. Increment expressions in the copy are evaluated from zero. */
   static void add(Element parent, Element object) {
     Element added = parent.add(object.copy());
     added.walk(

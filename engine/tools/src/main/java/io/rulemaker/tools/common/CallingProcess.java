@@ -30,7 +30,10 @@ public interface CallingProcess {
   void printError(String text);
 
   /**
-   * Ensures that the tool runs in the caller's own process, where it may start programs, access files directly and use unlimited CPU time. Inside the node service, this method does not return; the client reruns the tool in its own process instead. Call it before any input, output or change.
+   * Ensures that the tool runs in the caller's own process, where it may start programs, access
+   * files directly and use unlimited CPU time. Inside the node service, this method does not
+   * return; the client reruns the tool in its own process instead. Call it before any input, output
+   * or change.
    *
    * @return the working directory
    */

@@ -114,9 +114,7 @@ public final class CibSchema {
     return !cib.get("validate-with", "none").equals("none");
   }
 
-  /**
-   * Returns whether a CIB has a supported schema but was written by a newer Pacemaker release.
-   */
+  /** Returns whether a CIB has a supported schema but was written by a newer Pacemaker release. */
   static boolean hasNewerFeatures(Element cib) {
     return compare(cib.get("crm_feature_set", ""), FEATURE_SET) > 0
         && compare(cib.get("validate-with", ""), LATEST) <= 0;
@@ -178,9 +176,7 @@ public final class CibSchema {
     validator.endElement("", element.name(), element.name());
   }
 
-  /**
-   * Checks IDs directly, because the Jing validator can do so only for DTD-compatible schemas.
-   */
+  /** Checks IDs directly, because the Jing validator can do so only for DTD-compatible schemas. */
   private static Optional<String> invalidId(Element configuration) {
     Set<String> ids = new HashSet<>();
     Set<String> references = new HashSet<>();

@@ -44,7 +44,8 @@ public record KnownNode(String type, String name, String id) {
   }
 
   /**
-   * Like {@link #configured}, but also includes nodes that have only a node entry or a state, such as bundle nodes.
+   * Like {@link #configured}, but also includes nodes that have only a node entry or a state, such
+   * as bundle nodes.
    */
   public static List<KnownNode> all(Element cib) {
     Map<String, KnownNode> nodes = new LinkedHashMap<>();

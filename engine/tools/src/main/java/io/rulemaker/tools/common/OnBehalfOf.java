@@ -4,7 +4,8 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.membership.Command;
 
 /**
- * Provides access to the running cluster when a privileged front end sets {@code CIB_user}. The cluster applies only the caller's ACLs, so the call is refused if ACLs restrict that user.
+ * Provides access to the running cluster when a privileged front end sets {@code CIB_user}. The
+ * cluster applies only the caller's ACLs, so the call is refused if ACLs restrict that user.
  */
 record OnBehalfOf(String user, LiveCluster cluster) implements LiveCluster {
 

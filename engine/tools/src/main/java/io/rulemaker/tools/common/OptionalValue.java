@@ -5,7 +5,8 @@ import java.util.Stack;
 import picocli.CommandLine;
 
 /**
- * Sets an option to the empty string if it is last on the command line or followed by another option.
+ * Sets an option to the empty string if it is last on the command line or followed by another
+ * option.
  */
 public final class OptionalValue implements CommandLine.IParameterPreprocessor {
   @Override

@@ -7,9 +7,7 @@ import io.rulemaker.admin.common.AdminException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Retries a change during an election, because an agent would treat the error as a failure.
- */
+/** Retries a change during an election, because an agent would treat the error as a failure. */
 public final class Retry {
   /** The time between two attempts. */
   public static final long DELAY_MS = 500;
@@ -33,9 +31,7 @@ public final class Retry {
     }
   }
 
-  /**
-   * Returns whether to retry a change that has failed the given number of times.
-   */
+  /** Returns whether to retry a change that has failed the given number of times. */
   public static boolean isDue(AdminException failure, int attempts) {
     return attempts < MAX_ATTEMPTS
         && (failure.kind() == AdminException.Kind.TRY_AGAIN

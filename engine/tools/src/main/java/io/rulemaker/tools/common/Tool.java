@@ -13,9 +13,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * {@link #run}. An instance serves one call.
  */
 public abstract class Tool {
-  /**
-   * The Pacemaker release that the tools emulate. Clients such as crmsh parse it.
-   */
+  /** The Pacemaker release that the tools emulate. Clients such as crmsh parse it. */
   public static final String PACEMAKER_VERSION = "2.1.5";
 
   @Option(
@@ -48,9 +46,7 @@ public abstract class Tool {
     return ToolOutput.text(call);
   }
 
-  /**
-   * Returns the error message as Pacemaker's tool prints it.
-   */
+  /** Returns the error message as Pacemaker's tool prints it. */
   protected String errorText(ToolException failure) {
     return call.tool() + ": " + failure.getMessage();
   }
@@ -114,9 +110,7 @@ public abstract class Tool {
     return run();
   }
 
-  /**
-   * Returns a parser that follows the conventions of Pacemaker's tools.
-   */
+  /** Returns a parser that follows the conventions of Pacemaker's tools. */
   protected CommandLine parser() {
     return new CommandLine(this)
         .setCommandName(call.tool())

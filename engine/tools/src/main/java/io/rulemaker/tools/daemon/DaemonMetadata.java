@@ -24,7 +24,10 @@ public final class DaemonMetadata extends Tool {
   /** pcs and crmsh hide a parameter by default if its summary starts with this text. */
   private static final String ADVANCED = "Advanced use only: ";
 
-  @Parameters(arity = "0..1", paramLabel = "metadata", description = "Print the OCF metadata as XML.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "metadata",
+      description = "Print the OCF metadata as XML.")
   private String action;
 
   @Override

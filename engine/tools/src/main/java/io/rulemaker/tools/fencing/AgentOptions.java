@@ -38,7 +38,8 @@ final class AgentOptions {
   @Option(
       names = {"-e", "--env-option"},
       paramLabel = "NAME",
-      description = "Like --option, but read the value from the environment variable OCF_RESKEY_NAME.")
+      description =
+          "Like --option, but read the value from the environment variable OCF_RESKEY_NAME.")
   private List<String> inherited = new ArrayList<>();
 
   private record Result(int code, String out, String err) {}

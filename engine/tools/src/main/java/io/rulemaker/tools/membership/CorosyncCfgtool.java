@@ -13,7 +13,9 @@ public final class CorosyncCfgtool extends CorosyncTool {
   @Option(names = "-s", description = "Print the state of each link.")
   private boolean links;
 
-  @Option(names = "-b", description = "With -s, abbreviate the link state of each member to one character.")
+  @Option(
+      names = "-b",
+      description = "With -s, abbreviate the link state of each member to one character.")
   private boolean brief;
 
   @Option(
@@ -25,7 +27,10 @@ public final class CorosyncCfgtool extends CorosyncTool {
   @Option(names = "-n", description = "Print the links of each connected member.")
   private boolean nodes;
 
-  @Option(names = "-a", paramLabel = "ID", description = "Print the addresses of the member with this node ID.")
+  @Option(
+      names = "-a",
+      paramLabel = "ID",
+      description = "Print the addresses of the member with this node ID.")
   private String addressesOf;
 
   @Option(

@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code corosync-cmapctl}: prints the Corosync configuration keys that have a Rulemaker equivalent.
+ * {@code corosync-cmapctl}: prints the Corosync configuration keys that have a Rulemaker
+ * equivalent.
  */
 @CommandLine.Command(description = "Print the members and their states as keys and values.")
 public final class CorosyncCmapctl extends CorosyncTool {
@@ -36,7 +37,9 @@ public final class CorosyncCmapctl extends CorosyncTool {
       hidden = true)
   private boolean unsupportedFlag;
 
-  @Parameters(paramLabel = "KEY", description = "Keys or key prefixes to print (default: all keys).")
+  @Parameters(
+      paramLabel = "KEY",
+      description = "Keys or key prefixes to print (default: all keys).")
   private List<String> wanted = List.of("");
 
   private record Value(String type, Object text) {}

@@ -30,7 +30,10 @@ public final class CorosyncQuorumtool extends CorosyncTool {
   @Option(names = "-a", description = "With -i, print the address of every link.")
   private boolean allAddresses;
 
-  @Option(names = "-o", paramLabel = "a|n|i", description = "Sort the members by address (a), name (n) or node ID (i).")
+  @Option(
+      names = "-o",
+      paramLabel = "a|n|i",
+      description = "Sort the members by address (a), name (n) or node ID (i).")
   private String order = "a";
 
   @Option(

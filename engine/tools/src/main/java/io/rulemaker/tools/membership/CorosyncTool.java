@@ -5,9 +5,7 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 
-/**
- * Base class of the Corosync status tools, which report every error with exit code 1.
- */
+/** Base class of the Corosync status tools, which report every error with exit code 1. */
 abstract class CorosyncTool extends Tool {
 
   /** Prints the report, and returns the exit status. */

@@ -38,8 +38,9 @@ public final class Crmadmin extends Tool {
   @Option(
       names = {"-t", "--timeout"},
       paramLabel = "DURATION",
-      description = "Wait at most this long for a leader (--dc-lookup) or for the node to respond"
- + " (--status).")
+      description =
+          "Wait at most this long for a leader (--dc-lookup) or for the node to respond"
+              + " (--status).")
   private String timeout = "0";
 
   @Option(
@@ -104,7 +105,8 @@ public final class Crmadmin extends Tool {
   }
 
   /**
-   * Returns the current cluster state. If a timeout is set, waits for a state that satisfies the condition.
+   * Returns the current cluster state. If a timeout is set, waits for a state that satisfies the
+   * condition.
    */
   private Reply.State await(Predicate<Reply.State> condition) {
     if (timeoutMs == 0) {

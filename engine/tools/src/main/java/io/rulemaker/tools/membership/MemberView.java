@@ -12,7 +12,8 @@ import java.util.Optional;
 record MemberView(Reply.State state) {
 
   /**
-   * Numbers the members as the generated corosync.conf does, because a node ID in the CIB need not be numeric.
+   * Numbers the members as the generated corosync.conf does, because a node ID in the CIB need not
+   * be numeric.
    */
   List<KnownNode> all() {
     return KnownNode.members(state.cib()).stream()

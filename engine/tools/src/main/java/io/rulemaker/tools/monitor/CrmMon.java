@@ -172,9 +172,7 @@ public final class CrmMon extends Tool {
     return !(once || plainText || legacyXml || isHtml() || redirected || isOnFile());
   }
 
-  /**
-   * Redraws the status until the process is terminated.
-   */
+  /** Redraws the status until the process is terminated. */
   private void watch(Admin admin, Set<Section> sections, long intervalMs) {
     call.process().requireOwnProcess();
     try {

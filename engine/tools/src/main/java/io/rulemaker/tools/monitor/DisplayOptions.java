@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /**
- * The options that select what {@code crm_mon} displays. Options that include or exclude sections are applied in command-line order.
+ * The options that select what {@code crm_mon} displays. Options that include or exclude sections
+ * are applied in command-line order.
  */
 final class DisplayOptions {
   private static final Set<Section> SUMMARY =
@@ -29,10 +30,16 @@ final class DisplayOptions {
   private final Set<Show> options = EnumSet.of(Show.PENDING);
   private String fenceHistory = "1";
 
-  @Option(names = "--node", paramLabel = "NODE|TAG", description = "Show only this node, or the nodes with this tag.")
+  @Option(
+      names = "--node",
+      paramLabel = "NODE|TAG",
+      description = "Show only this node, or the nodes with this tag.")
   String node;
 
-  @Option(names = "--resource", paramLabel = "ID|TAG", description = "Show only this resource, or the resources with this tag.")
+  @Option(
+      names = "--resource",
+      paramLabel = "ID|TAG",
+      description = "Show only this resource, or the resources with this tag.")
   String resource;
 
   @Option(
@@ -133,8 +140,9 @@ final class DisplayOptions {
       names = {"-L", "--neg-locations"},
       arity = "0..1",
       paramLabel = "PREFIX",
-      description = "Show negative location constraints (bans). With PREFIX, show only those whose"
- + " ID starts with it.")
+      description =
+          "Show negative location constraints (bans). With PREFIX, show only those whose"
+              + " ID starts with it.")
   void bans(String prefix) {
     steps.add(new Step(true, "bans:" + prefix));
   }
@@ -146,7 +154,7 @@ final class DisplayOptions {
       paramLabel = "LEVEL",
       description =
           "Set how much fencing history to show: 0 for none, 1 for failed and pending"
- + " operations, 2 to add successful ones, 3 to add repeated ones.")
+              + " operations, 2 to add successful ones, 3 to add repeated ones.")
   void fenceHistory(String level) {
     fenceHistory = level;
     exclude("fencing");
@@ -167,9 +175,7 @@ final class DisplayOptions {
     return all;
   }
 
-  /**
-   * Returns the ID prefix from the last option that requested bans.
-   */
+  /** Returns the ID prefix from the last option that requested bans. */
   String banPrefix() {
     return steps.stream()
         .filter(step -> step.include() && step.name().startsWith("bans"))

@@ -42,7 +42,9 @@ final class HtmlOptions {
       description = "Print the status as an HTML page with a CGI header.")
   boolean web;
 
-  @Option(names = "--html-cgi", description = "With HTML output, print a CGI header before the page.")
+  @Option(
+      names = "--html-cgi",
+      description = "With HTML output, print a CGI header before the page.")
   private boolean cgi;
 
   @Option(

@@ -101,9 +101,7 @@ record Cleanup(Request request, boolean failuresOnly) {
     return Event.HistoryCleared.operation(options.operation, interval);
   }
 
-  /**
-   * Reports a resource failure, which the cluster handles like a failed monitor.
-   */
+  /** Reports a resource failure, which the cluster handles like a failed monitor. */
   void fail() {
     Resource resource = request.resource();
     Node node = request.requiredNode();

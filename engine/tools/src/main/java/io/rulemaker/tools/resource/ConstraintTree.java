@@ -44,9 +44,7 @@ final class ConstraintTree {
     this.recursive = recursive;
   }
 
-  /**
-   * Returns the colocations of a resource, either as the primary or as the dependent.
-   */
+  /** Returns the colocations of a resource, either as the primary or as the dependent. */
   static List<Colocation> colocations(Cluster cluster, Resource resource, boolean asPrimary) {
     return reversed(cluster.colocations).stream()
         .filter(colocation -> other(colocation, !asPrimary) == resource)
@@ -107,7 +105,8 @@ final class ConstraintTree {
   }
 
   /**
-   * Returns the ID of the rule that produced a location score, or the constraint ID if there is no rule.
+   * Returns the ID of the rule that produced a location score, or the constraint ID if there is no
+   * rule.
    */
   private String displayId(LocationPreference location, List<LocationPreference> all) {
     long position =
@@ -130,7 +129,8 @@ final class ConstraintTree {
   }
 
   /**
-   * Returns the ID of the set that contains both resources, or the constraint ID if there is no such set.
+   * Returns the ID of the set that contains both resources, or the constraint ID if there is no
+   * such set.
    */
   private String displayId(Colocation colocation) {
     return request

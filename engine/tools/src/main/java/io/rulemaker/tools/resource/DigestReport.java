@@ -81,7 +81,8 @@ record DigestReport(Request request) {
   }
 
   /**
-   * Returns the recorded operation whose digests are compared, preferring one with a restart digest.
+   * Returns the recorded operation whose digests are compared, preferring one with a restart
+   * digest.
    */
   private Optional<Element> entry(Primitive resource, Node node) {
     return OperationListing.histories(request.cluster(), node.name).stream()

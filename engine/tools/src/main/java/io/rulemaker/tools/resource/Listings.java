@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * Prints the resource list, or the definition or location of one resource.
- */
+/** Prints the resource list, or the definition or location of one resource. */
 record Listings(Request request) {
 
   static String displayId(Resource resource) {

@@ -33,9 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Runs one action of an agent on this machine, without notifying the cluster.
- */
+/** Runs one action of an agent on this machine, without notifying the cluster. */
 final class ManualRun {
   private static final long KILL_GRACE_MS = 1_000;
   private static final String REASON_PREFIX = "ocf-exit-reason:";

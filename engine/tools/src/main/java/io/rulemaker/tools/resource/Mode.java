@@ -5,13 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * The commands of {@code crm_resource}. If a command line has several, the last one wins.
- */
+/** The commands of {@code crm_resource}. If a command line has several, the last one wins. */
 enum Mode {
   LIST("-L --list", null, "Show all resources and their state (default)."),
   LIST_RAW("-l --list-raw", null, "Show the ID of each primitive and instance."),
-  ACTIVE_OPERATIONS("-O --list-operations", null, "Show the operations since each resource was last started."),
+  ACTIVE_OPERATIONS(
+      "-O --list-operations", null, "Show the operations since each resource was last started."),
   ALL_OPERATIONS("-o --list-all-operations", null, "Show all recorded operations."),
   STANDARDS("--list-standards", null, "Show the agent standards."),
   PROVIDERS("--list-ocf-providers", null, "Show the installed OCF providers."),
@@ -24,13 +23,17 @@ enum Mode {
   SET("-p --set-parameter", "NAME", "Set a resource parameter to the value given by -v."),
   UNSET("-d --delete-parameter", "NAME", "Remove a resource parameter."),
   GET_PROPERTY("-G --get-property", "NAME", "Show an XML attribute of the resource."),
-  SET_PROPERTY("-S --set-property", "NAME", "Set an XML attribute of the resource; requires -t and -v."),
+  SET_PROPERTY(
+      "-S --set-property", "NAME", "Set an XML attribute of the resource; requires -t and -v."),
   LOCATE("-W --locate", null, "Show where the resource is active."),
   CONSTRAINTS("-a --constraints", null, "Show the resource's location and colocation constraints."),
   STACK("-A --stack", null, "Same as --constraints --recursive."),
   WHY("-Y --why", null, "Show settings that keep resources from running."),
   CLEANUP("-C --cleanup", null, "Clear failures, and probe the failed resources."),
-  REFRESH("-R --refresh -P --reprobe", null, "Clear the operation history, and probe the resources again."),
+  REFRESH(
+      "-R --refresh -P --reprobe",
+      null,
+      "Clear the operation history, and probe the resources again."),
   MOVE("-M --move", null, "Move the resource to the given node, or away from its current node."),
   BAN("-B --ban", null, "Ban the resource from the given node (default: its current node)."),
   CLEAR("-U --clear", null, "Remove the constraints created by --move and --ban."),

@@ -24,9 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * One call of {@code crm_resource}: its options, its output and the initial cluster state.
- */
+/** One call of {@code crm_resource}: its options, its output and the initial cluster state. */
 final class Request {
   /** Ends a call with a usage error that has already been printed. */
   static final class AlreadyReported extends RuntimeException {
@@ -46,9 +44,7 @@ final class Request {
     this.options = options;
   }
 
-  /**
-   * Returns an error whose only message is the description of its exit code.
-   */
+  /** Returns an error whose only message is the description of its exit code. */
   static ToolException failure(ExitStatus status) {
     return status.exception("");
   }
@@ -97,7 +93,8 @@ final class Request {
   }
 
   /**
-   * Returns the resource given by {@code -r}. The ID of a cloned resource without an instance number selects the first instance.
+   * Returns the resource given by {@code -r}. The ID of a cloned resource without an instance
+   * number selects the first instance.
    */
   Resource resource() {
     String id = options.resource;
@@ -127,7 +124,8 @@ final class Request {
   }
 
   /**
-   * Returns the resource given by {@code -r}, for a command that cannot act on a single clone instance.
+   * Returns the resource given by {@code -r}, for a command that cannot act on a single clone
+   * instance.
    */
   Resource wholeResource() {
     Resource resource = resource();
@@ -138,9 +136,7 @@ final class Request {
     return resource;
   }
 
-  /**
-   * Returns the node given by {@code -N}, if any.
-   */
+  /** Returns the node given by {@code -N}, if any. */
   Optional<Node> node() {
     return Optional.ofNullable(options.node)
         .map(
@@ -155,9 +151,7 @@ final class Request {
     return node().orElseThrow(() -> ExitStatus.USAGE.exception("Must supply a node name with -N"));
   }
 
-  /**
-   * Begins a list. Its title and bullets are printed only with {@code --text-fancy}.
-   */
+  /** Begins a list. Its title and bullets are printed only with {@code --text-fancy}. */
   OutlineWriter list(String title) {
     OutlineWriter out = new OutlineWriter(output::line, !output.isFancy());
     out.begin(title);

@@ -36,18 +36,21 @@ final class ResourceOptions {
 
   @Option(
       names = {"-f", "--force"},
-      description = "Skip safety checks, and act on the named resource instead of its group or clone.")
+      description =
+          "Skip safety checks, and act on the named resource instead of its group or clone.")
   boolean force;
 
   @Option(
       names = "--recursive",
-      description = "With --constraints or --set-parameter --meta, also include colocated resources.")
+      description =
+          "With --constraints or --set-parameter --meta, also include colocated resources.")
   boolean recursive;
 
   @Option(
       names = {"-t", "--resource-type"},
       paramLabel = "ELEMENT",
-      description = "With --delete or --set-property, the resource's XML element name, such as primitive.")
+      description =
+          "With --delete or --set-property, the resource's XML element name, such as primitive.")
   String type;
 
   @Option(
@@ -128,7 +131,8 @@ final class ResourceOptions {
 
   @CommandLine.Parameters(
       paramLabel = "NAME=VALUE",
-      description = "With --digests, --validate or --force-*, override the value of a resource parameter.")
+      description =
+          "With --digests, --validate or --force-*, override the value of a resource parameter.")
   List<String> operands = new ArrayList<>();
 
   /** The kind of attribute set that -g, -p and -d use. */

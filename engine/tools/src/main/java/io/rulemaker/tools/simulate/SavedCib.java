@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Converts the simulated CIB to the form that Pacemaker 2.1 saves: with a schema that its tools support, version counters incremented for each change, and Pacemaker's attributes on new status entries.
+ * Converts the simulated CIB to the form that Pacemaker 2.1 saves: with a schema that its tools
+ * support, version counters incremented for each change, and Pacemaker's attributes on new status
+ * entries.
  */
 final class SavedCib implements SimulationListener {
   private static final String ORIGIN = "crm-debug-origin";
@@ -30,9 +32,7 @@ final class SavedCib implements SimulationListener {
   /** The elements of the original status. */
   private final Set<Element> original = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  /**
-   * The operations that were temporarily given a node name for the simulation.
-   */
+  /** The operations that were temporarily given a node name for the simulation. */
   private final List<Element> located = new ArrayList<>();
 
   /** The CIB before the requested change that is being applied; null if there is none. */
@@ -107,7 +107,8 @@ final class SavedCib implements SimulationListener {
   }
 
   /**
-   * Adds the node name to each operation, so that operations within the same second are ordered by call ID.
+   * Adds the node name to each operation, so that operations within the same second are ordered by
+   * call ID.
    */
   private void locateOperations() {
     for (Element state : cib.childrenOf("status", "node_state")) {
@@ -159,7 +160,8 @@ final class SavedCib implements SimulationListener {
   }
 
   /**
-   * Increments the version once for creating a node's state, and once for each part removed from it.
+   * Increments the version once for creating a node's state, and once for each part removed from
+   * it.
    */
   private void countNodeChange(Element state) {
     Element old = before.child("status").child("node_state", "id", state.id());

@@ -26,9 +26,7 @@ final class SimulationText extends SimulationPrinter {
   private final Times times;
   private final ToolOutput output;
 
-  /**
-   * Whether a section has been printed. Even quiet output has an empty line after a section.
-   */
+  /** Whether a section has been printed. Even quiet output has an empty line after a section. */
   private boolean separates;
 
   SimulationText(ToolOutput output, SimulateOptions.DisplayOptions shown, Times times) {
@@ -118,9 +116,7 @@ final class SimulationText extends SimulationPrinter {
     }
   }
 
-  /**
-   * Replaces the names of assignment phases with those that Pacemaker 2.1 uses.
-   */
+  /** Replaces the names of assignment phases with those that Pacemaker 2.1 uses. */
   static String phaseNames(String line) {
     return line.replaceFirst("^pcmk__(clone|bundle)_assign", "pcmk__$1_allocate")
         .replaceFirst("^pcmk__assign_resource", "pcmk__finalize_assignment");

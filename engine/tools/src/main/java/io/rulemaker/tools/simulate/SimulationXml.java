@@ -20,9 +20,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Adds the results of each simulation stage to the XML output.
- */
+/** Adds the results of each simulation stage to the XML output. */
 final class SimulationXml implements SimulationListener {
   private static final Pattern ATTRIBUTE =
       Pattern.compile("Injecting attribute ([^=]*)=(.*) into (\\S+) '(.*)'");

@@ -22,9 +22,7 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
     list("Failed Fencing Actions", Set.of(Section.FENCING_FAILED));
   }
 
-  /**
-   * Writes the pending and successful operations as text.
-   */
+  /** Writes the pending and successful operations as text. */
   public void writeOthers(Set<Section> sections) {
     Set<Section> others = EnumSet.of(Section.FENCING_PENDING, Section.FENCING_SUCCEEDED);
     others.retainAll(sections);

@@ -73,7 +73,8 @@ public record ResourceSection(View view, Page page) {
   }
 
   /**
-   * Writes the negative location constraints whose ID starts with a prefix. The constraints must have been read already.
+   * Writes the negative location constraints whose ID starts with a prefix. The constraints must
+   * have been read already.
    */
   public void writeBans(String prefix) {
     Map<String, String> ids = banIds();
@@ -100,9 +101,7 @@ public record ResourceSection(View view, Page page) {
     }
   }
 
-  /**
-   * Returns the ID to display for each location constraint: the ID of its rule if it has one.
-   */
+  /** Returns the ID to display for each location constraint: the ID of its rule if it has one. */
   private Map<String, String> banIds() {
     Map<String, String> ids = new HashMap<>();
     for (Element constraint : view.cluster().cib.descendants("rsc_location")) {

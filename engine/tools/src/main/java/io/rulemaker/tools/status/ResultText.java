@@ -3,9 +3,7 @@ package io.rulemaker.tools.status;
 import io.rulemaker.cib.value.ExitText;
 import java.util.List;
 
-/**
- * The text that Pacemaker 2.1 uses to describe the result of an operation.
- */
+/** The text that Pacemaker 2.1 uses to describe the result of an operation. */
 public final class ResultText {
   private static final List<String> EXIT_CODES =
       List.of(

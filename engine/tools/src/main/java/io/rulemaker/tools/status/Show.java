@@ -2,40 +2,22 @@ package io.rulemaker.tools.status;
 
 /** The options that change how nodes and resources are displayed. */
 public enum Show {
-  /**
-   * Show inactive resources.
-   */
+  /** Show inactive resources. */
   INACTIVE,
-  /**
-   * Show pending operations instead of roles.
-   */
+  /** Show pending operations instead of roles. */
   PENDING,
-  /**
-   * Show counts by agent instead of individual primitives.
-   */
+  /** Show counts by agent instead of individual primitives. */
   BRIEF,
-  /**
-   * Group active resources by node.
-   */
+  /** Group active resources by node. */
   BY_NODE,
-  /**
-   * Show node IDs and clone instances.
-   */
+  /** Show node IDs and clone instances. */
   DETAIL,
-  /**
-   * Show the recorded fields of failed actions instead of a sentence.
-   */
+  /** Show the recorded fields of failed actions instead of a sentence. */
   FAILURE_FIELDS,
-  /**
-   * Show the resources that bundles and guest nodes create implicitly.
-   */
+  /** Show the resources that bundles and guest nodes create implicitly. */
   IMPLICIT,
-  /**
-   * Show the descriptions of primitives instead of their nodes.
-   */
+  /** Show the descriptions of primitives instead of their nodes. */
   WITHOUT_NODE,
-  /**
-   * Show the times and results of recorded operations.
-   */
+  /** Show the times and results of recorded operations. */
   TIMING
 }

@@ -6,9 +6,7 @@ import java.util.Set;
 public final class StatusSections {
   private StatusSections() {}
 
-  /**
-   * Writes the selected sections: nodes, resources, attributes, history and failures.
-   */
+  /** Writes the selected sections: nodes, resources, attributes, history and failures. */
   public static void write(View view, Page page, Set<Section> sections) {
     if (sections.contains(Section.NODES)) {
       new NodeSection(view, page).write();

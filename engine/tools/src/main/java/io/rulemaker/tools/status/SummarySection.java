@@ -165,9 +165,7 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
     return number + " " + noun + (number == 1 ? "" : "s");
   }
 
-  /**
-   * Writes the information that the text format shows in the banner.
-   */
+  /** Writes the information that the text format shows in the banner. */
   private void writeManagement(Options options) {
     String label = "Resource management: ";
     if (options.maintenanceMode) {

@@ -47,9 +47,7 @@ public record View(Cluster cluster, Selection selection, Set<Show> options) {
     return cluster.resources.stream().filter(this::isListed).toList();
   }
 
-  /**
-   * Returns whether the state of a resource qualifies it for the resource list.
-   */
+  /** Returns whether the state of a resource qualifies it for the resource list. */
   boolean isInListedState(Resource resource) {
     return !Activity.isGone(resource)
         && (shows(Show.INACTIVE) || Activity.isActive(resource))

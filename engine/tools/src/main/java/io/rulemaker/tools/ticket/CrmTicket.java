@@ -63,7 +63,8 @@ public final class CrmTicket extends Tool {
   @Option(
       names = {"-n", "--set-name", "-i", "--nvpair"},
       paramLabel = "ID",
-      description = "Accepted for compatibility; tickets have no attribute sets or name-value pairs.")
+      description =
+          "Accepted for compatibility; tickets have no attribute sets or name-value pairs.")
   String[] obsoleteIds;
 
   private Supplier<ExitStatus> command;

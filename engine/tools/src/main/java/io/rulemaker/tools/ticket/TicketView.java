@@ -11,9 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The tickets of a CIB, including those that have no state but are referenced by a constraint.
- */
+/** The tickets of a CIB, including those that have no state but are referenced by a constraint. */
 final class TicketView {
   private static final Set<String> TIMES = Set.of("last-granted", "expires");
 

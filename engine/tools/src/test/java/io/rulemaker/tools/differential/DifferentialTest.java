@@ -43,9 +43,7 @@ class DifferentialTest {
   private static final StringWriter violations = new StringWriter();
   private static ValidationDriver schema;
 
-  /**
-   * Runs Pacemaker's tools in advance, because they account for most of the test's run time.
-   */
+  /** Runs Pacemaker's tools in advance, because they account for most of the test's run time. */
   private static final ExecutorService originals = Executors.newFixedThreadPool(3);
 
   @TempDir static Path scratch;

@@ -19,7 +19,8 @@ record OptionCoverage(List<Case> cases) {
   private static final Pattern OPTION = Pattern.compile("(?m)^ {1,4}(?:-(\\S), )?(--[\\w-]+)");
 
   /**
-   * Returns the options that no case uses and that are not listed as exempt, and the exemptions that are unnecessary.
+   * Returns the options that no case uses and that are not listed as exempt, and the exemptions
+   * that are unnecessary.
    */
   List<String> problems(Path scratch) throws IOException, InterruptedException {
     Set<String> listed = listed();

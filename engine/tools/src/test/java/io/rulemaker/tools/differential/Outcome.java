@@ -23,9 +23,7 @@ record Outcome(List<Result> results, Map<String, String> files) {
     return new Outcome(results.subList(0, results.size() - 1), Map.of());
   }
 
-  /**
-   * Returns the content of the files, with time-dependent values removed.
-   */
+  /** Returns the content of the files, with time-dependent values removed. */
   String effect() {
     return withoutTimes(
         files.entrySet().stream()
@@ -33,9 +31,7 @@ record Outcome(List<Result> results, Map<String, String> files) {
             .collect(Collectors.joining()));
   }
 
-  /**
-   * Returns the exit codes, output and effect, with time-dependent values removed.
-   */
+  /** Returns the exit codes, output and effect, with time-dependent values removed. */
   String transcript() {
     return withoutTimes(
             results.stream()

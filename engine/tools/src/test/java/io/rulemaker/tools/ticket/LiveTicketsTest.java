@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests that the calls of a ticket manager update the committed ticket state.
- */
+/** Tests that the calls of a ticket manager update the committed ticket state. */
 class LiveTicketsTest {
   private final LiveCalls calls = new LiveCalls();
   private TicketRecord committed = TicketRecord.of(calls.cluster.cib);

@@ -14,9 +14,7 @@ import org.junit.jupiter.api.Test;
 class DowntimeLabTest {
   private static final int FAULTS = 20;
 
-  /**
-   * One failure detection interval, plus the client's request timeout.
-   */
+  /** One failure detection interval, plus the client's request timeout. */
   private static final long TOLERANCE_MS = 1_000 + WebMonitor.LONG_REQUEST_TIMEOUT_MS;
 
   private enum Fault {

@@ -80,7 +80,8 @@ class ExporterLabTest {
   }
 
   /**
-   * Asserts that each sample is present. Samples omit the common prefix, and {@code *} matches any text.
+   * Asserts that each sample is present. Samples omit the common prefix, and {@code *} matches any
+   * text.
    */
   private static void assertMetrics(LiveCluster cluster, String samples) throws LabException {
     String metrics = scrape(cluster);

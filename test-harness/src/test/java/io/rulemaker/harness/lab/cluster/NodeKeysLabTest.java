@@ -21,16 +21,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests key rotation under load, and the return of a removed host with its old key files, on each bus.
+ * Tests key rotation under load, and the return of a removed host with its old key files, on each
+ * bus.
  */
 @Tag("long")
 class NodeKeysLabTest {
   private static final String ADDRESS = "192.168.1.26";
   private static final long LIMIT_MS = 120_000;
 
-  /**
-   * The observation period, which exceeds the time for which a replaced key remains usable.
-   */
+  /** The observation period, which exceeds the time for which a replaced key remains usable. */
   private static final long OBSERVATION_MS = 35_000;
 
   private static final String KEY = "/etc/rulemaker/node.key";
@@ -87,9 +86,7 @@ class NodeKeysLabTest {
     assertEquals(term, stack.state(lab, "web1").orElseThrow().term(), "no election took place");
   }
 
-  /**
-   * Runs a command on each host. Commands on followers cross the bus in both directions.
-   */
+  /** Runs a command on each host. Commands on followers cross the bus in both directions. */
   private void changeAttributes(int value) throws LabException {
     for (String host : HOSTS) {
       Command change =
@@ -115,7 +112,7 @@ class NodeKeysLabTest {
     lab.script("web3", "cp -a /etc/rulemaker /tmp/etc; cp -a /var/lib/rulemaker/cib /tmp/cib");
     cluster.command("web1", "cluster", "remove", "web3");
     for (String member : List.of("web1", "web2")) {
-      awaitLog(member, "The key of node 'web3' is revoked");
+      awaitLog(member, "The key of node 'web3' has been revoked");
     }
     lab.script(
         "web3",

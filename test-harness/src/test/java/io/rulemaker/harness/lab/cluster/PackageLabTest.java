@@ -178,7 +178,8 @@ class PackageLabTest {
   }
 
   /**
-   * A worker that is still starting notices that the service has exited only after its startup completes.
+   * A worker that is still starting notices that the service has exited only after its startup
+   * completes.
    */
   private void awaitNoJvm(String host) throws LabException {
     WebCluster.await(

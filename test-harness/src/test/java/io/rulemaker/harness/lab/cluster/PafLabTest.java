@@ -15,9 +15,7 @@ class PafLabTest {
   private static final String BIN = "/usr/lib/postgresql/15/bin";
   private static final String ADDRESS = "10.77.0.100";
 
-  /**
-   * Sets up a stopped primary on node1, and a copy of its data for the standby.
-   */
+  /** Sets up a stopped primary on node1, and a copy of its data for the standby. */
   private static final String CREATE_PRIMARY =
       """
       cd /var/lib/postgresql

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 class RealShellsLabTest {
   private static final String HOST = "node1";
 
-  /**
-   * Installs the programs and the node list at the same paths as the packages.
-   */
+  /** Installs the programs and the node list at the same paths as the packages. */
   private static final String INSTALL =
       """
       for tool in /var/lib/rulemaker/tools/*; do

@@ -242,16 +242,15 @@ public final class LeaderController {
   }
 
   /**
-   * Reports a problem with the current transition. It stays in the status until a later transition completes.
+   * Reports a problem with the current transition. It stays in the status until a later transition
+   * completes.
    */
   public void note(String text) {
     long transition = lastDecided;
     note(text, () -> lastCompleted <= transition);
   }
 
-  /**
-   * Records the progress of transitions, and clears the problems reported for earlier ones.
-   */
+  /** Records the progress of transitions, and clears the problems reported for earlier ones. */
   public void observe(Effect effect) {
     if (effect instanceof Effect.Decided decided) {
       lastDecided = decided.transition();
