@@ -112,6 +112,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       })
   static void replace(
       @Mixin ChangeSession session,
+      @Mixin OptionChecks checks,
       @Option(
               names = "--base",
               paramLabel = "FILE",
@@ -127,16 +128,16 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--reject-outdated",
               description =
-                  "Fail if the file is a CIB that is older than the active configuration. Has no"
-                      + " effect with --base or --scope.")
+                  "Fail if the file is a CIB that is older than the active configuration.")
           boolean rejectOutdated,
       @Parameters(paramLabel = "FILE", description = "File to apply, or - for standard input.")
           String file) {
+    checks.onlyIf(base == null && scope == null, "without --base and --scope", "--reject-outdated");
     ConfigurationSource given = ConfigurationSource.read(file);
     ConfigurationSource source = scope == null ? given : given.within(scope);
     session.apply(
         base == null
-            ? DocumentChanges.replace(source, rejectOutdated && scope == null)
+            ? DocumentChanges.replace(source, rejectOutdated)
             : DocumentChanges.applyDifference(ConfigurationSource.read(base), source));
   }
 

@@ -105,6 +105,7 @@ class ConfigurationFilesTest extends LiveConnectionTest {
     String old = Files.writeString(directory.resolve("old.xml"), cluster.text()).toString();
     ok("property", "set", "batch-limit=3");
     refused(103, "configure", "replace", old, "--reject-outdated");
+    refused(64, "configure", "replace", old, "--reject-outdated", "--scope", "crm_config");
     assertTrue(section("crm_config").contains("batch-limit"));
     ok("configure", "replace", old);
     assertFalse(section("crm_config").contains("batch-limit"));
