@@ -62,10 +62,15 @@ final class StatusChecker {
                 if (reply instanceof Reply.State state
                     && isConfigured(state)
                     && truth.resumedMs(state.node()) < askedMs - lagMs()) {
-                  check(StatusView.of(state), askedMs);
+                  check(StatusView.of(state, leaderTimeSeconds(state)), askedMs);
                 }
               });
     }
+  }
+
+  /** Returns the time on the clock that decides when failures expire. */
+  private long leaderTimeSeconds(Reply.State state) {
+    return cluster.machine(state.leader() == null ? state.node() : state.leader()).wallMs() / 1000;
   }
 
   private static boolean isConfigured(Reply.State state) {

@@ -49,7 +49,12 @@ public final class Cibs {
   }
 
   public static Cluster observe(Element cib, PolicySet policies) {
-    return new Scheduler(policies).observe(new ClusterSnapshot(upgraded(cib), nowSeconds()));
+    return observe(cib, policies, nowSeconds());
+  }
+
+  /** Returns the scheduler's view of a CIB at a given time, in seconds since the epoch. */
+  public static Cluster observe(Element cib, PolicySet policies, long nowSeconds) {
+    return new Scheduler(policies).observe(new ClusterSnapshot(upgraded(cib), nowSeconds));
   }
 
   /** Returns the configured nodes. */

@@ -11,6 +11,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.EnumSet;
@@ -31,8 +32,13 @@ public record StatusView(Reply.State state, Cluster cluster) {
    * @throws AdminException if there is no configuration yet, or its schema is unknown
    */
   public static StatusView of(Reply.State state) {
+    return of(state, Cibs.nowSeconds());
+  }
+
+  /** Like {@link #of(Reply.State)}, but at a given time, in seconds since the epoch. */
+  public static StatusView of(Reply.State state, long nowSeconds) {
     LiveConnection.requireConfiguration(state);
-    Cluster cluster = Cibs.observe(state.cib());
+    Cluster cluster = Cibs.observe(state.cib(), PolicySet.builtIn(), nowSeconds);
     if (!state.members().isEmpty()) {
       cluster.nodes.forEach(node -> adjust(node, state));
     }
