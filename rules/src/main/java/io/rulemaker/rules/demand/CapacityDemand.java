@@ -4,9 +4,8 @@ package io.rulemaker.rules.demand;
  * The amount of node capacity that a resource uses, overriding its configured utilization. It
  * limits placement only with a {@code placement-strategy} other than {@code default}.
  *
- * @param resource the resource. The amount of a group is the total of its members, and that of a
- *     clone or bundle applies to each instance.
+ * @param resource the resource
  * @param attribute the utilization attribute, such as {@code memory}
- * @param amount the amount that it uses
+ * @param amount the capacity used: the total for a group, or per instance for a clone or bundle
  */
 public record CapacityDemand(String resource, String attribute, int amount) {}

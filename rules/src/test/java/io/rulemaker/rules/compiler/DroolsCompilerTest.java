@@ -51,7 +51,7 @@ class DroolsCompilerTest {
   }
 
   @Test
-  void convertsComputedScoresToIntegersUnlessNumberIsMissing() throws PolicyException {
+  void truncatesAndClampsScoresAndSkipsNonNumericValues() throws PolicyException {
     String rules =
         """
         rule "r" when NodeAttribute( $n : node, $free : value ) FailCount( $c : count == 3 ) then

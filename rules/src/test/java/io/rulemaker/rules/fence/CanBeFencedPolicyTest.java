@@ -41,7 +41,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
   }
 
   @Test
-  void canFenceRemoteNodeWithoutQuorumOnlyIfHostsAreOnlineOrOptionAllowsIt() {
+  void fencingRemoteNodeWithoutQuorumRequiresOnlineHostsByDefault() {
     given(target("remote enabled device online")).derives(new CanBeFenced());
     given(target("remote enabled device online possible-host-gone")).derivesNo(CanBeFenced.class);
     given(target("remote enabled device online possible-host-gone always"))

@@ -153,7 +153,7 @@ public final class StartingPoint {
     return scenario;
   }
 
-  /** Returns the steps of {@link #scenario} as they are written. */
+  /** Returns the steps of {@link #scenario} as unparsed YAML nodes. */
   List<ObjectNode> steps() {
     return steps;
   }

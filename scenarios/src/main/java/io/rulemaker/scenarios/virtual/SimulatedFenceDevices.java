@@ -47,7 +47,7 @@ public final class SimulatedFenceDevices {
   private boolean keysRegistered;
 
   SimulatedFenceDevices(VirtualCluster cluster, RandomChoices random, Element cib) {
-    // A resumed cluster was unfenced before the simulation began.
+    // If the initial CIB uses unfencing, assume that the keys are already registered.
     this.keysRegistered = !cib.findAll(each -> "unfencing".equals(each.get("value"))).isEmpty();
     this.cluster = cluster;
     this.random = random;

@@ -25,7 +25,7 @@ class NodeAttributesTest {
   }
 
   @Test
-  void findsAttributesThatPolicyNamesLiterally() throws CibException {
+  void findsAttributesReferencedByLiteralName() throws CibException {
     assertEquals(
         Map.of("rack", Set.of("a", "b"), "disk", Set.of("fast")),
         readBy(

@@ -64,7 +64,7 @@ public final class EventLogger {
       FencingResult result = finished.result();
       String fencing = describe(finished.request());
       if (result.succeeded() && result.reason().startsWith(FencingResult.DEVICE_FAILED)) {
-        LOG.error("Fenced {} with device {}, but {}", fencing, result.device(), result.reason());
+        LOG.error("Fenced {} with device {}: {}", fencing, result.device(), result.reason());
       } else if (result.succeeded()) {
         LOG.warn("Fenced {} with device {}", fencing, result.device());
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE

@@ -98,7 +98,9 @@ public final class ToolServer implements AutoCloseable {
       }
       new RemoteProcess(channel, user, inputBudget(user)).startOver();
     } catch (IOException | RuntimeException e) {
-      LOG.debug("Cannot start serving a tool call; closing its connection: {}", e.toString());
+      LOG.debug(
+          "Cannot accept a request from a command-line tool; closing the connection: {}",
+          e.toString());
     }
     users.remove(channel);
     disconnect(channel);

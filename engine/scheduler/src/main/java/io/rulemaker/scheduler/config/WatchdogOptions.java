@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * @param properties returns the value of a cluster property, or null if it is not set
  */
 public record WatchdogOptions(UnaryOperator<String> properties) {
-  /** The transient node attribute that records a member's promise to reset itself. */
+  /** The transient node attribute that holds a member's watchdog timeout and failure timeout. */
   public static final String PROMISE_ATTRIBUTE = "watchdog-ms";
 
   /**

@@ -55,7 +55,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void mandatoryDependentDoesNotRunWithoutDependency() {
+  void mandatoryOrderingKeepsDependentStoppedWhileDependencyIsStopped() {
     String stopped = "primitive db Dummy meta target-role=Stopped\nprimitive web Dummy\n";
     assertSteps("", stopped + "order o Mandatory: db web\n");
     assertSteps(

@@ -75,7 +75,7 @@ final class CibadminOptions {
   @Option(
       names = {"-U", "--user"},
       paramLabel = "USER",
-      description = "Apply the ACLs of this user to a CIB file.")
+      description = "Enforce this user's ACLs when accessing a CIB file.")
   String user;
 
   @Option(

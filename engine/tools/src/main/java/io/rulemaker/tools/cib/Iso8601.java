@@ -65,7 +65,7 @@ public final class Iso8601 extends Tool {
 
   @Option(
       names = {"-L", "--local"},
-      description = "Print dates in their own time zone instead of UTC.")
+      description = "Keep the UTC offset of each date instead of converting to UTC.")
   private boolean local;
 
   @Option(
