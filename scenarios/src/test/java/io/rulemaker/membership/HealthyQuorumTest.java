@@ -110,7 +110,7 @@ class HealthyQuorumTest {
     start(3, DEVICE + DB_ON_N2);
     setBatchLimit("6");
     Message earlier =
-        cluster.network().lastMessageOfType(MemberMessage.Replicate.class).orElseThrow();
+        cluster.network().delivery().lastMessageOfType(MemberMessage.Replicate.class).orElseThrow();
     setBatchLimit("7");
 
     cluster.machine("n2").service().received("n1", earlier);
@@ -188,7 +188,11 @@ class HealthyQuorumTest {
         .ask(new Command.SubmitEvent(new Event.HistoryCleared(null, null, true)), r -> {});
     cluster.pass(100);
     Message response =
-        cluster.network().lastMessageOfType(MemberMessage.ForwardResponse.class).orElseThrow();
+        cluster
+            .network()
+            .delivery()
+            .lastMessageOfType(MemberMessage.ForwardResponse.class)
+            .orElseThrow();
     follower.kill();
     follower.start();
     cluster.pass(10_000);
@@ -207,7 +211,11 @@ class HealthyQuorumTest {
     cluster.machine("n2").service().ask(new Command.FenceNow("n3", "reboot"), reply -> {});
     cluster.pass(100);
     Message command =
-        cluster.network().lastMessageOfType(MemberMessage.ForwardRequest.class).orElseThrow();
+        cluster
+            .network()
+            .delivery()
+            .lastMessageOfType(MemberMessage.ForwardRequest.class)
+            .orElseThrow();
     cluster.pass(60_000);
     assertEquals(Set.of("n3"), cluster.fencer().drainFencedNodes());
 

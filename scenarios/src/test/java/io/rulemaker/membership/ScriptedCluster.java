@@ -223,7 +223,7 @@ final class ScriptedCluster implements Watcher {
     this.virtual =
         new VirtualCluster(
             quorum, POLICIES, TestDocuments.parse(cib), START_MS, new Script(), null);
-    virtual.network().slowestMs(1);
+    virtual.network().delivery().slowestMs(1);
     virtual.watch(this);
     virtual.machines().forEach(this::add);
   }

@@ -102,7 +102,7 @@ class TwoNodesTest {
     for (int i = 0; i < 100; i++) {
       ScriptedCluster cluster = two(true);
       cluster.fencingWorks(false);
-      cluster.virtual.network().slowestMs(1 + random.nextInt(120));
+      cluster.virtual.network().delivery().slowestMs(1 + random.nextInt(120));
       cluster.setDiskLatency(1 + random.nextInt(100));
       cluster.partition(List.of("a"), List.of("b"));
       cluster.run(1_500 + random.nextInt(3_000));
@@ -128,7 +128,7 @@ class TwoNodesTest {
     Random random = new Random(7);
     for (int i = 0; i < 200; i++) {
       ScriptedCluster cluster = two(false);
-      cluster.virtual.network().slowestMs(1 + random.nextInt(120));
+      cluster.virtual.network().delivery().slowestMs(1 + random.nextInt(120));
       cluster.setDiskLatency(1 + random.nextInt(100));
       ScriptedCluster.Machine a = cluster.machine("a");
       ScriptedCluster.Machine b = cluster.machine("b");

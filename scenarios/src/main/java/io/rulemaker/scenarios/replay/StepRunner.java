@@ -196,7 +196,7 @@ record StepRunner(
       (a.nodes().isEmpty() ? cluster.allExcept(List.of()) : a.nodes()).forEach(network::heal);
     } else if (action instanceof SlowDown a) {
       happened.accept("network latency increased by " + a.byMs() + " ms for " + named(a.nodes()));
-      a.nodes().forEach(node -> network.slow(node, a.byMs()));
+      a.nodes().forEach(node -> network.delivery().slow(node, a.byMs()));
     } else {
       return false;
     }

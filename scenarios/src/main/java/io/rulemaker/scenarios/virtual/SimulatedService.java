@@ -56,7 +56,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private final LocalExecutor executor;
   private final LocalFencer fencer;
   private final ConnectionAgent connections;
-  private final SimulatedNetwork.Endpoint endpoint;
+  private final Endpoint endpoint;
   private final Deque<Runnable> inbox = new ArrayDeque<>();
   private final Map<String, Timer> timers = new HashMap<>();
   private final Map<Long, Consumer<Reply>> clients = new HashMap<>();

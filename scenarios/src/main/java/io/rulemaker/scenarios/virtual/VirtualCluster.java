@@ -401,7 +401,7 @@ public final class VirtualCluster {
    * disconnected.
    */
   private boolean isTooSlow() {
-    long roundTripMs = network.maxRoundTripMs();
+    long roundTripMs = network.delivery().maxRoundTripMs();
     return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
   }
 

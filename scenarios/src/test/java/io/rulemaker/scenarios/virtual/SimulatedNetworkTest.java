@@ -23,7 +23,7 @@ class SimulatedNetworkTest {
 
   private final class Listener implements SimulatedNetwork.Receiver {
     final List<Integer> received = new ArrayList<>();
-    final SimulatedNetwork.Endpoint end;
+    final Endpoint end;
     boolean responds = true;
     ClusterView view;
 
@@ -66,7 +66,7 @@ class SimulatedNetworkTest {
 
   @Test
   void preservesMessageOrderPerSender() {
-    network.slowestMs(1_000);
+    network.delivery().slowestMs(1_000);
     for (int i = 0; i < 50; i++) {
       a.end.send("b", new Text(i));
     }
@@ -117,7 +117,7 @@ class SimulatedNetworkTest {
 
   @Test
   void deliversMessagesOnlyToNewestEndpointOfRestartedNode() {
-    network.slowestMs(0);
+    network.delivery().slowestMs(0);
     b.end.send("a", new Text(1));
     b.end.detach(false);
     Listener again = new Listener("b");

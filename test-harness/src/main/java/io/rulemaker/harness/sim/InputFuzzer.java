@@ -232,7 +232,8 @@ public final class InputFuzzer {
 
   /** Reports a fuzzed agent result for the most recently dispatched operation. */
   private void reportFuzzedAgentResult(SimulatedService service) {
-    Optional<Message> last = cluster.network().lastMessageOfType(Effect.PerformOperation.class);
+    Optional<Message> last =
+        cluster.network().delivery().lastMessageOfType(Effect.PerformOperation.class);
     if (last.isPresent() && last.get() instanceof Effect.PerformOperation action) {
       OperationResult result =
           new OperationResult(
@@ -255,7 +256,7 @@ public final class InputFuzzer {
   }
 
   private void sendMessage(SimulatedMachine machine) {
-    Optional<Message> last = cluster.network().randomRetainedMessage(rng);
+    Optional<Message> last = cluster.network().delivery().randomRetainedMessage(rng);
     if (last.isEmpty() || removesMember(last.get())) {
       return;
     }

@@ -138,16 +138,16 @@ final class NetworkFaults {
 
   void slowDown() {
     log("is slow");
-    cluster.network().slowestMs(random.between(50, 1_500));
-    later(random.skewedLow(500, 20_000), () -> cluster.network().slowestMs(3));
+    cluster.network().delivery().slowestMs(random.between(50, 1_500));
+    later(random.skewedLow(500, 20_000), () -> cluster.network().delivery().slowestMs(3));
   }
 
   /** Repairs the network and the witness. */
   void end() {
     ended = true;
-    cluster.network().slowestMs(3);
-    cluster.network().loses(0);
-    cluster.network().setDuplicateRate(0);
+    cluster.network().delivery().slowestMs(3);
+    cluster.network().delivery().loses(0);
+    cluster.network().delivery().setDuplicateRate(0);
     cluster.network().heal();
     if (cluster.witness() != null) {
       cluster.witness().slowestMs(NORMAL_WITNESS_LATENCY_MS);

@@ -66,10 +66,10 @@ final class RandomFaults {
    * Starts the nodes at different times, with some links initially down in one or both directions.
    */
   void startStaggered(RandomChoices start) {
-    cluster.network().setAcceptsUnknownSenders(start.percent(50));
+    cluster.network().delivery().setAcceptsUnknownSenders(start.percent(50));
     if (start.percent(20)) {
-      cluster.network().loses(start.between(1, 50));
-      later(20_000, () -> cluster.network().loses(0));
+      cluster.network().delivery().loses(start.between(1, 50));
+      later(20_000, () -> cluster.network().delivery().loses(0));
     }
     for (SimulatedMachine machine : cluster.all()) {
       later(start.skewedLow(0, 15_000), () -> cluster.boot(machine));

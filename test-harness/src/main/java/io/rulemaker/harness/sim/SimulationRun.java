@@ -162,10 +162,13 @@ public final class SimulationRun {
       awaitConvergence("after it was configured");
     }
     if (start.percent(10)) {
-      cluster.network().loses(start.between(1, 50)); // Loss continues until randomFaults.end().
+      cluster
+          .network()
+          .delivery()
+          .loses(start.between(1, 50)); // Loss continues until randomFaults.end().
     }
     if (start.percent(15)) {
-      cluster.network().setDuplicateRate(start.between(1, 100));
+      cluster.network().delivery().setDuplicateRate(start.between(1, 100));
     }
     enableDecisionFaults(new RandomChoices(seed ^ DECISION_SALT));
     randomFaults.plan(faults, faultPhaseMs);

@@ -167,11 +167,11 @@ class MemberChangesTest {
     third.setBroken(false);
     cluster.boot(third);
     while (!third.serves() || third.state().members().size() < 3) {
-      cluster.network().loses(third.serves() ? 1000 : 0);
+      cluster.network().delivery().loses(third.serves() ? 1000 : 0);
       cluster.pass(10);
     }
     cluster.pass(100);
-    cluster.network().loses(0);
+    cluster.network().delivery().loses(0);
     cluster.pass(10_000);
     assertEquals("n4", state(cluster, "n3").leader());
   }

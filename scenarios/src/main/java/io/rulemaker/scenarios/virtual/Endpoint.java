@@ -1,0 +1,233 @@
+package io.rulemaker.scenarios.virtual;
+
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.scenarios.virtual.SimulatedNetwork.Receiver;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The network endpoint of one service, from the time it joins until it exits. It detects which
+ * other endpoints are reachable, and reports them to the service as a view.
+ */
+public final class Endpoint {
+  private final SimulatedNetwork network;
+  private final NetworkTopology topology;
+  private final VirtualTime time;
+  private final RandomChoices random;
+  private final String machine;
+  private final Receiver receiver;
+  private final long joinOrder;
+  private final Set<Endpoint> view = new LinkedHashSet<>();
+  private final Map<Endpoint, Boolean> pendingChanges = new HashMap<>();
+  private boolean attached = true;
+  private boolean viewUpdatePending;
+  private boolean brokersDisconnected;
+  private boolean leads;
+  private long views;
+
+  Endpoint(
+      SimulatedNetwork network,
+      VirtualTime time,
+      RandomChoices random,
+      String machine,
+      Receiver receiver,
+      long joinOrder) {
+    this.network = network;
+    this.topology = network.topology();
+    this.time = time;
+    this.random = random;
+    this.machine = machine;
+    this.receiver = receiver;
+    this.joinOrder = joinOrder;
+  }
+
+  String machine() {
+    return machine;
+  }
+
+  Receiver receiver() {
+    return receiver;
+  }
+
+  long joinOrder() {
+    return joinOrder;
+  }
+
+  boolean isAttached() {
+    return attached;
+  }
+
+  boolean sees(Endpoint other) {
+    return view.contains(other);
+  }
+
+  /** Returns whether this endpoint has joined and no view change is pending. */
+  boolean isSettled() {
+    return sees(this) && pendingChanges.isEmpty() && !viewUpdatePending;
+  }
+
+  /** Enters the first view, unless the service has already exited. */
+  void join() {
+    if (attached) {
+      view.add(this);
+      if (topology.usesBrokers()) {
+        checkBrokers();
+      }
+      scheduleViewUpdate();
+      network.scheduleReachabilityChecks();
+    }
+  }
+
+  /** Returns the names of all connected members, oldest first. */
+  List<String> members() {
+    return view.stream()
+        .sorted(Comparator.comparingLong(e -> e.joinOrder))
+        .map(e -> e.machine)
+        .distinct()
+        .toList();
+  }
+
+  /** Sends a message to one member. The message is dropped if that member is not in the view. */
+  void send(String to, Message message) {
+    Endpoint target =
+        view.stream()
+            .filter(end -> end.machine.equals(to))
+            .max(Comparator.comparingLong(end -> end.joinOrder))
+            .orElse(null);
+    if (target != null && attached) {
+      network.delivery().send(this, target, message);
+    }
+  }
+
+  /**
+   * Sets whether this service is the leader. With Kafka, a new leader takes over the transactional
+   * id, and the previous leader is rejected the next time it uses that id.
+   */
+  void setLeader(boolean now) {
+    boolean connected = topology.usesBrokers() && !topology.isIsolated(machine);
+    if (connected && now && !leads) {
+      network.setTransactionOwner(this);
+    } else if (connected && now && network.transactionOwner() != this) {
+      time.after(0, receiver::outranked);
+    }
+    leads = now && (connected || leads);
+  }
+
+  /** Leaves the network. */
+  void detach(boolean graceful) {
+    attached = false;
+    network.remove(this, graceful);
+  }
+
+  /** Starts to detect each endpoint whose reachability has changed. */
+  void checkReachability() {
+    if (!sees(this)) {
+      return; // This endpoint has not joined yet.
+    }
+    Set<Endpoint> others = new LinkedHashSet<>(view);
+    others.addAll(network.endpoints());
+    for (Endpoint other : others) {
+      boolean known = sees(other);
+      if (other != this && (known || other.sees(other))) {
+        detectChange(
+            other, known ? random.lossMs(receiver.failureTimeoutMs()) : random.between(50, 900));
+      }
+    }
+  }
+
+  /** Updates the view without a detection delay. */
+  void updateViewNow() {
+    List.copyOf(view).stream().filter(e -> !receivesFrom(e)).forEach(e -> apply(e, false));
+    network.endpoints().stream().filter(this::receivesFrom).forEach(e -> apply(e, true));
+  }
+
+  /** Returns whether messages from the other endpoint reach this one. */
+  private boolean receivesFrom(Endpoint other) {
+    return other == this
+        || (other.attached && other.receiver.responds() && !topology.isCut(other.machine, machine));
+  }
+
+  /** Detects a change in another endpoint's reachability after a delay. */
+  void detectChange(Endpoint other, long delayMs) {
+    boolean reachable = receivesFrom(other);
+    if (network.isViewFrozen(machine)
+        || isDisconnectedFromBrokers()
+        || reachable == pendingChanges.getOrDefault(other, view.contains(other))) {
+      return;
+    }
+    pendingChanges.put(other, reachable);
+    time.after(
+        delayMs,
+        () -> {
+          if (attached && pendingChanges.getOrDefault(other, !reachable) == reachable) {
+            pendingChanges.remove(other);
+            apply(other, reachable);
+          }
+        });
+  }
+
+  /**
+   * Returns whether this endpoint is disconnected from the brokers and therefore cannot track other
+   * endpoints.
+   */
+  private boolean isDisconnectedFromBrokers() {
+    return topology.usesBrokers() && (brokersDisconnected || topology.isIsolated(machine));
+  }
+
+  /** Detects the loss of the brokers after the failure timeout, and no other change until then. */
+  void loseBrokers() {
+    pendingChanges.clear();
+    time.after(receiver.failureTimeoutMs(), this::checkBrokers);
+  }
+
+  /** Rebuilds the view if the connection to the brokers has been lost or restored. */
+  void checkBrokers() {
+    boolean lost = topology.isIsolated(machine);
+    if (attached && view.contains(this) && lost != brokersDisconnected) {
+      brokersDisconnected = lost;
+      pendingChanges.clear();
+      view.clear();
+      network.endpoints().stream()
+          .filter(e -> receivesFrom(e) && (e == this || e.view.contains(e)))
+          .toList()
+          .forEach(view::add);
+      scheduleViewUpdate();
+    }
+  }
+
+  private void apply(Endpoint other, boolean reachable) {
+    if (reachable) {
+      // A new incarnation of a service replaces the previous one within a single view.
+      view.removeIf(
+          e -> e != this && e.machine.equals(other.machine) && e.joinOrder < other.joinOrder);
+      view.add(other);
+    } else {
+      view.remove(other);
+      if (!topology.usesBrokers()) {
+        network.delivery().discardHeld(this, other);
+      }
+    }
+    scheduleViewUpdate();
+  }
+
+  /** Schedules a view update, coalescing changes that occur close together. */
+  private void scheduleViewUpdate() {
+    if (!viewUpdatePending) {
+      viewUpdatePending = true;
+      time.after(random.between(0, 20), this::deliverView);
+    }
+  }
+
+  private void deliverView() {
+    viewUpdatePending = false;
+    if (attached) {
+      boolean disconnected = brokersDisconnected || topology.isCutOff(machine);
+      receiver.viewed(new ClusterView(++views, members(), disconnected));
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.rulemaker.scenarios.virtual;
+
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.scenarios.virtual.NetworkTopology.Link;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Carries the messages of a {@link SimulatedNetwork}, with random latency, loss and duplication. A
+ * message on a cut link is held for as long as its sender would retransmit it.
+ */
+public final class MessageDelivery {
+  /** The number of recent messages that are retained for tests and fuzzers. */
+  private static final int MAX_RETAINED_MESSAGES = 300;
+
+  private final NetworkTopology topology;
+  private final VirtualTime time;
+  private final RandomChoices random;
+  private final Trace trace;
+  private final Map<Channel, Deque<Runnable>> held = new HashMap<>();
+  private final Map<Channel, Long> lastArrivalMs = new HashMap<>();
+  private final Deque<Message> sent = new ArrayDeque<>();
+  private final Map<String, Long> extraLatencyMs = new HashMap<>();
+  private int duplicatesPermille;
+  private boolean acceptsUnknownSenders = true;
+  private int dropPermille;
+  private long slowestMs = 3;
+
+  /** A directed link between two endpoints, which are compared by identity. */
+  private record Channel(Endpoint from, Endpoint to) {}
+
+  MessageDelivery(NetworkTopology topology, VirtualTime time, RandomChoices random, Trace trace) {
+    this.topology = topology;
+    this.time = time;
+    this.random = random;
+    this.trace = trace;
+  }
+
+  /** Sets the maximum message latency, in ms. */
+  public void slowestMs(long ms) {
+    slowestMs = ms;
+  }
+
+  /** Returns the longest time that a message and its response take, in ms. */
+  long maxRoundTripMs() {
+    return 2 * slowestMs;
+  }
+
+  /** Sets whether services receive messages from senders outside their view; true by default. */
+  public void setAcceptsUnknownSenders(boolean accepts) {
+    acceptsUnknownSenders = accepts;
+  }
+
+  /** Sets the rate of message loss between connected endpoints, per 1000 messages. */
+  public void loses(int permille) {
+    dropPermille = permille;
+  }
+
+  /** Sets the rate of duplicates per 1000 messages. Duplicates arrive up to two seconds late. */
+  public void setDuplicateRate(int permille) {
+    duplicatesPermille = permille;
+  }
+
+  /** Adds latency, in ms, to messages from and to a machine. */
+  public void slow(String machine, long byMs) {
+    extraLatencyMs.put(machine, byMs);
+  }
+
+  public Optional<Message> lastMessageOfType(Class<? extends Message> kind) {
+    return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
+  }
+
+  /**
+   * Picks a message type at random and returns the latest retained message of that type. Picking by
+   * type keeps frequent messages such as heartbeats from dominating.
+   */
+  public Optional<Message> randomRetainedMessage(RandomChoices rng) {
+    List<? extends Class<? extends Message>> kinds =
+        sent.stream().map(Message::getClass).distinct().toList();
+    return kinds.isEmpty() ? Optional.empty() : lastMessageOfType(rng.pick(kinds));
+  }
+
+  void send(Endpoint from, Endpoint to, Message message) {
+    sent.add(message);
+    if (sent.size() > MAX_RETAINED_MESSAGES) {
+      sent.remove();
+    }
+    Channel channel = new Channel(from, to);
+    scheduleDelivery(
+        channel,
+        () -> {
+          boolean reachable = acceptsUnknownSenders || to.sees(from);
+          boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
+          if (to.isAttached() && reachable && !lost) {
+            to.receiver().received(from.machine(), message);
+            duplicate(from, to, message);
+          } else {
+            logLoss(channel);
+          }
+        });
+  }
+
+  private void duplicate(Endpoint from, Endpoint to, Message message) {
+    if (duplicatesPermille > 0 && from != to && random.permille(duplicatesPermille)) {
+      time.after(
+          random.skewedLow(0, 2_000),
+          () -> {
+            if (to.isAttached() && !topology.isCut(from.machine(), to.machine())) {
+              to.receiver().received(from.machine(), message);
+            }
+          });
+    }
+  }
+
+  private void scheduleDelivery(Channel channel, Runnable delivery) {
+    long delayMs =
+        channel.from == channel.to
+            ? 0
+            : random.messageLatencyMs(slowestMs)
+                + extraLatencyMs.getOrDefault(channel.from.machine(), 0L)
+                + extraLatencyMs.getOrDefault(channel.to.machine(), 0L);
+    long arrivalMs = Math.max(time.nowMs() + delayMs, lastArrivalMs.getOrDefault(channel, 0L));
+    lastArrivalMs.put(channel, arrivalMs);
+    time.after(arrivalMs - time.nowMs(), () -> completeDelivery(channel, delivery));
+  }
+
+  private void completeDelivery(Channel channel, Runnable delivery) {
+    if (channel.from == channel.to
+        || !topology.isCut(channel.from.machine(), channel.to.machine())) {
+      delivery.run();
+    } else if (channel.from.isAttached()
+        && (topology.usesBrokers() || channel.from.sees(channel.to))) {
+      held.computeIfAbsent(channel, w -> new ArrayDeque<>()).add(delivery);
+    } else {
+      logLoss(channel);
+    }
+  }
+
+  private void logLoss(Channel channel) {
+    trace.log(channel.to.machine(), () -> "a message from " + channel.from.machine() + " was lost");
+  }
+
+  /** Sends the messages that were held while a link was cut. */
+  void deliverHeld(Link link) {
+    List<Channel> channels =
+        held.keySet().stream()
+            .filter(
+                channel ->
+                    channel.from.machine().equals(link.from())
+                        && channel.to.machine().equals(link.to()))
+            .sorted(
+                Comparator.comparingLong(
+                    channel -> channel.from.joinOrder() * 100_000 + channel.to.joinOrder()))
+            .toList();
+    channels.forEach(
+        channel -> held.remove(channel).forEach(delivery -> scheduleDelivery(channel, delivery)));
+  }
+
+  /** Discards the held messages from and to an endpoint. */
+  void discardHeld(Endpoint end) {
+    held.keySet().removeIf(channel -> channel.from == end || channel.to == end);
+  }
+
+  void discardHeld(Endpoint from, Endpoint to) {
+    held.remove(new Channel(from, to));
+  }
+}
