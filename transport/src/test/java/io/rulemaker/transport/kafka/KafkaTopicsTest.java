@@ -74,7 +74,7 @@ class KafkaTopicsTest {
   @Test
   void findsExistingTopicsWithoutCreatingAny() throws Exception {
     KafkaSettings settings = settings("found", 1);
-    try (Consumer<byte[], byte[]> client = KafkaChannel.consumer(settings);
+    try (Consumer<byte[], byte[]> client = KafkaClients.consumer(settings);
         Admin admin = admin()) {
       assertEquals(0, KafkaTopics.find(settings, client));
       assertFalse(admin.listTopics().names().get().contains(settings.messagesTopic()));

@@ -1,0 +1,127 @@
+package io.rulemaker.transport.kafka;
+
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.transport.kafka.PresenceTracker.Presence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Derives the views of a {@link KafkaChannel} from the presence of members and executors. Only the
+ * channel's thread changes the view, but any thread may read it.
+ */
+final class KafkaViewTracker {
+  private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
+
+  private final Supplier<KafkaSettings> settings;
+  private final String instance;
+  private final Consumer<ClusterView> listener;
+  private final PresenceTracker memberPresence;
+  private final PresenceTracker executors;
+  private volatile ClusterView view = new ClusterView(0, List.of());
+  private volatile Map<String, String> instances = Map.of();
+
+  KafkaViewTracker(
+      Supplier<KafkaSettings> settings, String instance, Consumer<ClusterView> listener) {
+    this.settings = settings;
+    this.instance = instance;
+    this.listener = listener;
+    this.memberPresence = new PresenceTracker(settings.get().lossDetectionMs());
+    this.executors = new PresenceTracker(settings.get().lossDetectionMs());
+  }
+
+  PresenceTracker members() {
+    return memberPresence;
+  }
+
+  PresenceTracker executors() {
+    return executors;
+  }
+
+  ClusterView view() {
+    return view;
+  }
+
+  /** Returns the incarnation of a node in the current view; null if the node is not in it. */
+  String instanceInView(String node) {
+    return instances.get(node);
+  }
+
+  void setFailureTimeoutMs(int ms) {
+    memberPresence.setFailureTimeoutMs(ms);
+    executors.setFailureTimeoutMs(ms);
+  }
+
+  void onExecutorPresence(Presence presence, ConsumerRecord<?, ?> record) {
+    if (presence.executor()) {
+      executors.recordPresence(presence, record.offset(), record.timestamp());
+    } else {
+      executors.tick(record.timestamp());
+    }
+  }
+
+  void reportIsolated() {
+    reportView(List.of(settings.get().node()), true);
+  }
+
+  void reportPresent() {
+    reportView(present(), false);
+  }
+
+  /**
+   * Returns the names of the present nodes: members in join order, then executors sorted by name.
+   * On an executor, the list omits all other executors.
+   */
+  private List<String> present() {
+    List<String> all = new ArrayList<>(memberPresence.members());
+    List<String> others =
+        settings.get().executor() ? List.of(settings.get().node()) : executors.members();
+    others.stream().filter(name -> !all.contains(name)).sorted().forEach(all::add);
+    return all;
+  }
+
+  private String instanceOf(String member) {
+    if (member.equals(settings.get().node())) {
+      return instance;
+    }
+    String known = memberPresence.instance(member);
+    return known != null ? known : executors.instance(member);
+  }
+
+  /** Reports a view. If a node has restarted, a view without that node is reported first. */
+  private void reportView(List<String> members, boolean cutOff) {
+    List<String> unchanged = new ArrayList<>(members);
+    unchanged.removeIf(
+        name -> instances.containsKey(name) && !instances.get(name).equals(instanceOf(name)));
+    if (!unchanged.equals(members)) {
+      publishView(unchanged, cutOff);
+    }
+    publishView(members, cutOff);
+  }
+
+  private void publishView(List<String> members, boolean cutOff) {
+    Map<String, String> current = new HashMap<>();
+    members.forEach(member -> current.put(member, instanceOf(member)));
+    instances = Map.copyOf(current);
+    if (members.equals(view.members()) && cutOff == view.cutOff()) {
+      return;
+    }
+    if (cutOff && !view.cutOff()) {
+      LOG.warn(
+          "Disconnected from brokers '{}': resources keep running, but no decisions are made;"
+              + " no-quorum-policy applies in {} ms. Reconnecting",
+          settings.get().brokers(),
+          2L * settings.get().lossDetectionMs());
+    } else if (!cutOff && view.cutOff()) {
+      LOG.info("Connection to brokers '{}' restored", settings.get().brokers());
+    }
+    view = new ClusterView(view.number() + 1, members, cutOff);
+    listener.accept(view);
+  }
+}
