@@ -50,6 +50,16 @@ class DroolsCompilerTest {
     examplePolicyDrawsExpectedConclusions(example);
   }
 
+  static List<Example> nestedQueries() throws IOException {
+    return Examples.read("nested-queries.txt");
+  }
+
+  @ParameterizedTest
+  @MethodSource("nestedQueries")
+  void nestedQueryReceivesVariablesOfEnclosingConditions(Example example) throws PolicyException {
+    examplePolicyDrawsExpectedConclusions(example);
+  }
+
   @Test
   void truncatesAndClampsScoresAndSkipsNonNumericValues() throws PolicyException {
     String rules =
