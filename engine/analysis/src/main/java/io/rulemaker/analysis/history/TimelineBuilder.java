@@ -182,7 +182,7 @@ public final class TimelineBuilder {
     String node = state.get("uname", "");
     // A new leader's CIB has states only for absent members; the others join in its first step.
     boolean member = "member".equals(state.get("join")) && isAfterFirstStep(beginning);
-    if (!state.has("join") || Booleans.isTrue(state.get("remote_node"))) {
+    if (StatusDocument.isExecutor(state)) {
       services.addExecutor(node);
     }
     boolean executor = services.isExecutor(node);

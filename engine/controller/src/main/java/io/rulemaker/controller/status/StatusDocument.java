@@ -1,6 +1,7 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,6 +59,11 @@ public final class StatusDocument {
   /** Returns a node's state from a CIB, which must have a status section. */
   public static Optional<Element> stateOf(Element cib, String node) {
     return statesOf(cib).stream().filter(state -> node.equals(state.get("uname"))).findFirst();
+  }
+
+  /** Returns whether a node state belongs to an executor rather than a member. */
+  public static boolean isExecutor(Element nodeState) {
+    return !nodeState.has("join") || Booleans.isTrue(nodeState.get("remote_node"));
   }
 
   /** Returns the resource histories in a node's state. */
