@@ -62,6 +62,9 @@ final class FailureSimulation implements SimulationListener {
   private double clock;
   private StatusDocument status;
 
+  /** The part of the latest decision that can be executed. */
+  private TransitionGraph executable;
+
   FailureSimulation(long now, EstimatedDurations durations) {
     this(now, durations, decision -> {});
   }
@@ -108,10 +111,11 @@ final class FailureSimulation implements SimulationListener {
   @Override
   public void decided(Decision decision) {
     listener.accept(decision);
-    TransitionGraph graph = executable(decision, decision.graph());
-    Map<Integer, Span> spans = schedule(graph);
+    TransitionGraph possible = withoutImpossibleFencing(decision);
+    Map<Integer, Span> spans = schedule(possible);
+    executable = untilFailure(possible, spans);
     TransitionRun.walk(
-        graph,
+        executable,
         action -> {
           Span span = spans.get(action.id());
           clock = Math.max(clock, span.end());
@@ -144,8 +148,7 @@ final class FailureSimulation implements SimulationListener {
 
   @Override
   public TransitionGraph executable(Decision decision, TransitionGraph graph) {
-    TransitionGraph possible = withoutImpossibleFencing(decision, graph);
-    return possible.actions().stream().anyMatch(this::fails) ? untilFailure(possible) : possible;
+    return executable;
   }
 
   /**
@@ -153,8 +156,7 @@ final class FailureSimulation implements SimulationListener {
    * runs them in parallel with the failing action. The simulation is sequential, so they get the
    * priority that survives an abort.
    */
-  private TransitionGraph untilFailure(TransitionGraph graph) {
-    Map<Integer, Span> spans = schedule(graph);
+  private TransitionGraph untilFailure(TransitionGraph graph, Map<Integer, Span> spans) {
     Optional<Span> first =
         graph.actions().stream()
             .filter(action -> fails(action) && spans.containsKey(action.id()))
@@ -179,7 +181,8 @@ final class FailureSimulation implements SimulationListener {
    * Removes the fencing actions that cannot succeed, so that the actions that wait for them never
    * run.
    */
-  private TransitionGraph withoutImpossibleFencing(Decision decision, TransitionGraph graph) {
+  private TransitionGraph withoutImpossibleFencing(Decision decision) {
+    TransitionGraph graph = decision.graph();
     FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());
     List<Synapse> possible = new ArrayList<>();
     for (Synapse synapse : graph.synapses()) {
