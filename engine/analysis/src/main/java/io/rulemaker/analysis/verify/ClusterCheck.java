@@ -7,24 +7,13 @@ import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.List;
-import java.util.Optional;
 
-/** Checks for misspelled cluster options and unsafe settings. */
+/** Checks the CIB version, and the cluster properties for unsafe settings. */
 record ClusterCheck(Cluster cluster) {
 
   void check() {
-    Element section = cluster.document.section("crm_config");
-    for (String name : cluster.options().texts.keySet()) {
-      Optional<String> remedy =
-          OptionNames.isOnlyMeta(name)
-              ? Optional.of("move it to rsc_defaults")
-              : SpellingSuggester.suggest(name, OptionNames.CLUSTER);
-      remedy.ifPresent(
-          text ->
-              cluster.warn(section, "option '" + name + "' is unknown and has no effect", text));
-    }
     checkVersion();
-    checkFencing(section);
+    checkFencing(cluster.document.section("crm_config"));
     TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
   }
 

@@ -37,10 +37,10 @@ public final class ConfigurationVerifier {
    * @return the distinct problems, starting with those found while reading the configuration
    */
   public static List<Problem> verify(Element cib) {
-    return List.copyOf(check(cib).problems);
+    return List.copyOf(check(cib, false).problems);
   }
 
-  private static Cluster check(Element cib) {
+  private static Cluster check(Element cib, boolean guessOptions) {
     // Validation does not depend on the current time, so pass 0.
     Cluster cluster = new Cluster(cib, 0, PolicySet.builtIn());
     ConfigurationReader.read(cluster);
@@ -51,10 +51,11 @@ public final class ConfigurationVerifier {
       checkRules(cluster, configuration);
       checkIntegrations(cluster, configuration);
     }
+    OptionCheck options = new OptionCheck(cluster, guessOptions);
+    options.checkSections();
     new ClusterCheck(cluster).check();
     new FenceDeviceCheck(cluster).check();
-    new DefaultsCheck(cluster).check();
-    new ResourceCheck(cluster).check();
+    new ResourceCheck(cluster, options).check();
     new UtilizationCheck(cluster).check();
     Element constraints = cluster.document.configuration("constraints");
     ResourceNames names = new ResourceNames(cluster);
@@ -75,8 +76,7 @@ public final class ConfigurationVerifier {
    * leftover constraints from commands such as move or ban.
    */
   public static List<Problem> review(Element cib) {
-    Cluster cluster = check(cib);
-    new OptionGuesses(cluster).check();
+    Cluster cluster = check(cib, true);
     cluster.primitives().stream()
         .filter(primitive -> !primitive.config.internal())
         .forEach(primitive -> new RoleCheck(cluster, primitive).review());

@@ -8,80 +8,187 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Checks a resource for options that are misspelled or set in a place where nothing reads them. */
-record OptionCheck(Cluster cluster, Resource resource) {
-  void check() {
+/**
+ * Finds options that are misspelled or set in a place where nothing reads them. Custom options are
+ * allowed, so only distinctive names are reported.
+ *
+ * @param guesses whether to also report names that only abbreviate or resemble a known option
+ */
+record OptionCheck(Cluster cluster, boolean guesses) {
+  private static final String NO_EFFECT = "has no effect";
+  private static final String UNKNOWN = "is unknown and has no effect";
+
+  /** Shorter names, such as {@code role} or {@code version}, are likely to be custom options. */
+  private static final int MIN_GUESSED_LENGTH = 9;
+
+  /** A place for options, with the names that the cluster reads there. */
+  private enum Place {
+    META(OptionNames.META, "set it under 'meta' or in rsc_defaults"),
+    OPERATION(OptionNames.OPERATION, "set it on an operation or in op_defaults"),
+    CLUSTER(OptionNames.CLUSTER, "set it as a cluster property"),
+    FENCE_DEVICE(OptionNames.FENCE_DEVICE, "set it as a parameter of the fence device"),
+    PARAMETER(List.of(), null);
+
+    final List<String> names;
+
+    final String remedy;
+
+    Place(List<String> names, String remedy) {
+      this.names = names;
+      this.remedy = remedy;
+    }
+  }
+
+  /** A configured option, with the word that messages use for its kind. */
+  private record Option(Element owner, String kind, String name, String value) {}
+
+  /** Checks the cluster properties and the defaults. */
+  void checkSections() {
+    options(cluster.document.section("crm_config"), "cluster_property_set", "option")
+        .forEach(this::checkProperty);
+    options(cluster.document.configuration("rsc_defaults"), "meta_attributes", "default")
+        .forEach(option -> checkDefault(option, Place.META, Place.OPERATION, "op_defaults"));
+    options(cluster.document.configuration("op_defaults"), "meta_attributes", "default")
+        .forEach(option -> checkDefault(option, Place.OPERATION, Place.META, "rsc_defaults"));
+  }
+
+  /** Checks a resource and its operations, but not its children. */
+  void check(Resource resource) {
     Element definition = resource.config.definition();
-    names(cluster, definition, "meta_attributes").forEach(this::checkMeta);
-    names(cluster, definition, "instance_attributes").forEach(this::checkParameter);
+    options(definition, "meta_attributes", "meta-attribute")
+        .forEach(option -> checkMeta(option, resource));
+    options(definition, "instance_attributes", "parameter")
+        .forEach(option -> checkParameter(option, resource));
     if (resource instanceof Primitive primitive) {
       primitive.operations.forEach(operation -> checkOperation(operation.xml()));
     }
   }
 
-  private void checkMeta(String name) {
-    String subject = "meta-attribute '" + name + "'";
-    if (OptionNames.FENCE_DEVICE.contains(name)) {
-      warn(subject + " has no effect", "set it as a parameter");
-    } else if (name.equals("on-fail")) {
-      warn(subject + " has no effect", "set it on an operation");
-    } else if (OptionNames.CLUSTER.contains(name)) {
-      warn(subject + " has no effect", "set it as a cluster property");
-    } else if (OptionNames.CLONE.contains(name) && !(resource instanceof Clone)) {
-      checkCloneOption(name);
+  private void checkProperty(Option option) {
+    if (OptionNames.isOnlyMeta(option.name)) {
+      warn(option, UNKNOWN, "move it to rsc_defaults");
     } else {
-      SpellingSuggester.suggest(name, OptionNames.META)
-          .ifPresent(remedy -> warn(subject + " is unknown and has no effect", remedy));
+      checkSpelling(option, Place.CLUSTER);
     }
   }
 
-  private void checkCloneOption(String name) {
-    Resource top = resource.rootIncludingBundle();
+  private void checkDefault(Option option, Place place, Place other, String otherSection) {
+    if (!place.names.contains(option.name) && other.names.contains(option.name)) {
+      warn(option, NO_EFFECT + " here", "move it to " + otherSection);
+    } else if (OptionNames.CLUSTER.contains(option.name)) {
+      warn(option, NO_EFFECT + " here", Place.CLUSTER.remedy);
+    } else if (option.name.equals("on-fail")) {
+      ResourceCheck.checkOnFail(cluster, option.owner, option.value);
+    } else {
+      checkSpelling(option, place);
+    }
+  }
+
+  private void checkMeta(Option option, Resource resource) {
+    if (OptionNames.FENCE_DEVICE.contains(option.name)) {
+      warn(option, NO_EFFECT, "set it as a parameter");
+    } else if (option.name.equals("on-fail")) {
+      warn(option, NO_EFFECT, "set it on an operation");
+    } else if (OptionNames.CLUSTER.contains(option.name)) {
+      warn(option, NO_EFFECT, Place.CLUSTER.remedy);
+    } else if (OptionNames.CLONE.contains(option.name) && !(resource instanceof Clone)) {
+      checkCloneOption(option, resource.rootIncludingBundle());
+    } else {
+      checkSpelling(option, Place.META);
+    }
+  }
+
+  private void checkCloneOption(Option option, Resource top) {
     boolean isRead =
-        top instanceof Bundle || (top instanceof Clone && top.config.meta(name) != null);
+        top instanceof Bundle || (top instanceof Clone && top.config.meta(option.name) != null);
     if (!isRead) {
       warn(
-          "meta-attribute '" + name + "' has no effect, because only a clone reads it",
+          option,
+          NO_EFFECT + ", because only a clone reads it",
           top instanceof Clone ? "set it on " + top.id : "clone the resource, or remove it");
     }
   }
 
-  private void checkParameter(String name) {
-    String subject = "parameter '" + name + "'";
+  private void checkParameter(Option option, Resource resource) {
+    String name = option.name;
     if (OptionNames.isOnlyMeta(name)) {
-      warn(subject + " has no effect, because it is a meta attribute", "set it under 'meta'");
+      warn(option, NO_EFFECT + ", because it is a meta attribute", "set it under 'meta'");
     } else if (name.startsWith("pcmk")
         && resource.config.fenceDevice()
         && !OptionNames.FENCE_DEVICE.contains(name)) {
       warn(
-          subject + " is unknown and has no effect",
+          option,
+          UNKNOWN,
           SpellingSuggester.suggest(name, OptionNames.FENCE_DEVICE).orElse("remove it"));
+    } else if (guesses && !(resource instanceof Primitive) && OptionNames.isMeta(name)) {
+      // The members inherit all other parameters.
+      warn(option, NO_EFFECT, "set it under 'meta'");
+    } else if (option.owner.get("class", "").matches("systemd|service|lsb")) {
+      // Other agents have parameters of their own, which their metadata declares.
+      checkSpelling(option, Place.PARAMETER);
     }
   }
 
   private void checkOperation(Element operation) {
     for (String block : List.of("meta_attributes", "instance_attributes")) {
-      for (String name : names(cluster, operation, block)) {
-        String message = "operation option '" + name + "' has no effect";
-        if (OptionNames.isOnlyMeta(name)) {
-          cluster.warn(operation, message, "set it as a meta attribute of the resource");
-        } else {
-          SpellingSuggester.suggest(name, OptionNames.OPERATION)
-              .ifPresent(remedy -> cluster.warn(operation, message, remedy));
-        }
+      for (Option option : options(operation, block, "operation option")) {
+        Optional<String> remedy =
+            OptionNames.isOnlyMeta(option.name)
+                ? Optional.of("set it as a meta attribute of the resource")
+                : SpellingSuggester.suggest(option.name, OptionNames.OPERATION);
+        remedy.ifPresent(text -> warn(option, NO_EFFECT, text));
       }
     }
   }
 
-  static List<String> names(Cluster cluster, Element owner, String blockName) {
-    return owner.children(blockName).stream()
+  private void checkSpelling(Option option, Place place) {
+    Optional<String> correction = SpellingSuggester.suggest(option.name, place.names);
+    if (correction.isPresent()) {
+      warn(option, UNKNOWN, correction.get());
+    } else if (guesses && !place.names.contains(option.name)) {
+      guessRemedy(option.name, place).ifPresent(remedy -> warn(option, NO_EFFECT, remedy));
+    }
+  }
+
+  private static Optional<String> guessRemedy(String name, Place actual) {
+    for (Place home : Place.values()) {
+      if (home.names.contains(name)) {
+        return Optional.of(home.remedy).filter(it -> name.matches(".*[-_].*|timeout|interval"));
+      }
+    }
+    return Stream.concat(Stream.of(actual), Stream.of(Place.values()))
+        .filter(home -> name.length() >= MIN_GUESSED_LENGTH)
+        .flatMap(
+            home ->
+                similarNames(name, home.names)
+                    .map(text -> home == actual ? text : text + " " + home.remedy)
+                    .stream())
+        .findFirst();
+  }
+
+  private static Optional<String> similarNames(String name, List<String> known) {
+    String longer =
+        known.stream()
+            .filter(each -> each.startsWith(name + "-") || each.endsWith("-" + name))
+            .collect(Collectors.joining(" or "));
+    return longer.isEmpty()
+        ? SpellingSuggester.suggest(name, known)
+        : Optional.of("did you mean " + longer + "?");
+  }
+
+  private List<Option> options(Element owner, String blockName, String kind) {
+    return Stream.ofNullable(owner)
+        .flatMap(element -> element.children(blockName).stream())
         .flatMap(block -> ConfiguredParameter.pairs(cluster, block).stream())
-        .map(pair -> pair.get("name", ""))
+        .map(pair -> new Option(owner, kind, pair.get("name", ""), pair.get("value", "")))
         .toList();
   }
 
-  private void warn(String message, String remedy) {
-    cluster.warn(resource.config.definition(), message, remedy);
+  private void warn(Option option, String effect, String remedy) {
+    cluster.warn(option.owner, option.kind + " '" + option.name + "' " + effect, remedy);
   }
 }

@@ -68,10 +68,12 @@ final class ResourceCheck {
       Set.of("ext2", "ext3", "ext4", "xfs", "btrfs");
 
   private final Cluster cluster;
+  private final OptionCheck options;
   private final Map<String, String> addresses = new HashMap<>();
 
-  ResourceCheck(Cluster cluster) {
+  ResourceCheck(Cluster cluster, OptionCheck options) {
     this.cluster = cluster;
+    this.options = options;
   }
 
   void check() {
@@ -82,7 +84,7 @@ final class ResourceCheck {
     if (resource.config.internal()) {
       return;
     }
-    new OptionCheck(cluster, resource).check();
+    options.check(resource);
     if (resource instanceof Primitive primitive) {
       checkOperations(primitive);
       checkParameters(primitive);
