@@ -206,7 +206,10 @@ record ConstraintCheck(Cluster cluster, ResourceNames names) {
     if ("fence".equalsIgnoreCase(constraint.get("loss-policy"))
         && !cluster.options().fencingEnabled) {
       cluster.error(
-          constraint, "loss-policy 'fence' requires fencing; using stop", "enable fencing");
+          constraint,
+          "loss-policy 'fence' requires fencing; using stop for ticket '%s'"
+              .formatted(constraint.get("ticket")),
+          "enable fencing");
     }
   }
 

@@ -288,7 +288,8 @@ class ConfigurationVerifierTest {
             dummy("a"),
             "<constraints>" + ticket + "</constraints>");
     assertTrue(
-        found.contains("E <rsc_ticket id=\"t\"> loss-policy 'fence' requires fencing; using stop"),
+        found.contains(
+            "E <rsc_ticket id=\"t\"> loss-policy 'fence' requires fencing; using stop for ticket 'T'"),
         found::toString);
     assertEquals(List.of(), ofConstraints(ticket));
   }

@@ -137,8 +137,9 @@ final class BundleSpec {
     }
     if (firstAddress == null && controlPort == null) {
       return problem(
-          "the bundle is ignored because it has a primitive but neither ip-range-start"
-              + " nor control-port",
+          "the bundle is ignored because it has the primitive '"
+              + primitive.id()
+              + "' but neither ip-range-start nor control-port",
           "set one of them in the bundle's network element");
     }
     if (firstAddress == null && replicasPerHost > 1) {

@@ -102,19 +102,6 @@ final class FindingSearch {
                 warn(
                     "unpack_requires",
                     owner(pair).id() + " requires fencing but fencing is disabled"));
-    for (Element bundle : cib.descendants("bundle")) {
-      Element inner = bundle.child("primitive");
-      if (inner != null && cluster.resource(bundle.id()) == null) {
-        fail(
-            "pe__unpack_bundle",
-            "Cannot control %s inside %s without either ip-range-start or control-port"
-                .formatted(bundle.id(), inner.id()));
-        fail(
-            "unpack_resources",
-            "Ignoring <bundle> resource '%s' because configuration is invalid"
-                .formatted(bundle.id()));
-      }
-    }
   }
 
   private void checkOperations(Element primitive) {
@@ -161,14 +148,6 @@ final class FindingSearch {
             "Support for require-all in ordering constraints"
                 + DEPRECATED
                 + " (use clone-min clone meta-attribute instead)");
-      }
-    }
-    for (Element ticket : cib.descendants("rsc_ticket")) {
-      if ("fence".equals(ticket.get("loss-policy")) && !isFencingEnabled()) {
-        fail(
-            "rsc_ticket_new",
-            "Resetting 'loss-policy' for ticket '%s' to 'stop' because fencing is not configured"
-                .formatted(ticket.get("ticket")));
       }
     }
   }
