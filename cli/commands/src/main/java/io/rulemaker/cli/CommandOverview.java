@@ -7,7 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** The top-level help: all commands grouped by task, on one screen of 40 lines and 80 columns. */
+/** The top-level help: all commands grouped by task, on one screen of 30 lines and 80 columns. */
 final class CommandOverview {
 
   private static final String SECTION = "overview";
@@ -18,35 +18,28 @@ final class CommandOverview {
       %s
 
       Monitor the cluster:
-        status           Show nodes, resources and failures
-        quorum           Show the connected members, the leader and quorum
-        incident         Show recent failures, downtime and recovery
-        record           Record events and decisions for replay
-        report           Collect diagnostic data from all hosts
+        status, quorum       Show nodes, resources and failures; the leader and votes
+        incident             Show recent failures, downtime and recovery
+        report, record       Collect diagnostic data; record events for replay
       Operate resources and nodes:
-        resource         Start, stop, move and clean up resources
-        node             List nodes, set standby or maintenance, run the service
-        attribute        Show or set node attributes
-        fence            Fence a node, or check fence devices and history
-        ticket           Grant and revoke tickets
+        resource             Start, stop, move and clean up resources
+        node, attribute      Set standby or maintenance; show or set node attributes
+        fence                Fence a node, or check fence devices and history
+        ticket               Grant and revoke tickets
       Configure the cluster:
-        configure        Define resources and constraints; show, edit and undo
-        property         Show and set cluster properties
-        policy           Check, test and load custom policies
-        agent, recipe    List installed agents, or apply an application template
-        integration      Exchange events with external systems
+        configure, property  Edit resources and constraints; set cluster properties
+        policy               Check, test and load custom policies
+        agent, recipe        List installed agents; apply an application template
+        integration          Exchange events with external systems
       Analyze without changing anything:
-        explain          Explain a placement or an action
-        survive          Predict the impact of each single failure
-        explore          Search for fault sequences that violate an invariant
-        verify           Validate a configuration
-        simulate         Show the actions that the scheduler would take
-        replay           Replay a failure scenario on a simulated cluster
-        compare          Compare scheduling decisions with Pacemaker's
+        verify               Validate a configuration
+        explain              Explain a placement or an action
+        survive              Predict the impact of each single failure
+        simulate, compare    Show the scheduler's actions; compare with Pacemaker's
+        replay, explore      Replay a failure scenario; search for harmful faults
       Set up hosts:
-        cluster          Create, join, adopt, back up and leave a cluster
-        witness          Run the tie-breaker for two-node clusters
-        completion       Print the completion script for bash and zsh
+        cluster, witness     Create, join or back up a cluster; run a tie-breaker
+        completion           Print the completion script for bash and zsh
       %s
       %s
       """;

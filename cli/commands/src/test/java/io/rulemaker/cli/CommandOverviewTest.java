@@ -29,7 +29,7 @@ class CommandOverviewTest {
     String help = run(Map.of("bench", DeveloperCommand.class), "--help");
 
     assertTrue(help.contains("Test and benchmark Rulemaker: bench\n"), help);
-    assertTrue(help.lines().count() <= 40, help);
+    assertTrue(help.lines().count() <= 30, help);
     assertEquals(List.of(), help.lines().filter(line -> line.length() > 80).toList());
   }
 
