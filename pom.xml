@@ -277,6 +277,12 @@
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-node</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-scenarios</artifactId>
         <version>${project.version}</version>
       </dependency>

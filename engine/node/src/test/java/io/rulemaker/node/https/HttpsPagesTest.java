@@ -176,8 +176,11 @@ class HttpsPagesTest extends HttpsTest {
 
   @Test
   void healthEndpointAnswersAnonymousClientWithoutDetails() throws Exception {
+    String fencing = "{\"values\":{\"stonith-enabled\":\"true\"}}";
     assertEquals(
-        0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
+        200,
+        post("/api/v1/configuration/properties?force=true", basic("alice", alicesToken), fencing)
+            .statusCode());
     Thread.sleep(1_100); // Wait for the one-second state cache to expire.
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(200, answer.statusCode());

@@ -2,8 +2,6 @@ package io.rulemaker.node.https;
 
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.cib.integration.ConsoleSettings;
-import io.rulemaker.cli.Main;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.https.ConnectionDeadlines.Timeouts;
 import io.rulemaker.node.runtime.NodeTimers;
@@ -11,8 +9,6 @@ import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -59,12 +54,8 @@ abstract class HttpsTest {
   /** The task that the service scheduled most recently. It runs only when a test invokes it. */
   Runnable pendingTimer;
 
-  String output;
-  String errors;
-
   @BeforeAll
   static void makeCertificate() throws Exception {
-
     Path certificate = sharedDirectory.resolve("https.pem");
     ServerCertificate.make(certificate, List.of("localhost", "127.0.0.1"));
     Files.writeString(trustFile(), ServerCertificate.read(certificate).certificateChainPem());
@@ -153,32 +144,14 @@ abstract class HttpsTest {
     return send(headers.length == 0 ? request : request.headers(headers));
   }
 
+  int statusOf(String user, String token) throws Exception {
+    return send(request("/api/v1/status").header("Authorization", basic(user, token))).statusCode();
+  }
+
   HttpResponse<String> post(String path, String authorization, String json) throws Exception {
     return send(
         request(path)
             .headers("Authorization", authorization, "Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(json)));
-  }
-
-  /** Runs a command as a user, and returns its exit code. */
-  int run(String user, String token, String... args) throws IOException {
-    Path tokenFile = directory.resolve("token");
-    SecretFile.write(tokenFile, token + "\n");
-    List<String> words = new ArrayList<>(Arrays.asList(args));
-    words.addAll(List.of("--user", user, "--token-file", tokenFile.toString()));
-    if (!words.contains("--server")) {
-      words.addAll(List.of("--server", "https://localhost:" + address().getPort()));
-    }
-    if (!words.contains("--trust")) {
-      words.addAll(List.of("--trust", trustFile().toString()));
-    }
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code =
-        Main.run(
-            words.toArray(String[]::new), new Console(new PrintWriter(out), new PrintWriter(err)));
-    output = out.toString();
-    errors = err.toString();
-    return code;
   }
 }
