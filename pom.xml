@@ -246,6 +246,12 @@
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-transport</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-agents</artifactId>
         <version>${project.version}</version>
       </dependency>

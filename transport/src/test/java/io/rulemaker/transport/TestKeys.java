@@ -5,7 +5,9 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.ClusterLink;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
 import io.rulemaker.transport.identity.NodeIdentity;
+import io.rulemaker.transport.identity.NodeKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,13 +18,26 @@ import java.util.Map;
 
 /** The key files of a cluster with the members a, b, c and d, and the executors x and y. */
 public final class TestKeys {
+  public static final List<String> MEMBERS = List.of("a", "b", "c", "d");
+  private static final List<String> NODES = List.of("a", "b", "c", "d", "x", "y");
+
   private final Path directory;
 
   /** Creates the files in a directory that the test deletes. */
   public TestKeys(Path directory) {
     this.directory = directory;
     try {
-      KeyFiles.createCluster(directory, List.of("a", "b", "c", "d"), List.of("x", "y"));
+      String cluster = KeyFiles.newClusterId();
+      KeyList list = KeyList.EMPTY;
+      for (String node : NODES) {
+        Files.createDirectories(directory.resolve(node));
+        NodeKey key = NodeKey.create(cluster, node, Certificates.newKeyPair());
+        files(node).create(key, MEMBERS.indexOf(node), list);
+        list = files(node).readList();
+      }
+      for (String node : NODES) {
+        KeyFiles.writeList(files(node).list(), list);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -56,7 +71,7 @@ public final class TestKeys {
   }
 
   public KeyFiles files(String node) {
-    return KeyFiles.in(directory, node);
+    return new KeyFiles(directory.resolve(node).resolve(KeyFiles.KEY));
   }
 
   public Path of(String node) {
@@ -73,7 +88,7 @@ public final class TestKeys {
 
   /** Records in the files of one node that a member was removed. */
   public void remove(String on, String member) throws IOException {
-    Members members = Members.first(List.of("a", "b", "c", "d"), Map.of(), false);
+    Members members = Members.first(MEMBERS, Map.of(), false);
     files(on).update(list -> list.revokeRemoved(members.without(member)));
   }
 }

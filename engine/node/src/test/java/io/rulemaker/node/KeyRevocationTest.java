@@ -3,6 +3,7 @@ package io.rulemaker.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.controller.Members;
+import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.KeyFiles;
 import java.io.IOException;
@@ -17,16 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the automatic revocation of keys by a member. */
 class KeyRevocationTest {
-  private static final List<String> MEMBERS = List.of("a", "b", "c");
-
   private final Instant afterExpiry = Instant.now().plus(Duration.ofDays(31));
   private KeyFiles files;
   private KeyRevocation revocation;
 
   @BeforeEach
-  void createKeys(@TempDir Path directory) throws IOException {
-    KeyFiles.createCluster(directory, MEMBERS, List.of("x"));
-    files = KeyFiles.in(directory, "a");
+  void createKeys(@TempDir Path directory) {
+    files = new TestKeys(directory).files("a");
     revocation = new KeyRevocation(files);
   }
 
@@ -42,9 +40,9 @@ class KeyRevocationTest {
 
   @Test
   void revokesRemovedMember() throws IOException {
-    revocation.setMembers(Members.first(MEMBERS, Map.of(), false).without("b"));
+    revocation.setMembers(Members.first(TestKeys.MEMBERS, Map.of(), false).without("b"));
     revocation.revokeRemoved();
-    assertEquals(List.of("a", "c", "x"), valid());
+    assertEquals(List.of("a", "c", "d", "x", "y"), valid());
   }
 
   @Test
@@ -52,7 +50,7 @@ class KeyRevocationTest {
     check(KeyRevocation.GRACE_CHECKS + 1, true, Instant.now());
     check(KeyRevocation.GRACE_CHECKS + 1, false, afterExpiry);
     check(KeyRevocation.GRACE_CHECKS, true, afterExpiry);
-    assertEquals(List.of("a", "b", "c", "x"), valid());
+    assertEquals(List.of("a", "b", "c", "d", "x", "y"), valid());
 
     check(1, true, afterExpiry);
     assertEquals(List.of("a", "b"), valid());

@@ -3,8 +3,8 @@ package io.rulemaker.harness.bench;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.fixtures.LocalBroker;
+import io.rulemaker.harness.lab.cluster.ClusterKeys;
 import io.rulemaker.transport.MemberChannel;
-import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
@@ -36,13 +36,13 @@ final class BrokerFleet implements ExecutorFleet {
     this.count = count;
     this.lost = lost;
     this.directory = Files.createTempDirectory("rulemaker-bench-broker");
-    KeyFiles.createCluster(keys(), List.of(ExecutorBench.LEADER), ExecutorFleet.names(0, count));
+    new ClusterKeys(keys()).create(List.of(ExecutorBench.LEADER), ExecutorFleet.names(0, count));
     this.broker = new LocalBroker(directory, classPath);
     this.network = new BenchNetwork(name -> channel(name, broker.address(), keys(), false));
   }
 
   static MemberChannel channel(String name, String broker, Path keys, boolean executor) {
-    Path key = KeyFiles.in(keys, name).key();
+    Path key = new ClusterKeys(keys).of(name).key();
     return new KafkaChannel(
         new KafkaSettings(name, "bench", broker, Map.of(), 1, key, LEASE_MS, executor));
   }

@@ -6,9 +6,9 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.LocalBroker;
+import io.rulemaker.harness.lab.cluster.ClusterKeys;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.transport.identity.KeyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
     Path directory = Files.createTempDirectory("rulemaker-bench-bus");
     try {
       Path keys = directory.resolve("keys");
-      KeyFiles.createCluster(keys, members.keySet(), List.of());
+      new ClusterKeys(keys).create(members.keySet(), List.of());
       for (String name : OTHERS) {
         children.add(startMember(bus, keys, name, members));
         TimeUnit.SECONDS.sleep(3); // Stagger the starts so that the first member leads.

@@ -3,12 +3,12 @@ package io.rulemaker.harness.bench;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.harness.lab.cluster.ClusterKeys;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
-import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
@@ -74,7 +74,7 @@ final class BusMember {
                 "bench",
                 peers.get(name),
                 peers,
-                KeyFiles.in(keys, name).key(),
+                new ClusterKeys(keys).of(name).key(),
                 JGROUPS_LEASE_MS))
         : BrokerFleet.channel(name, bus, keys, false);
   }

@@ -3,7 +3,6 @@ package io.rulemaker.transport.identity;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.PrivateFiles;
-import io.rulemaker.transport.Certificates;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -12,13 +11,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The files that identify a node: its private key, and the {@link KeyList} in the same directory.
@@ -48,31 +43,6 @@ public record KeyFiles(Path key) {
     boolean listed = others.find(added.node()).filter(it -> it.key().equals(added)).isPresent();
     writeList(list(), listed ? others : others.enrollLocally(added, memberNumber));
     own.write(key);
-  }
-
-  /** Returns the files of a node that {@link #createCluster} has written to a directory. */
-  public static KeyFiles in(Path directory, String node) {
-    return new KeyFiles(directory.resolve(node).resolve(KEY));
-  }
-
-  /** Creates the files of a test cluster that runs on one host, in a subdirectory per node. */
-  public static void createCluster(
-      Path directory, Collection<String> members, Collection<String> executors) throws IOException {
-    String cluster = newClusterId();
-    List<String> numbered = members.stream().sorted().toList();
-    List<NodeKey> keys = new ArrayList<>();
-    KeyList list = KeyList.EMPTY;
-    for (String node : Stream.concat(members.stream(), executors.stream()).toList()) {
-      NodeKey key = NodeKey.create(cluster, node, Certificates.newKeyPair());
-      keys.add(key);
-      list = list.enrollLocally(key.publicKey(), numbered.indexOf(node));
-    }
-    for (NodeKey key : keys) {
-      KeyFiles files = in(directory, key.publicKey().node());
-      Files.createDirectories(files.key.getParent());
-      key.write(files.key);
-      writeList(files.list(), list);
-    }
   }
 
   public KeyList readList() throws IOException {

@@ -122,7 +122,7 @@ class KafkaPermissionsTest {
             broker.sasl(),
             SecureBroker.as("x", "secret"),
             1,
-            KeyFiles.in(key.getParent().getParent(), "x").key(),
+            key.getParent().resolveSibling("x").resolve(KeyFiles.KEY),
             WatchedMember.DEFAULT_FAILURE_TIMEOUT_MS,
             true);
     try (WatchedMember member = new WatchedMember(executor)) {

@@ -5,25 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.rulemaker.cib.value.UnsupportedFormatException;
-import io.rulemaker.common.TemporaryDirectory;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
-import java.io.IOException;
+import io.rulemaker.transport.TestKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 
 /** Fuzzes the certificates and key lists that nodes announce to each other. */
 class KeyFuzzer {
-  private static final NodeIdentity READER;
-
-  static {
-    try (TemporaryDirectory keys = new TemporaryDirectory()) {
-      KeyFiles.createCluster(keys.path(), List.of("a", "b"), List.of());
-      READER = NodeIdentity.open(KeyFiles.in(keys.path(), "b").key(), "b");
-    } catch (IOException | LinkException e) {
-      throw new IllegalStateException(e);
-    }
-  }
+  private static final NodeIdentity READER = TestKeys.temporary().identity("b");
 
   /** The certificates in the header of a message are parsed before the sender is authenticated. */
   @FuzzTest(maxDuration = "10m")

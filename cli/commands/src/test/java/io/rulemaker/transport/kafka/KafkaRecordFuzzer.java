@@ -1,14 +1,11 @@
 package io.rulemaker.transport.kafka;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.rulemaker.common.TemporaryDirectory;
-import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.KeyExchange;
-import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -18,18 +15,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Fuzzes the records that a client without the key can write to the topics. */
 class KafkaRecordFuzzer {
-  private static final NodeIdentity WRITER;
-  private static final NodeIdentity READER;
-
-  static {
-    try (TemporaryDirectory keys = new TemporaryDirectory()) {
-      KeyFiles.createCluster(keys.path(), List.of("a", "b"), List.of());
-      WRITER = NodeIdentity.open(KeyFiles.in(keys.path(), "a").key(), "a");
-      READER = NodeIdentity.open(KeyFiles.in(keys.path(), "b").key(), "b");
-    } catch (IOException | LinkException e) {
-      throw new IllegalStateException(e);
-    }
-  }
+  private static final TestKeys KEYS = TestKeys.temporary();
+  private static final NodeIdentity WRITER = KEYS.identity("a");
+  private static final NodeIdentity READER = KEYS.identity("b");
 
   private static EncryptedRecordCodec codec(NodeIdentity identity) {
     String node = identity.node();

@@ -168,9 +168,9 @@ public final class RulemakerStack implements ClusterStack {
               .collect(
                   Collectors.partitioningBy(
                       LabHost::executor, Collectors.mapping(LabHost::name, Collectors.toList())));
-      KeyFiles.createCluster(directory.path(), names.get(false), names.get(true));
+      new ClusterKeys(directory.path()).create(names.get(false), names.get(true));
       for (LabHost host : hosts) {
-        KeyFiles keys = KeyFiles.in(directory.path(), host.name());
+        KeyFiles keys = new ClusterKeys(directory.path()).of(host.name());
         lab.write(
             host.name(), "/etc/rulemaker/" + KeyFiles.KEY, "600", Files.readAllBytes(keys.key()));
         lab.write(
@@ -178,7 +178,7 @@ public final class RulemakerStack implements ClusterStack {
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
       }
       if (witnessEnabled) {
-        Path member = KeyFiles.in(directory.path(), names.get(false).get(0)).key();
+        Path member = new ClusterKeys(directory.path()).of(names.get(false).get(0)).key();
         witness = new LabWitness(lab);
         witness.enroll(NodeKey.read(member).publicKey());
       }
