@@ -500,6 +500,15 @@ class ClusterCommandTest {
   }
 
   @Test
+  void restoreReportsNewerConfigurationFormat() throws Exception {
+    String archive = craftedBackup("document", "rulemaker-document 2 sha512 0\n");
+    assertNothingIsRestored(archive, ExitCodes.BAD_INPUT);
+    String error = err.toString();
+    assertTrue(error.contains("format 2: expected 1; use the release that wrote it"), error);
+    assertFalse(error.contains("corrupt"), error);
+  }
+
+  @Test
   void restoreRejectsParentReferences() throws Exception {
     String entry = "files" + config("s1").resolveSibling("../victim");
     assertNothingIsRestored(craftedBackup(entry, "x"), ExitCodes.BAD_INPUT);

@@ -104,7 +104,9 @@ public final class RestoreCommand implements Callable<Integer> {
         ServerCertificate.make(certificate, config.certificateNames());
         output.progress("Created a self-signed HTTPS certificate for this host: " + certificate);
       }
-    } catch (DocumentFile.CorruptFileException | UnsupportedFormatException e) {
+    } catch (UnsupportedFormatException e) {
+      throw unsupported(e);
+    } catch (DocumentFile.CorruptFileException e) {
       throw INVALID_INPUT.exception(e, "'%s' is corrupt: %s", archive, e.getMessage());
     } catch (IOException e) {
       throw CANNOT_WRITE.exception(e, "Cannot restore the backup: %s", e);
@@ -146,7 +148,7 @@ public final class RestoreCommand implements Callable<Integer> {
       throw INVALID_INPUT.exception(
           e, "'%s' was not created by 'rulemaker cluster backup'.", archive);
     } catch (UnsupportedFormatException e) {
-      throw INVALID_INPUT.exception(e, "Cannot restore '%s': %s.", archive, e.getMessage());
+      throw unsupported(e);
     }
     String original = text(entries, BackupCommand.CONFIG);
     if (!original.equals(file.toString())) {
@@ -155,6 +157,10 @@ public final class RestoreCommand implements Callable<Integer> {
           archive, original.replaceAll("\\p{Cc}", "?"), file);
     }
     return entries;
+  }
+
+  private AdminException unsupported(UnsupportedFormatException e) {
+    return INVALID_INPUT.exception(e, "Cannot restore '%s': %s.", archive, e.getMessage());
   }
 
   private static String text(Map<String, byte[]> entries, String name) {
