@@ -1,6 +1,5 @@
 package io.rulemaker.transport;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -13,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.SerializerProvider;
@@ -26,7 +26,6 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -97,10 +96,6 @@ public final class WireFormat {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
-  /** A Jackson mix-in that omits derived properties, whose order differs between processes. */
-  @JsonIgnoreProperties({"possible", "fenceDevice"})
-  private interface StoredAgentId {}
-
   /** Returns a builder for a mapper that can read and write all message types. */
   public static JsonMapper.Builder mapperBuilder() {
     SimpleModule documents = new SimpleModule("documents");
@@ -110,7 +105,8 @@ public final class WireFormat {
     return JsonMapper.builder()
         .addModule(documents)
         .addMixIn(Message.class, Typed.class)
-        .addMixIn(AgentId.class, StoredAgentId.class)
+        // Write only the components of a record, not derived properties such as isEmpty().
+        .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
         .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
         .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
   }

@@ -72,6 +72,12 @@ class WireFormatTest {
 
   private final WireFormat wire = new WireFormat();
 
+  record Sample(int size) {
+    public boolean isEmpty() {
+      return size == 0;
+    }
+  }
+
   static Stream<Message> messages() {
     return Stream.of(
         new Event.MembershipChanged("web2", List.of("web3"), List.of("web1"), List.of(), true),
@@ -340,6 +346,12 @@ class WireFormatTest {
         new String(written, StandardCharsets.UTF_8),
         new String(wire.write(read), StandardCharsets.UTF_8));
     assertTrue(new String(written, StandardCharsets.UTF_8).contains("<nodes/>"));
+  }
+
+  @Test
+  void omitsDerivedPropertiesOfRecords() throws Exception {
+    assertEquals(
+        "{\"size\":0}", WireFormat.mapperBuilder().build().writeValueAsString(new Sample(0)));
   }
 
   @Test
