@@ -8,10 +8,12 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.change.RemoteChangeValidator;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.connection.TimeLimitedConnection;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -59,6 +61,20 @@ public final class Admin {
   /** Applies a change and reports its progress. */
   public ChangeResult apply(Change change, ChangeOptions options, ChangeListener listener) {
     return ChangeContext.execute(change, connection, caller, analyzer, options, listener);
+  }
+
+  /**
+   * Forwards a command of a remote client to the member. A configuration change is attributed to
+   * the caller and, unless it is forced, validated as in {@link #apply}.
+   */
+  public Reply forward(Command command) {
+    caller.requireOperator();
+    if (!(command instanceof Command.ChangeConfiguration change)) {
+      return connection.ask(command);
+    }
+    Reply conflict =
+        change.forced() ? null : analyze(new RemoteChangeValidator(connection.state(), change));
+    return conflict != null ? conflict : connection.ask(change.withOriginUser(caller.name()));
   }
 
   /** Returns the cluster status. Available to viewers. */

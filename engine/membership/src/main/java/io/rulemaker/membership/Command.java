@@ -76,6 +76,8 @@ public sealed interface Command extends Message {
    * @param written when the expected version was written, as recorded in its root element; null if
    *     unknown. The leader compares this time too, because an isolated member may have written a
    *     different configuration with the same version number.
+   * @param forced whether the change overrides the validation of the admin API. The cluster's own
+   *     checks still apply.
    */
   record ChangeConfiguration(
       String expected,
@@ -83,7 +85,8 @@ public sealed interface Command extends Message {
       String what,
       String origin,
       long undoAfterMs,
-      String written)
+      String written,
+      boolean forced)
       implements Command {
     /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
     public static final long REVERTS_UNCONFIRMED = -1;
@@ -105,7 +108,7 @@ public sealed interface Command extends Message {
 
     /** Creates a permanent change. */
     public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
-      this(expected, configuration, what, origin, 0, null);
+      this(expected, configuration, what, origin, 0, null, false);
     }
 
     /** Creates a change that is based on the CIB that a client has read. */
@@ -113,7 +116,12 @@ public sealed interface Command extends Message {
         Element cib, Element configuration, String what, String origin, long undoAfterMs) {
       String expected = CibVersion.of(cib).configuration();
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, cib.get(CibVersion.WRITTEN));
+          expected, configuration, what, origin, undoAfterMs, cib.get(CibVersion.WRITTEN), false);
+    }
+
+    public ChangeConfiguration withForced(boolean value) {
+      return new ChangeConfiguration(
+          expected, configuration, what, origin, undoAfterMs, written, value);
     }
 
     /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */
@@ -123,7 +131,7 @@ public sealed interface Command extends Message {
       }
       String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
       return new ChangeConfiguration(
-          expected, configuration, what, who + " (" + claimed + ")", undoAfterMs, written);
+          expected, configuration, what, who + " (" + claimed + ")", undoAfterMs, written, forced);
     }
 
     private static String line(String text, String field) {

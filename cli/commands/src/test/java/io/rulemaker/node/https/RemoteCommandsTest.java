@@ -40,6 +40,15 @@ class RemoteCommandsTest extends HttpsTest {
   }
 
   @Test
+  void forceOverridesValidationOnServer() throws Exception {
+    assertEquals(
+        ExitCodes.OK,
+        run("alice", alicesToken, "property", "set", "--force", "batch-limit=many"),
+        errors);
+    assertTrue(cluster.text().contains("value=\"many\""), cluster.text());
+  }
+
+  @Test
   void viewerHasReadOnlyAccess() throws Exception {
     assertEquals(200, get("/api/v1/status").statusCode());
     assertEquals(ExitCodes.DENIED, run("vera", verasToken, "node", "standby", "n2"));

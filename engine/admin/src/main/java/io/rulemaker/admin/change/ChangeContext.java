@@ -136,7 +136,7 @@ public final class ChangeContext {
     update(edit, true, true);
   }
 
-  /** Like {@link #edit}, but skips the slow client-side validation. */
+  /** Like {@link #edit}, but skips the slow validation. */
   public void editUnvalidated(Change.Edit edit) throws EditException {
     update(edit, false, options.await());
   }
@@ -166,7 +166,8 @@ public final class ChangeContext {
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
       Command command =
           Command.ChangeConfiguration.of(
-              state.cib(), edit.result(), description, origin, options.undoAfterMs());
+                  state.cib(), edit.result(), description, origin, options.undoAfterMs())
+              .withForced(options.force() || !validate);
       if (showsPlan && !options.dryRun()) {
         reportPlan(state, command);
       }

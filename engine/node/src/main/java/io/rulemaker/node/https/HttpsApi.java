@@ -178,21 +178,14 @@ record HttpsApi(
     http.sendJson(Map.of("attributesSet", changes.size()));
   }
 
-  /**
-   * Forwards a command of a remote {@link Admin} to the member, with the same format and the same
-   * checks as on the local socket.
-   */
+  /** Serves a command of a remote {@link Admin}, in the format of the local socket. */
   private void forwardCommand(Exchange http) throws IOException {
     Envelope request = http.readBody(Exchange.MAX_BODY_BYTES, this::parseEnvelope);
     if (request == null || !(request.message() instanceof Command command)) {
       throw new HttpError(
           BAD_REQUEST_400, "Unknown command; check that client and server versions match.");
     }
-    Command attributed =
-        command instanceof Command.ChangeConfiguration change
-            ? change.withOriginUser(http.user().caller().name())
-            : command;
-    Reply reply = connection(http.user()).ask(attributed);
+    Reply reply = admin(http.user()).forward(command);
     http.send(Exchange.JSON_TYPE, WIRE.write(new Envelope(node, request.number(), reply)));
   }
 

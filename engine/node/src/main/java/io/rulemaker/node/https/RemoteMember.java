@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
@@ -44,6 +45,7 @@ import javax.net.ssl.TrustManagerFactory;
 public final class RemoteMember implements LiveConnection {
   private static final int CONNECT_TIMEOUT_MS = 10_000;
   private static final int MAX_ERROR_BYTES = 4_096;
+  private static final int HTTP_UNPROCESSABLE_CONTENT = 422;
   private static final int HTTP_TOO_MANY_REQUESTS = 429;
 
   private final String server;
@@ -177,6 +179,7 @@ public final class RemoteMember implements LiveConnection {
         switch (status) {
           case HTTP_FORBIDDEN, HTTP_TOO_MANY_REQUESTS -> DENIED;
           case HTTP_BAD_REQUEST, HTTP_ENTITY_TOO_LARGE -> INVALID_INPUT;
+          case HTTP_UNPROCESSABLE_CONTENT -> INVALID_CONFIGURATION;
           case HTTP_UNAVAILABLE -> TRY_AGAIN;
           default -> UNREACHABLE;
         };

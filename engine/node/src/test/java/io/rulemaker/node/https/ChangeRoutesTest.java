@@ -2,12 +2,18 @@ package io.rulemaker.node.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -61,6 +67,32 @@ class ChangeRoutesTest extends HttpsTest {
     assertTrue(change.origin().contains("alice over https"), change.origin());
     call(200, "/configuration/undo", "{}");
     assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
+  }
+
+  /** Sends a configuration whose constraint refers to a missing resource, bypassing the client. */
+  private Reply askForInvalidChange(String baseVersion) throws Exception {
+    Element configuration = cluster.cib.child("configuration").copy();
+    configuration.child("constraints").add("rsc_order", "o").set("first", "db").set("then", "gone");
+    Path token = directory.resolve("token");
+    SecretFile.write(token, alicesToken);
+    return new RemoteMember("https://localhost:" + address().getPort(), trustFile(), "alice", token)
+        .ask(new Command.ChangeConfiguration(baseVersion, configuration, "a change", "a program"));
+  }
+
+  @Test
+  void validatesChangeOfRemoteClient() {
+    for (String baseVersion : Arrays.asList("0.5", null)) {
+      AdminException failure =
+          assertThrows(AdminException.class, () -> askForInvalidChange(baseVersion));
+      assertEquals(AdminException.Kind.INVALID_CONFIGURATION, failure.kind(), failure.getMessage());
+      assertTrue(failure.getMessage().contains("'gone' does not exist"), failure.getMessage());
+    }
+    assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  void reportsConflictInsteadOfValidatingOutdatedChange() throws Exception {
+    assertTrue(askForInvalidChange("0.4").isRefused(Reply.Kind.CONFLICT));
   }
 
   /** Guards against a route that is wired to the wrong operation. */
