@@ -43,6 +43,16 @@ public final class ConfigurationQueries {
     return ConfigurationView.of(cib(), selectors);
   }
 
+  /** Returns the whole configuration, with secrets redacted and without the HTTPS users. */
+  public ConfigurationView redacted() {
+    Element cib = cib();
+    Secrets secrets = new Secrets();
+    secrets.learn(cib);
+    Element shown = ConfigurationView.of(cib, List.of()).cib();
+    ConsoleSettings.removeFrom(shown.child("configuration"));
+    return new ConfigurationView(secrets.redacted(shown), List.of());
+  }
+
   /** Returns the element that defines a resource. */
   public Element resource(String id) {
     return ValueSet.PARAMETERS.owner(cib(), id);

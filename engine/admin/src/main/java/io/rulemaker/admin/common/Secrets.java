@@ -81,6 +81,11 @@ public final class Secrets {
 
   /** Returns the CIB as XML with secrets redacted and digests removed. */
   public String without(Element cib) {
+    return CibWriter.write(redacted(cib));
+  }
+
+  /** Returns a copy of the CIB with secrets redacted and digests removed. */
+  public Element redacted(Element cib) {
     Element clean = cib.copy();
     clean.walk(
         element -> {
@@ -93,6 +98,6 @@ public final class Secrets {
               .copyWithoutChildren()
               .forEachAttribute((name, value) -> element.set(name, without(value)));
         });
-    return CibWriter.write(clean);
+    return clean;
   }
 }

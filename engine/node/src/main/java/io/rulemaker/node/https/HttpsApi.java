@@ -63,6 +63,11 @@ record HttpsApi(
         http -> visibleState(http.user()).queries(http.user().caller()).resilience());
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
+    query(
+        router,
+        V1 + "/configuration",
+        OPERATOR,
+        http -> admin(http.user()).configuration().redacted());
     query(router, V1 + "/recipes", VIEWER, http -> recipes());
     router.get(V1 + "/status", VIEWER, this::status);
     router.post(V1 + "/integrations/{name}", SENDER, this::receiveEvents);

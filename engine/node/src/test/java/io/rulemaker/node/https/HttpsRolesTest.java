@@ -122,6 +122,19 @@ class HttpsRolesTest extends HttpsTest {
   }
 
   @Test
+  void configurationOmitsSecretsAndWhatAclsHide() throws Exception {
+    console.get().writeTo(configuration());
+    enableAcls();
+    String restricted = getAs(operator, "/configuration").body();
+    assertTrue(restricted.contains("10.0.0.1") && !restricted.contains("db-password"), restricted);
+
+    configuration().child("crm_config").child("cluster_property_set", "id", "acl").detach();
+    String all = getAs(operator, "/configuration").body();
+    assertTrue(all.contains("db-password") && !all.contains("hunter2"), all);
+    assertFalse(all.contains("vera") || all.contains("node_state"), all);
+  }
+
+  @Test
   void rejectsLargeBodyOfSenderWithoutReadingIt() throws Exception {
     try (Socket socket = connect()) {
       assertEquals("HTTP/1.1 413", announce(socket, RECEIVE, sender, 33_000_000));
