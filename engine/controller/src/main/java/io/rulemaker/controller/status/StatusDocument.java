@@ -266,6 +266,8 @@ public final class StatusDocument {
     for (String tag : List.of("transient_attributes", "lrm")) {
       other.children(tag).forEach(part -> nodeState.add(part.copy()));
     }
+    // The other copy may be from before the node was assigned its ID.
+    nodeState.children("lrm").forEach(lrm -> lrm.set("id", nodeState.id()));
     histories.remove(nodeState);
     findMigrations(nodeState);
   }
