@@ -53,6 +53,9 @@ final class ServiceTracker {
    */
   private final Map<Instance, Long> seenMs = new HashMap<>();
 
+  /** For each instance whose last operation did not find it running, when that operation ended. */
+  private final Map<Instance, Long> missingMs = new HashMap<>();
+
   ServiceTracker(ServiceStates states) {
     this.states = states;
   }
@@ -218,6 +221,9 @@ final class ServiceTracker {
    * unknown.
    */
   private void restore(Instance instance, State state, long sinceMs, long missedMs) {
+    if (state == RUNNING && sinceMs < missingMs.getOrDefault(instance, 0L)) {
+      return; // A later failure has been cleared from the history.
+    }
     long unknownMs = states.current(instance) == UNKNOWN ? states.sinceMs(instance) : missedMs;
     if (states.current(instance) != state) {
       // If the history ends with an operation that was already seen, nothing has happened since.
@@ -294,6 +300,7 @@ final class ServiceTracker {
     }
     presumedMs.remove(instance);
     seenMs.compute(instance, (key, before) -> state == RUNNING ? toMs : null);
+    missingMs.compute(instance, (key, before) -> state == RUNNING ? null : toMs);
     states.set(instance, survived ? states.sinceMs(instance) : toMs, state);
     // A result can arrive after the loss of its node.
     Long failedMs = lostMs.getOrDefault(instance.node(), downMs.get(instance.node()));
