@@ -23,7 +23,8 @@ class SimulationRunTest {
   @Test
   void statusAndDowntimeAreAccurateAfterConnectionLoss() {
     assertClean(
-        LongStream.of(248, 351, 481, 560, 1100, 1250, 1471, 1632, 2641, 900920, 901110, 901222),
+        LongStream.of(
+            248, 351, 481, 560, 1100, 1250, 1471, 1632, 2641, 900920, 901110, 901222, 902848),
         seed -> SimulationRun.run(seed, null));
   }
 

@@ -165,9 +165,23 @@ final class ServiceTracker {
   void idle(long atMs) {
     probing.forEach(node -> states.set(Instance.anyOn(node), atMs, STOPPED));
     probing.clear();
-    if (isQuorate()) {
-      presumedMs.keySet().removeIf(instance -> !lostMs.containsKey(instance.node()));
+    if (!isQuorate()) {
+      return;
     }
+    for (Instance instance : List.copyOf(presumedMs.keySet())) {
+      if (lostMs.containsKey(instance.node())) {
+        continue;
+      }
+      if (isConnected(instance.node())) {
+        presumedMs.remove(instance);
+      } else {
+        doubt(instance, atMs); // The history is from before the connection was stopped.
+      }
+    }
+  }
+
+  private boolean isConnected(String executor) {
+    return states.activeOn(null).stream().anyMatch(each -> each.resource().equals(executor));
   }
 
   /**
