@@ -152,7 +152,7 @@ class NodeKeysLabTest {
 
   private void assertNeverConnected(String host) throws LabException {
     String log = read("web1", LOG);
-    String sinceRemoval = log.substring(log.indexOf("is revoked"));
+    String sinceRemoval = log.substring(log.indexOf("has been revoked"));
     assertFalse(sinceRemoval.matches("(?s).*Connected members[^\n]*" + host + ".*"), sinceRemoval);
   }
 
