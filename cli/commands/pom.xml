@@ -73,6 +73,11 @@
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- A real broker that the tests run as a separate process. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
