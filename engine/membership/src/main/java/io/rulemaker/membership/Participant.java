@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
+import java.util.Optional;
 
 /** A member or an executor, as a pure state machine. Not thread-safe. */
 public interface Participant {
@@ -29,6 +30,11 @@ public interface Participant {
   /** Returns the failure timeout that this node currently uses. */
   default FailureTimeout failureTimeout() {
     return FailureTimeout.DEFAULT;
+  }
+
+  /** Returns the leader that this member is or follows; empty during an election. */
+  default Optional<String> currentLeader() {
+    return Optional.empty();
   }
 
   /** Returns whether this node is a leader that is connected to the message bus. */

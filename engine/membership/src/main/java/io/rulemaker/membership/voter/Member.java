@@ -31,6 +31,7 @@ import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A cluster member as a pure state machine that maps an input and the time to outputs.
@@ -136,6 +137,13 @@ public final class Member implements Participant {
   @Override
   public FailureTimeout failureTimeout() {
     return self.lease().timeout();
+  }
+
+  @Override
+  public Optional<String> currentLeader() {
+    return state.leadership() != null
+        ? Optional.of(member.self().name())
+        : Optional.ofNullable(state.follower()).map(MemberState.Follower::leader);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.rulemaker.node.channel.MemberClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,6 +47,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   private long lastRequestId;
   private boolean leadershipReported;
   private volatile boolean leads;
+  private Optional<String> loggedLeader = Optional.empty();
   private boolean failed;
 
   /** A pending timer. Object identity distinguishes it from an earlier timer with the same name. */
@@ -170,6 +172,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     stepHeartbeats.recordStepStart(nowMs);
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
+    logLeaderChange();
     // The outputs must be sent while the bus considers this node the leader. Therefore report
     // gained leadership before sending them, and lost leadership afterwards. The exception is a
     // leadership that the bus itself has revoked.
@@ -194,6 +197,14 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
           "Slow event loop: an input of type {} took {} ms and delayed other cluster events",
           input.getClass().getSimpleName(),
           tookMs);
+    }
+  }
+
+  private void logLeaderChange() {
+    Optional<String> leader = member.currentLeader();
+    if (!leader.equals(loggedLeader)) {
+      loggedLeader = leader;
+      LOG.info("Current leader: {}", leader.orElse("(none)"));
     }
   }
 
