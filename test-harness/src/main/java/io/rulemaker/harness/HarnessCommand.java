@@ -61,7 +61,7 @@ abstract class HarnessCommand {
     }
   }
 
-  private static void failIfPresent(Optional<String> problem) throws CommandFailure {
+  static void failIfPresent(Optional<String> problem) throws CommandFailure {
     if (problem.isPresent()) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, problem.get());
     }

@@ -10,9 +10,7 @@ import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.cluster.ClusterStack;
 import io.rulemaker.harness.lab.cluster.CpuLoadTestRun;
-import io.rulemaker.harness.lab.cluster.DurationStatistics;
 import io.rulemaker.harness.lab.cluster.Evidence;
-import io.rulemaker.harness.lab.cluster.OutageBenchmark;
 import io.rulemaker.harness.lab.cluster.PacemakerStack;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.SafetyFault;
@@ -39,7 +37,8 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description = {
       "Benchmark a real cluster in a dedicated lab. The cluster serves a web page at"
-          + " a virtual IP address, using the real IPaddr2 and apache agents."
+          + " a virtual IP address, using the real IPaddr2 and apache agents.",
+      "To measure failover times, use 'lab compare'."
     },
     exitCodeList = {
       "0:no safety violation was found",
@@ -50,16 +49,13 @@ import picocli.CommandLine.Parameters;
 final class LabBenchCommand extends HarnessCommand implements Callable<Integer> {
 
   enum BenchmarkKind {
-    OUTAGE,
-    FENCED_OUTAGE,
-    MOVE,
     LOAD,
     SAFETY,
     TOOLS;
 
     @Override
     public String toString() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -81,10 +77,6 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       arity = "1..*",
       paramLabel = "BENCHMARK",
       description = {
-        "outage: measure downtime when the active node loses power, without fencing (a"
-            + " client polls every 10 ms).",
-        "fenced-outage: like outage, but with fencing.",
-        "move: measure downtime during a planned move of the virtual IP address.",
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts.",
@@ -96,7 +88,7 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   @Option(
       names = "--runs",
       defaultValue = "10",
-      description = "Number of times to repeat each outage, move, fault or call (default: 10).")
+      description = "Number of times to repeat each fault or call (default: 10).")
   private int runs;
 
   @Option(
@@ -223,18 +215,8 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
         return true;
       }
     }
-    try (WebCluster cluster =
-        start(WebCluster.hosts(benchmark == BenchmarkKind.LOAD ? 3 : 2), benchmark)) {
-      if (benchmark == BenchmarkKind.LOAD) {
-        return load(cluster);
-      }
-      OutageBenchmark outages = new OutageBenchmark(cluster, this::print, random);
-      DurationStatistics result =
-          benchmark == BenchmarkKind.MOVE
-              ? outages.measurePlannedMove(runs)
-              : outages.powerOff(runs, benchmark == BenchmarkKind.FENCED_OUTAGE);
-      print("outage: " + result);
-      return true;
+    try (WebCluster cluster = start(WebCluster.hosts(3), benchmark)) {
+      return load(cluster);
     }
   }
 

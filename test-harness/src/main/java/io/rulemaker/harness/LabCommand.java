@@ -22,7 +22,12 @@ import picocli.CommandLine.ScopeType;
     name = "lab",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
-    subcommands = {LabApplicationsCommand.class, LabBenchCommand.class, LabFailoverCommand.class},
+    subcommands = {
+      LabApplicationsCommand.class,
+      LabBenchCommand.class,
+      LabCompareCommand.class,
+      LabFailoverCommand.class
+    },
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Run a test cluster on this machine and inject faults into it. Each host has"

@@ -25,8 +25,11 @@ class HarnessOptionsTest {
     "bench --only typo, Invalid value for option '--only'",
     "bench --only processes --policy DIR, --policy applies only to the warm JVM",
     "lab bench safety --fault kill-broker, Stack 'rulemaker' does not support fault 'kill-broker'",
-    "lab bench move --fault partition, --fault applies only to the safety benchmark",
-    "lab bench move --brokers 3, --brokers applies only with --stack rulemaker-kafka",
+    "lab bench load --fault partition, --fault applies only to the safety benchmark",
+    "lab bench load --brokers 3, --brokers applies only with --stack rulemaker-kafka",
+    "lab compare --only failover/typo, No benchmark matches 'failover/typo'",
+    "lab compare --runs 0, Invalid --runs '0'",
+    "lab compare --only scale --show-logs, --show-logs applies only to the failover benchmarks",
     "try peer --out DIR --count 0 --changed 1, --changed applies only with FILE",
     "try peer --out DIR --count 1 DIR/cib.xml, --count applies only without FILE"
   })

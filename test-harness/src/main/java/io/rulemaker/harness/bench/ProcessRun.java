@@ -1,8 +1,6 @@
 package io.rulemaker.harness.bench;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +29,7 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
     Duration cpu = Duration.ZERO;
     boolean stopped = false;
     while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
-      peak = Math.max(peak, kilobytes(process.pid(), "VmHWM"));
+      peak = Math.max(peak, ProcFiles.statusKibibytes(process.pid(), "VmHWM"));
       cpu = process.info().totalCpuDuration().orElse(cpu);
       if (System.nanoTime() - start > limit.toNanos()) {
         process.destroyForcibly();
@@ -41,17 +39,5 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
     double wall = (System.nanoTime() - start) / 1e9;
     return new ProcessRun(
         wall, cpu.toMillis() / 1e3, peak / 1024, stopped ? -1 : process.exitValue());
-  }
-
-  /** Returns a memory field of {@code /proc/PID/status} in kB, or 0 if the process has exited. */
-  static long kilobytes(long pid, String field) {
-    try {
-      return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
-          .filter(line -> line.startsWith(field + ":"))
-          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-          .sum();
-    } catch (IOException e) {
-      return 0;
-    }
   }
 }

@@ -46,7 +46,7 @@ final class ResourceUsage {
   }
 
   private void reportChild(String name, ProcessHandle process) {
-    long residentMb = ProcessRun.kilobytes(process.pid(), "VmRSS") / 1024;
+    long residentMb = ProcFiles.statusKibibytes(process.pid(), "VmRSS") / 1024;
     out.accept("  %s: CPU %s, resident %s MB".formatted(name, cpuUsage(process), residentMb));
   }
 

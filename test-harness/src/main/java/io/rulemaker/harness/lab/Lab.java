@@ -291,6 +291,18 @@ public final class Lab implements AutoCloseable {
     }
   }
 
+  /** Returns the processes of all powered-on hosts. */
+  public List<ProcessHandle> processes() throws LabException {
+    List<ProcessHandle> processes = new ArrayList<>();
+    for (String host : plan.hostNames()) {
+      if (isOn(host)) {
+        ProcessHandle.of(initPid(host))
+            .ifPresent(init -> init.descendants().forEach(processes::add));
+      }
+    }
+    return processes;
+  }
+
   /**
    * Returns the path through which this machine can access a file inside a host. The host must be
    * powered on and must not be a User-Mode Linux guest.

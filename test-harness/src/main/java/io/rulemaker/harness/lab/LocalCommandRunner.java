@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Runs programs on this machine and waits for them to exit. */
-final class LocalCommandRunner {
+public final class LocalCommandRunner {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private LocalCommandRunner() {}
@@ -37,7 +37,7 @@ final class LocalCommandRunner {
   }
 
   /** Runs a program and returns its output. Throws if the program fails. */
-  static String run(String... command) throws LabException {
+  public static String run(String... command) throws LabException {
     return attempt(command).outputOrThrow("'" + String.join(" ", command) + "'");
   }
 

@@ -41,7 +41,7 @@ public final class ActionLog {
       long term,
       String key) {
     /** Parses a line returned by {@link io.rulemaker.harness.lab.LabFaults#agentCalls}. */
-    static Call read(String host, String line) {
+    public static Call read(String host, String line) {
       String[] words = line.split(" ");
       return new Call(
           Long.parseLong(words[0]),

@@ -47,6 +47,9 @@ public final class PacemakerStack implements ClusterStack {
   /** Corosync's token timeout, or null for its default. */
   private Duration token;
 
+  /** The size of Pacemaker's IPC buffers in bytes, or 0 for its default. */
+  private int ipcBufferBytes;
+
   /** Returns the reason why this machine cannot run Corosync and Pacemaker; empty if it can. */
   public static Optional<String> unmetRequirement() {
     return Stream.of("corosync", "pacemakerd", "crm_resource", "cibadmin")
@@ -66,6 +69,12 @@ public final class PacemakerStack implements ClusterStack {
     return this;
   }
 
+  /** Sets {@code PCMK_ipc_buffer}, whose default is too small for a large CIB. */
+  public PacemakerStack ipcBuffer(int bytes) {
+    ipcBufferBytes = bytes;
+    return this;
+  }
+
   @Override
   public void install(Lab lab) throws LabException {
     String text = corosyncConfiguration(lab.plan());
@@ -74,9 +83,13 @@ public final class PacemakerStack implements ClusterStack {
       String settings = " token: %d\n token_coefficient: 0\n".formatted(token.toMillis());
       text = text.replace("totem {\n", "totem {\n" + settings);
     }
+    String service =
+        ipcBufferBytes == 0
+            ? SERVICE
+            : SERVICE.replace("exec ", "PCMK_ipc_buffer=" + ipcBufferBytes + " exec ");
     for (LabHost host : lab.plan().hosts()) {
       lab.write(host.name(), "/etc/corosync/corosync.conf", "644", text);
-      lab.write(host.name(), "/var/lib/lab/service", "755", SERVICE);
+      lab.write(host.name(), "/var/lib/lab/service", "755", service);
       lab.run(host.name(), "mv", "/usr/sbin/crm_attribute", "/usr/sbin/crm_attribute.packaged");
       lab.write(host.name(), "/usr/sbin/crm_attribute", "755", PROMOTION_WRAPPER);
     }
@@ -104,7 +117,7 @@ public final class PacemakerStack implements ClusterStack {
       text.append(" two_node: 1\n");
     }
     text.append("}\nlogging {\n to_logfile: yes\n logfile: /var/log/corosync.log\n");
-    text.append(" to_syslog: no\n}\n");
+    text.append(" to_syslog: no\n timestamp: hires\n}\n");
     return text.toString();
   }
 

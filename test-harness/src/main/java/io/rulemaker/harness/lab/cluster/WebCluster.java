@@ -46,7 +46,8 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
         cluster.lab.run(host.name(), "lab-service", "start");
       }
       // Wait only for members: executors cannot connect until fencing is configured.
-      await("the membership converges", 60_000, () -> cluster.isSettled(plan.members()));
+      long limitMs = Math.max(60_000, 20_000L * plan.members().size());
+      await("the membership converges", limitMs, () -> cluster.isSettled(plan.members()));
       return cluster;
     } catch (LabException e) {
       cluster.close();
@@ -69,7 +70,7 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
   }
 
   /** Installs the web server configuration and page on a host, without starting the server. */
-  static void installWebServer(Lab lab, String host) throws LabException {
+  public static void installWebServer(Lab lab, String host) throws LabException {
     String configuration = LabIo.resource(WebCluster.class, "httpd.conf");
     lab.write(host, "/etc/httpd/conf/httpd.conf", "644", configuration);
     lab.write(host, "/var/www/html/index.html", "644", "hello " + host + "\n");

@@ -1,6 +1,8 @@
 package io.rulemaker.harness.lab.cluster;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Cluster configurations for demonstrations and benchmarks. */
 public final class WebConfiguration {
@@ -36,11 +38,29 @@ public final class WebConfiguration {
   }
 
   /**
-   * Returns a configuration with only the virtual address, for web servers that the cluster does
-   * not manage.
+   * Returns a configuration for measuring failovers. Resources do not fail back, and a fenced host
+   * stays off, because its boot would take CPU time from the other hosts.
+   *
+   * @param withServer false for only the address, if the cluster does not manage the web servers
    */
-  public static String addressOnly(String address) {
-    return configuration(false, vip(address), "");
+  public static String failover(String address, boolean fencing, boolean withServer) {
+    String resources = (fencing ? device() : "") + (withServer ? group(address) : vip(address));
+    return sticky(Map.of("stonith-enabled", fencing, "stonith-action", "off"), resources);
+  }
+
+  /** Returns a configuration with these properties and resources, which do not fail back. */
+  public static String sticky(Map<String, Object> properties, String resources) {
+    return configuration(
+        properties,
+        resources,
+        """
+        <constraints/>
+        <rsc_defaults>
+          <meta_attributes id="defaults">
+            <nvpair id="stickiness" name="resource-stickiness" value="100"/>
+          </meta_attributes>
+        </rsc_defaults>
+        """);
   }
 
   /** Returns a configuration with only a fence device. */
@@ -49,21 +69,28 @@ public final class WebConfiguration {
   }
 
   private static String configuration(boolean fencing, String resources, String constraints) {
+    return configuration(
+        Map.of("stonith-enabled", fencing, "no-quorum-policy", fencing ? "stop" : "ignore"),
+        (fencing ? device() : "") + resources,
+        "<constraints>" + constraints + "</constraints>");
+  }
+
+  private static String configuration(
+      Map<String, Object> properties, String resources, String otherSections) {
+    StringBuilder pairs = new StringBuilder();
+    String pair = "<nvpair id=\"option-%1$s\" name=\"%1$s\" value=\"%2$s\"/>";
+    new TreeMap<>(properties).forEach((name, value) -> pairs.append(pair.formatted(name, value)));
     return """
            <configuration>
              <crm_config>
-               <cluster_property_set id="cib-bootstrap-options">
-                 <nvpair id="o1" name="stonith-enabled" value="%s"/>
-                 <nvpair id="o2" name="no-quorum-policy" value="%s"/>
-               </cluster_property_set>
+               <cluster_property_set id="cib-bootstrap-options">%s</cluster_property_set>
              </crm_config>
              <nodes/>
-             <resources>%s%s</resources>
-             <constraints>%s</constraints>
+             <resources>%s</resources>
+             %s
            </configuration>
            """
-        .formatted(
-            fencing, fencing ? "stop" : "ignore", fencing ? device() : "", resources, constraints);
+        .formatted(pairs, resources, otherSections);
   }
 
   private static String device() {

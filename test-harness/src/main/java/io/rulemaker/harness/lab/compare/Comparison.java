@@ -1,0 +1,112 @@
+package io.rulemaker.harness.lab.compare;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabIo;
+import io.rulemaker.harness.lab.LabRequirements;
+import io.rulemaker.harness.lab.cluster.PacemakerStack;
+import io.rulemaker.harness.lab.compare.Benchmark.Settings;
+import io.rulemaker.harness.lab.compare.Contender.Product;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A selection of benchmarks, which are measured one after the other. */
+public final class Comparison {
+  private final List<Benchmark> benchmarks;
+
+  private Comparison(List<Benchmark> benchmarks) {
+    this.benchmarks = benchmarks;
+  }
+
+  /**
+   * Selects the benchmarks that match a pattern. A pattern consists of the leading parts of {@code
+   * SECTION/CASE/STACK}, in which {@code *} matches any text within a part.
+   */
+  public static Comparison select(List<String> patterns) throws CommandFailure {
+    List<Benchmark> all = new ArrayList<>();
+    Stream.of(FailoverCase.values()).forEach(failover -> all.addAll(failover.benchmarks()));
+    ScaleCase.ALL.forEach(size -> all.addAll(size.benchmarks()));
+    for (String pattern : patterns) {
+      if (all.stream().noneMatch(benchmark -> matches(pattern, benchmark))) {
+        throw new CommandFailure(
+            ExitCodes.USAGE,
+            "No benchmark matches '%s'. Use --list to print their names.".formatted(pattern));
+      }
+    }
+    all.removeIf(benchmark -> patterns.stream().noneMatch(pattern -> matches(pattern, benchmark)));
+    return new Comparison(all);
+  }
+
+  private static boolean matches(String pattern, Benchmark benchmark) {
+    return benchmark.id().matches(Pattern.quote(pattern).replace("*", "\\E[^/]*\\Q") + "(/.*)?");
+  }
+
+  /** Returns the names of the selected benchmarks. */
+  public List<String> ids() {
+    return benchmarks.stream().map(Benchmark::id).toList();
+  }
+
+  /** Returns whether a failover benchmark is selected. */
+  public boolean hasFailovers() {
+    return benchmarks.stream().anyMatch(FailoverBenchmark.class::isInstance);
+  }
+
+  /** Returns the reason why a selected peer cannot run on this machine; empty if all can. */
+  public Optional<String> unmetRequirement() {
+    if (uses(Product.KEEPALIVED) && !LabRequirements.has("keepalived")) {
+      return Optional.of("'keepalived' is not installed (package keepalived)");
+    }
+    return uses(Product.PACEMAKER) ? PacemakerStack.unmetRequirement() : Optional.empty();
+  }
+
+  private boolean uses(Product product) {
+    return benchmarks.stream().anyMatch(benchmark -> benchmark.contender().product == product);
+  }
+
+  /**
+   * Measures the benchmarks, and continues after one has failed.
+   *
+   * @param launcher the {@code rulemaker} script of the checkout
+   * @param save whether to update the results file and the page after each benchmark
+   * @return whether all runs completed within their time limits
+   */
+  public boolean run(
+      String launcher, int runs, boolean showLogs, boolean save, Consumer<String> report) {
+    Settings settings = new Settings(launcher, runs, showLogs, report);
+    Path checkout = Path.of(launcher).getParent();
+    boolean completed = true;
+    for (Benchmark benchmark : benchmarks) {
+      report.accept(benchmark.id());
+      try {
+        Conditions conditions = Conditions.before(checkout);
+        List<Run> measured = benchmark.measure(settings);
+        Series series = new Series(conditions.after(), measured);
+        report.accept("  median: " + medians(series));
+        completed &= measured.stream().allMatch(run -> run.timedOut() == null);
+        if (save) {
+          LabIo.run(
+              "save the results", () -> new PerformancePage(checkout).save(benchmark.id(), series));
+        }
+      } catch (LabException e) {
+        report.accept("  FAILED: " + e.getMessage());
+        completed = false;
+      }
+    }
+    return completed;
+  }
+
+  private static String medians(Series series) {
+    return Stream.of(Metric.values())
+            .filter(metric -> series.median(metric).isPresent())
+            .map(metric -> metric.label + " " + series.describe(metric))
+            .collect(Collectors.joining(", "))
+        + (series.conditions().busy() ? "; the machine was busy" : "");
+  }
+}

@@ -1,0 +1,29 @@
+package io.rulemaker.harness.lab.compare;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The latest series of each benchmark, by {@link Benchmark#id}. */
+record Results(SortedMap<String, Series> series) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  static Results read(Path file) throws IOException {
+    return new Results(
+        JSON.readValue(file.toFile(), new TypeReference<TreeMap<String, Series>>() {}));
+  }
+
+  void write(Path file) throws IOException {
+    Files.writeString(
+        file, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(series) + "\n");
+  }
+
+  Optional<Series> of(Benchmark benchmark) {
+    return Optional.ofNullable(series.get(benchmark.id()));
+  }
+}

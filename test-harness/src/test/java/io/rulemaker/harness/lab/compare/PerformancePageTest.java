@@ -1,0 +1,75 @@
+package io.rulemaker.harness.lab.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests the generated parts of the performance page. {@code -Drulemaker.docs.rewrite=true}
+ * regenerates them.
+ */
+class PerformancePageTest {
+  private static final Conditions QUIET = new Conditions("2030-01-02", "abc", "a machine", 0.5, 3);
+  private static final Conditions BUSY = new Conditions("2030-01-02", "abc", "a machine", 4, 90);
+
+  @TempDir Path checkout;
+
+  @Test
+  void pageAndPlotsMatchResultsFile() throws IOException {
+    PerformancePage page = new PerformancePage(Path.of(".."));
+    if (Boolean.getBoolean("rulemaker.docs.rewrite")) {
+      page.regenerate();
+    }
+    for (Map.Entry<Path, String> file : page.generate().entrySet()) {
+      assertEquals(file.getValue(), Files.readString(file.getKey()), file.getKey().toString());
+    }
+  }
+
+  @Test
+  void savingReplacesOnlyTheSameBenchmark() throws IOException {
+    PerformancePage page = emptyPage();
+    page.save("failover/move/rulemaker", series(QUIET, Metric.DOWNTIME_MS, 999));
+    page.save("failover/move/pacemaker", series(BUSY, Metric.DOWNTIME_MS, 70));
+    page.save("failover/move/rulemaker", series(QUIET, Metric.DOWNTIME_MS, 300, 100, 120));
+
+    assertPageContains("| Rulemaker, defaults (1 s) | 120 ms | 100 ms to 300 ms | 3 |");
+    assertPageContains("| Pacemaker, defaults | 70 ms (busy) | 70 ms to 70 ms | 1 |");
+    assertPageContains("| failover | 2030-01-02 | abc | a machine | 2 | 0.5 to 4.0 | 1 |");
+  }
+
+  @Test
+  void timeoutIsShownAsLowerBound() throws IOException {
+    PerformancePage page = emptyPage();
+    Run timedOut = new Run(Map.of(Metric.START_MS, 600_000L), Metric.START_MS);
+    page.save("scale/3x1000/rulemaker", series(QUIET, Metric.START_MS, 60_000));
+    page.save("scale/3x1000/pacemaker", new Series(QUIET, List.of(timedOut)));
+
+    assertPageContains("| 60.0 s | at least 600.0 s (1 of 1 timed out) | at least 10.00 |");
+    assertPageContains("| drain a node | unknown | unknown | unknown |");
+  }
+
+  private PerformancePage emptyPage() throws IOException {
+    Path plots = Files.createDirectories(checkout.resolve("docs/design/performance"));
+    Files.writeString(plots.resolve("results.json"), "{}");
+    Files.copy(Path.of("../docs/design/performance.md"), plots.resolveSibling("performance.md"));
+    return new PerformancePage(checkout);
+  }
+
+  private static Series series(Conditions conditions, Metric metric, long... values) {
+    return new Series(
+        conditions, LongStream.of(values).mapToObj(ms -> new Run(Map.of(metric, ms))).toList());
+  }
+
+  private void assertPageContains(String text) throws IOException {
+    String page = Files.readString(checkout.resolve("docs/design/performance.md"));
+    assertTrue(page.contains(text), page);
+  }
+}
