@@ -6,49 +6,64 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.FencingResult;
-import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.membership.voter.Member;
 import io.rulemaker.node.decision.DecisionTask.Outcome;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Warms up the controller in this process and the scheduler in the worker process, by simulating a
- * small cluster that starts, loses a node and recovers. Without a warm-up, a new leader would have
- * to load the rules and classes, which can take longer than the failure timeout.
+ * Rehearses a failover in memory: three members elect a leader, start resources, lose the leader
+ * and recover. This loads the code of the election, the message encoding and the controller in this
+ * process, and of the scheduler in the worker process. Otherwise the first real failover would
+ * spend most of its time loading classes.
  */
 final class WarmUp {
-  private static final int MAX_EVENTS = 500;
+  private static final List<String> NODES = List.of("one", "two", "three");
+
+  /** Limits the rehearsal, because a custom policy may keep the cluster from converging. */
+  private static final int MAX_STEPS = 2_000;
+
+  private record Delivery(String node, MemberInput input) {}
 
   private final Function<ClusterSnapshot, Outcome> scheduler;
-  private final Controller controller;
-  private final Queue<Event> events = new ArrayDeque<>();
+  private final Map<String, Member> members = new LinkedHashMap<>();
+  private final Queue<Delivery> pending = new ArrayDeque<>();
+  private final WireFormat wire = new WireFormat();
   private long nowMs = 1_735_689_600_000L;
-
-  private ClusterSnapshot requested;
+  private String failure;
 
   private WarmUp(Function<ClusterSnapshot, Outcome> scheduler, Element cib) {
-    Controller.Decider later =
-        snapshot -> {
-          requested = snapshot;
-          return null;
-        };
-    Controller.Identity identity = new Controller.Identity("warm-up", "one", 1);
     this.scheduler = scheduler;
-    this.controller = new Controller(later, PolicySet.builtIn(), identity, cib);
+    var quorum = new QuorumCounter.Settings(Set.copyOf(NODES), false, false, false, null);
+    for (String node : NODES) {
+      var settings = new MemberSettings(node, "warm-up", quorum, FailureTimeout.MAX_MS, node);
+      members.put(node, Member.resumed(settings, PolicySet.builtIn(), cib.copy()));
+    }
   }
 
-  /** Runs the simulation. Returns the reason why a decision failed, or null if none did. */
+  /** Runs the rehearsal. Returns the reason why a decision failed, or null if none did. */
   static String run(Function<ClusterSnapshot, Outcome> scheduler) {
     Element cib;
     try (InputStream cluster = WarmUp.class.getResourceAsStream("/io/rulemaker/node/warm-up.xml")) {
@@ -58,49 +73,66 @@ final class WarmUp {
       throw new IllegalStateException("cannot read a bundled resource", e);
     }
     Cibs.observe(cib); // The service itself reads fence devices with the scheduler's readers.
-    return new WarmUp(scheduler, cib).simulate();
+    WarmUp rehearsal = new WarmUp(scheduler, cib);
+    rehearsal.converge(1);
+    rehearsal.members.values().removeIf(Member::leads);
+    rehearsal.converge(2);
+    return rehearsal.failure;
   }
 
-  private String simulate() {
-    List<String> both = List.of("one", "two");
-    String problem = converge(new Event.MembershipChanged("one", both, List.of(), List.of(), true));
-    return problem != null
-        ? problem
-        : converge(new Event.MembershipChanged("one", List.of(), List.of("two"), List.of(), true));
-  }
-
-  private String converge(Event first) {
-    events.add(first);
-    for (int i = 0; i < MAX_EVENTS && !events.isEmpty(); i++) {
-      nowMs += 100;
-      controller.step(events.remove(), nowMs).all().forEach(this::perform);
-      while (controller.decides()) {
-        Outcome outcome = scheduler.apply(requested);
-        if (outcome.plan() == null) {
-          return outcome.failure();
-        }
-        controller.decided(outcome.plan()).all().forEach(this::perform);
+  /** Reports the current members to each other, and delivers inputs until none are left. */
+  private void converge(long viewNumber) {
+    ClusterView view = new ClusterView(viewNumber, List.copyOf(members.keySet()));
+    members.keySet().forEach(node -> deliver(node, new MemberInput.ViewChanged(view)));
+    for (int i = 0; i < MAX_STEPS && failure == null && !pending.isEmpty(); i++) {
+      Delivery next = pending.remove();
+      Member member = members.get(next.node());
+      if (member != null) {
+        member.step(next.input(), ++nowMs).forEach(output -> handle(next.node(), output));
       }
     }
-    return null;
   }
 
-  private void perform(Effect effect) {
-    if (effect instanceof Effect.PerformOperation operation) {
-      OperationRequest request = operation.request();
-      boolean probe = request.probes();
-      events.add(
-          new Event.OperationFinished(
-              operation.key(),
-              operation.node(),
-              request,
-              OperationResult.done(probe ? ExitCode.NOT_RUNNING : ExitCode.OK)));
-    } else if (effect instanceof Effect.FenceNode operation) {
-      events.add(
-          new Event.FencingFinished(
-              operation.key(),
-              operation.request(),
-              new FencingResult(FencingResult.Outcome.DONE, "", "warm-up")));
+  private void deliver(String node, MemberInput input) {
+    pending.add(new Delivery(node, input));
+  }
+
+  /** Completes every request at once. No timer fires, because nothing is late. */
+  private void handle(String node, MemberOutput output) {
+    if (output instanceof MemberOutput.Send send) {
+      deliver(send.to(), transmit(node, send.message()));
+    } else if (output instanceof MemberOutput.Broadcast broadcast) {
+      members.keySet().forEach(to -> deliver(to, transmit(node, broadcast.message())));
+    } else if (output instanceof MemberOutput.Store store) {
+      deliver(node, new MemberInput.Stored(store.writeId()));
+    } else if (output instanceof MemberOutput.Decide request) {
+      Outcome outcome = scheduler.apply(request.snapshot());
+      failure = outcome.failure();
+      deliver(node, new MemberInput.Decided(request.requestId(), outcome.plan()));
+    } else if (output instanceof MemberOutput.Perform perform) {
+      deliver(node, new MemberInput.LocalEvent(succeeded(perform.action())));
+    } else if (output instanceof MemberOutput.Fence fence) {
+      deliver(node, new MemberInput.LocalEvent(succeeded(fence.action())));
     }
+  }
+
+  private MemberInput transmit(String sender, Message message) {
+    try {
+      Envelope received = wire.read(wire.write(new Envelope(sender, 0, message))).orElseThrow();
+      return new MemberInput.MessageReceived(sender, received.message());
+    } catch (WireFormat.WireException e) {
+      throw new IllegalStateException("cannot decode " + message, e);
+    }
+  }
+
+  private static Event succeeded(Effect.PerformOperation action) {
+    int exitCode = action.request().probes() ? ExitCode.NOT_RUNNING : action.key().targetRc();
+    return new Event.OperationFinished(
+        action.key(), action.node(), action.request(), OperationResult.done(exitCode));
+  }
+
+  private static Event succeeded(Effect.FenceNode action) {
+    FencingResult result = new FencingResult(FencingResult.Outcome.DONE, "", "warm-up");
+    return new Event.FencingFinished(action.key(), action.request(), result);
   }
 }
