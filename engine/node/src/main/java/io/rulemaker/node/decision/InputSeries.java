@@ -1,8 +1,8 @@
 package io.rulemaker.node.decision;
 
 import io.rulemaker.cib.CibWriter;
-import io.rulemaker.common.DaemonThread;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.node.runtime.ThreadPriority;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores scheduler inputs as {@code pe-input-N.bz2}, {@code pe-warn-N.bz2} and {@code
  * pe-error-N.bz2} (L-12), so that {@code simulate} and {@code explain} can later show why a
- * decision was made. Numbers wrap around when a series reaches its configured length. A
- * low-priority thread compresses the inputs; if its queue is full, inputs are dropped so that
- * failover is never delayed.
+ * decision was made. Numbers wrap around when a series reaches its configured length. A separate
+ * thread compresses the inputs; if its queue is full, inputs are dropped so that failover is never
+ * delayed.
  */
 public final class InputSeries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InputSeries.class);
@@ -46,7 +46,7 @@ public final class InputSeries implements AutoCloseable {
           0,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
-          InputSeries::newThread,
+          task -> ThreadPriority.computeThread(task, "input-series"),
           (task, pool) ->
               LOG.warn(
                   "Discarded the scheduler input of a decision because the write queue is"
@@ -59,12 +59,6 @@ public final class InputSeries implements AutoCloseable {
   public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> onSaved) {
     this.directory = directory;
     this.onSaved = onSaved;
-  }
-
-  private static Thread newThread(Runnable task) {
-    Thread thread = new DaemonThread(task, "input-series");
-    thread.setPriority(Thread.MIN_PRIORITY);
-    return thread;
   }
 
   /** Stores an input asynchronously, unless its series limit is 0. */
@@ -86,9 +80,12 @@ public final class InputSeries implements AutoCloseable {
       }
       next.put(series, number + 1);
       Path unfinished = directory.resolve(series + ".unfinished");
+      // The default block size needs 8 MB, which would cause a full garbage collection during a
+      // failover.
       try (OutputStream out =
           new BZip2CompressorOutputStream(
-              new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
+              new BufferedOutputStream(Files.newOutputStream(unfinished)),
+              BZip2CompressorOutputStream.MIN_BLOCKSIZE)) {
         out.write(CibWriter.write(input.cib()).getBytes(StandardCharsets.UTF_8));
       }
       Path file = directory.resolve(series + "-" + number + ".bz2");
