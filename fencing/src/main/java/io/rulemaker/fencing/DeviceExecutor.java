@@ -3,6 +3,7 @@ package io.rulemaker.fencing;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -18,9 +19,11 @@ import java.util.function.Consumer;
 public final class DeviceExecutor implements Executor {
   private final FenceAgents agents;
   private final DeviceActions actions;
+  private final Clock clock;
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
 
-  public DeviceExecutor(FenceAgents agents, DeviceActions actions) {
+  public DeviceExecutor(FenceAgents agents, DeviceActions actions, Clock clock) {
+    this.clock = clock;
     this.agents = agents;
     this.actions = actions;
   }
@@ -80,6 +83,7 @@ public final class DeviceExecutor implements Executor {
 
   private void monitor(OperationRequest request, Consumer<OperationResult> whenDone) {
     FenceDevice device = device(request);
+    long startedMs = clock.nowMs();
     actions
         .offers(device, device.actionName("monitor"))
         .thenCompose(
@@ -91,6 +95,6 @@ public final class DeviceExecutor implements Executor {
                     ? OperationResult.done(ExitCode.OK)
                     : OperationResult.failed(
                         ExitCode.ERROR, ExecutionStatus.ERROR, result.reason()))
-        .thenAccept(whenDone);
+        .thenAccept(result -> whenDone.accept(result.after(clock.nowMs() - startedMs)));
   }
 }

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -182,7 +183,7 @@ class FencingTest {
 
   @Test
   void deviceResourceIsRunningOnlyBetweenStartAndStop() {
-    DeviceExecutor executor = new DeviceExecutor(agents, actions);
+    DeviceExecutor executor = new DeviceExecutor(agents, actions, () -> 0);
     assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
     assertEquals(0, operation(executor, "fence_test", "start").exitCode());
     assertEquals(0, operation(executor, "fence_test", "monitor").exitCode());
@@ -192,10 +193,18 @@ class FencingTest {
   }
 
   @Test
+  void startReportsHowLongTheAgentTook() {
+    Iterator<Long> timesMs = List.of(1_000L, 1_250L).iterator();
+    DeviceExecutor executor = new DeviceExecutor(agents, actions, timesMs::next);
+    assertEquals(250, operation(executor, "fence_test", "start").execTimeMs());
+  }
+
+  @Test
   void startFailsForUnresponsiveDevice() {
     power = power.resolve("missing");
     assertEquals(
-        1, operation(new DeviceExecutor(agents, actions), "fence_test", "start").exitCode());
+        1,
+        operation(new DeviceExecutor(agents, actions, () -> 0), "fence_test", "start").exitCode());
   }
 
   private OperationResult operation(DeviceExecutor executor, String agent, String task) {
