@@ -50,6 +50,7 @@ final class Invitation implements AutoCloseable {
    * @param addresses its addresses if it is a member being added to a running cluster; otherwise
    *     empty
    */
+  @JsonIgnoreProperties(ignoreUnknown = true)
   record Guest(String node, String role, List<String> addresses) {
     Guest {
       Require.name(node, "node");

@@ -48,6 +48,13 @@ class JoinFormatTest {
   }
 
   @Test
+  void ignoresUnknownFieldsOfResponse() throws IOException {
+    String newer =
+        new GoldenFile("join-response.json").text().replaceAll("(\"(role|port)\")", "\"new\":1,$1");
+    assertEquals(GUEST, InvitedHost.parse(Bytes.utf8(newer)).guest());
+  }
+
+  @Test
   void rejectsUnknownVersionWithoutRedeemingCode() throws Exception {
     InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     try (Invitation invitation = new Invitation(anyPort, 0, (guest, key) -> KeyList.EMPTY)) {
