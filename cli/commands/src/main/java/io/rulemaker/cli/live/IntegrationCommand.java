@@ -2,6 +2,7 @@ package io.rulemaker.cli.live;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+import static io.rulemaker.cib.integration.Integration.EVENT_FORMAT;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.ConfigurationChanges;
@@ -105,8 +106,9 @@ public final class IntegrationCommand extends ClusterChangeCommand {
           id);
     }
     String text = "Test of integration " + id;
-    Map<String, String> event =
-        Map.of("id", "test", "kind", "test", "at", Instant.now().toString(), "text", text);
+    String now = Instant.now().toString();
+    Map<String, Object> event =
+        Map.of("format", EVENT_FORMAT, "id", "test", "kind", "test", "at", now, "text", text);
     ResolvedSecrets secrets = new ResolvedSecrets(SecretStore.standard());
     Integration resolved = integration.with(secrets.resolve(integration.parameters()));
     if (secrets.problem().isPresent()) {

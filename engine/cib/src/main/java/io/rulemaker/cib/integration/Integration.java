@@ -23,6 +23,9 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   /** The name of the configuration section that holds integrations. */
   public static final String SECTION = "integrations";
 
+  /** The version of the JSON format of outgoing events. */
+  public static final int EVENT_FORMAT = 1;
+
   private static final String TAG = "integration";
   private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,39}";
   private static final String EVENTS = "events";

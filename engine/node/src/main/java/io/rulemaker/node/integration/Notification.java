@@ -3,6 +3,7 @@ package io.rulemaker.node.integration;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.status.Progress;
+import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Recording.Decided;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
@@ -15,7 +16,7 @@ import java.util.Locale;
  * An event in the form sent to external systems.
  *
  * @param position its position in the event sequence
- * @param kind one of {@link io.rulemaker.cib.integration.Integration#KINDS}
+ * @param kind one of {@link Integration#KINDS}
  * @param subject a one-line summary
  * @param json the payload, without the reasons
  * @param decided the decision that it reports, without the graph; null if it is not a decision
@@ -66,6 +67,7 @@ record Notification(
   private static ObjectNode json(String cluster, String id, String kind, long atMs, String text) {
     return MAPPER
         .createObjectNode()
+        .put("format", Integration.EVENT_FORMAT)
         .put("id", cluster + "/" + id)
         .put("cluster", cluster)
         .put("kind", kind)

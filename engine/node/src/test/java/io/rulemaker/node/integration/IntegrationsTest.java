@@ -25,6 +25,7 @@ import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
@@ -135,6 +136,18 @@ class IntegrationsTest {
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
     assertNotNull(json, "the webhook received no event");
     return json.path("id").asText() + " " + json.path("text").asText();
+  }
+
+  @Test
+  void writesGoldenEvents() throws IOException {
+    TimelineEvent event = new TimelineEvent(AT_MS, Kind.DECISION, "n1", "lost", List.of("Move"));
+    JsonNode report = new ObjectMapper().readTree(new GoldenFile("incident.json").bytes());
+    Incident incident = new ObjectMapper().treeToValue(report.at("/incidents/0"), Incident.class);
+    new GoldenFile("outgoing-events.jsonl")
+        .assertMatches(
+            "%s\n%s\n".formatted(
+                Notification.of("demo", new Progress(3, 4, 0, ""), event, null).json(reasons),
+                Notification.of("demo", incident).json(reasons)));
   }
 
   @Test
