@@ -383,6 +383,11 @@ class WireFormatTest {
     }
   }
 
+  @Test
+  void keepsGoldenFieldsAndEnumConstants() throws Exception {
+    new GoldenFile("message-fields.txt").assertListsFieldsOf(WireFormat.TYPES.values());
+  }
+
   private static byte[] bytes(String json) {
     return json.getBytes(StandardCharsets.UTF_8);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.config.NodeConfig.ConfigException;
 import io.rulemaker.node.https.HttpsSettings;
@@ -54,6 +55,12 @@ class NodeConfigReaderTest {
     assertEquals(directory.resolve("node.key"), config.key());
     assertEquals(NodeConfig.DATA, config.data());
     assertEquals(LiveClient.SOCKET, config.socket());
+  }
+
+  @Test
+  void keepsGoldenKeys() throws IOException {
+    new GoldenFile("node-yaml-keys.txt")
+        .assertListsFieldsOf(List.of(NodeConfigReader.Written.class));
   }
 
   @Test

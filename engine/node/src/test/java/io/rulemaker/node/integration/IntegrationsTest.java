@@ -145,9 +145,10 @@ class IntegrationsTest {
     Incident incident = new ObjectMapper().treeToValue(report.at("/incidents/0"), Incident.class);
     new GoldenFile("outgoing-events.jsonl")
         .assertMatches(
-            "%s\n%s\n".formatted(
-                Notification.of("demo", new Progress(3, 4, 0, ""), event, null).json(reasons),
-                Notification.of("demo", incident).json(reasons)));
+            "%s\n%s\n"
+                .formatted(
+                    Notification.of("demo", new Progress(3, 4, 0, ""), event, null).json(reasons),
+                    Notification.of("demo", incident).json(reasons)));
   }
 
   @Test

@@ -1,0 +1,47 @@
+package io.rulemaker.node;
+
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.TicketRecord;
+import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.fixtures.GoldenFile;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.status.RecordedEvent;
+import org.junit.jupiter.api.Test;
+
+/** Tests the state that Rulemaker adds to Pacemaker's CIB against a golden file. */
+class CibExtensionsTest {
+  @Test
+  void readsAndWritesGoldenFile() throws Exception {
+    GoldenFile golden = new GoldenFile("cib-extensions.xml");
+    Element stored = CibReader.read(golden.path());
+    Element cib = new Element("cib");
+    Element configuration = cib.add(new Element("configuration"));
+    Element events = RecordedEvent.sectionOf(cib.add(new Element("status")));
+
+    Members members = Members.of(stored).orElseThrow();
+    members.writeTo(cib);
+    Voters.of(stored, members.names()).writeTo(cib);
+    PossiblyActiveNodes.write(cib, PossiblyActiveNodes.of(stored));
+    WatchdogPromise.writeAll(cib, WatchdogPromise.readAll(stored));
+    TicketRecord.of(stored).writeTo(cib);
+    UnconfirmedChange.of(stored).orElseThrow().writeTo(cib);
+    PolicyRecord.of(stored).writeTo(cib);
+    ConfiguredPolicies.of(stored).forEach(it -> ConfiguredPolicies.put(configuration, it));
+    ConfiguredPolicies.shadows(stored)
+        .forEach(it -> ConfiguredPolicies.putShadow(configuration, it));
+    Integration.of(stored).forEach(it -> it.putInto(configuration));
+    ConsoleSettings.of(stored.child("configuration")).writeTo(configuration);
+    RecordedEvent.in(stored).forEach(it -> events.add(it.toElement()));
+
+    golden.assertMatches(CibWriter.write(cib));
+  }
+}

@@ -1,0 +1,23 @@
+package io.rulemaker.node.https;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.fixtures.GoldenFile;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a stored account keeps accepting its token. */
+class UserTest {
+  @Test
+  void readsAndWritesGoldenAccount() throws Exception {
+    Element cib = CibReader.read(new GoldenFile("cib-extensions.xml").path());
+    ConsoleSettings.Account stored =
+        ConsoleSettings.of(cib.child("configuration")).users().get("alice");
+    User alice = User.of("alice", stored).orElseThrow();
+    assertTrue(alice.hasToken("golden-token"));
+    assertEquals(stored, alice.account());
+  }
+}
