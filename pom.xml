@@ -367,7 +367,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>2.44.5</version>
         </plugin>
-        <!-- Only ./package runs the next two. The "provided" scope covers the libraries of the
+        <!-- Only ./package runs this plugin. The "provided" scope covers the libraries of the
              integrations and of the console, which the packages include. -->
         <plugin>
           <groupId>org.cyclonedx</groupId>
@@ -380,18 +380,6 @@
             <outputReactorProjects>false</outputReactorProjects>
             <excludeArtifactId>rulemaker-fixtures</excludeArtifactId>
             <skipAttach>true</skipAttach>
-          </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
-          <configuration>
-            <excludedScopes>test</excludedScopes>
-            <excludedGroups>^io\.rulemaker</excludedGroups>
-            <outputDirectory>${project.build.directory}</outputDirectory>
-            <failOnMissing>true</failOnMissing>
-            <force>true</force>
           </configuration>
         </plugin>
       </plugins>
