@@ -2,6 +2,7 @@ package io.rulemaker.cib;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Iterator;
 
 /**
  * Serializes elements as XML, with two-space indentation, attributes in their original order, and
@@ -18,9 +19,17 @@ public final class CibWriter {
 
   /** Returns the element as XML text, with a trailing newline and no XML declaration. */
   public static String write(Element element) {
+    return write(element, element.children().iterator());
+  }
+
+  /**
+   * Returns an element as XML text, with the given children instead of its own. The children can be
+   * created on demand, so that a large document is never in memory as a tree.
+   */
+  public static String write(Element element, Iterator<Element> children) {
     StringBuilder out = new StringBuilder();
     try {
-      write(element, out);
+      write(element, children, 0, out);
     } catch (IOException e) {
       throw new UncheckedIOException("Unexpected I/O error while writing to memory", e);
     }
@@ -29,10 +38,11 @@ public final class CibWriter {
 
   /** Writes the element as XML text, with a trailing newline and no XML declaration. */
   public static void write(Element element, Appendable out) throws IOException {
-    write(element, 0, out);
+    write(element, element.children().iterator(), 0, out);
   }
 
-  private static void write(Element element, int level, Appendable out) throws IOException {
+  private static void write(Element element, Iterator<Element> children, int level, Appendable out)
+      throws IOException {
     String indentation = "  ".repeat(Math.min(level, MAX_INDENTED_LEVELS));
     out.append(indentation);
     if (element.isComment()) {
@@ -45,32 +55,40 @@ public final class CibWriter {
       escape(element.attributeValue(i), out);
       out.append('"');
     }
-    if (element.children().isEmpty()) {
+    if (!children.hasNext()) {
       out.append("/>\n");
       return;
     }
     out.append(">\n");
-    for (Element child : element.children()) {
-      write(child, level + 1, out);
+    while (children.hasNext()) {
+      Element child = children.next();
+      write(child, child.children().iterator(), level + 1, out);
     }
     out.append(indentation);
     out.append("</").append(element.name()).append(">\n");
   }
 
   private static void escape(String value, Appendable out) throws IOException {
+    int written = 0;
     for (int i = 0; i < value.length(); i++) {
       char c = value.charAt(i);
-      switch (c) {
-        case '&' -> out.append("&amp;");
-        case '<' -> out.append("&lt;");
-        case '>' -> out.append("&gt;");
-        case '"' -> out.append("&quot;");
-        case '\t' -> out.append("&#9;");
-        case '\n' -> out.append("&#10;");
-        case '\r' -> out.append("&#13;");
-        // Agent output, such as an exit reason, may contain characters that are invalid in XML.
-        default -> out.append(c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? '?' : c);
+      String replacement =
+          switch (c) {
+            case '&' -> "&amp;";
+            case '<' -> "&lt;";
+            case '>' -> "&gt;";
+            case '"' -> "&quot;";
+            case '\t' -> "&#9;";
+            case '\n' -> "&#10;";
+            case '\r' -> "&#13;";
+            // Agent output, such as an exit reason, may contain characters that are invalid in XML.
+            default -> c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? "?" : null;
+          };
+      if (replacement != null) {
+        out.append(value, written, i).append(replacement);
+        written = i + 1;
       }
     }
+    out.append(value.substring(written));
   }
 }

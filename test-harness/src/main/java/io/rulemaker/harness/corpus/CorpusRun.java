@@ -5,7 +5,6 @@ import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -92,8 +91,7 @@ public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
 
           @Override
           public void decided(Decision decision) {
-            graph.append(
-                GraphContent.withoutIgnored(CibWriter.write(GraphXml.write(decision.graph()))));
+            graph.append(GraphContent.withoutIgnored(GraphXml.text(decision.graph())));
             super.decided(decision);
           }
         };

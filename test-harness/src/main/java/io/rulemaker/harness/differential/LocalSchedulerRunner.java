@@ -2,7 +2,6 @@ package io.rulemaker.harness.differential;
 
 import io.rulemaker.analysis.report.ScoreFormatter;
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.rules.PolicySet;
@@ -24,7 +23,7 @@ final class LocalSchedulerRunner {
   static ComparableDecision decide(Element cib) throws CibException {
     List<String> lines = new ArrayList<>();
     Decision decision = decide(cib, lines);
-    return ComparableDecision.of(CibWriter.write(GraphXml.write(decision.graph())), lines);
+    return ComparableDecision.of(GraphXml.text(decision.graph()), lines);
   }
 
   /** Returns the decision for a CIB, and adds its score lines to a list. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.analysis.report.ScoreFormatter;
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.controller.Controller;
@@ -148,7 +147,7 @@ class SchedulerSessionTest {
     for (int resource = 0; resource < 60; resource++) {
       ScaleClusters.failMonitor(cib, resource);
       Decision decision = assertSame(session, new ClusterSnapshot(cib, NOW), "rsc" + resource);
-      String graph = CibWriter.write(GraphXml.write(decision.graph()));
+      String graph = GraphXml.text(decision.graph());
       assertTrue(graph.contains("operation_key=\"rsc" + resource + "_stop_0\""), graph);
     }
   }
@@ -166,7 +165,7 @@ class SchedulerSessionTest {
   private Decision decide(Cluster cluster, List<String> lines) {
     Decision decision = scheduler.decide(cluster, new ScoreFormatter(true, true, lines::add));
     lines.addAll(decision.summary().lines());
-    lines.add(CibWriter.write(GraphXml.write(decision.graph())));
+    lines.add(GraphXml.text(decision.graph()));
     return decision;
   }
 

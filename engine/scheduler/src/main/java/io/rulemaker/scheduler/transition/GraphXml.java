@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.transition;
 
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.transition.ActionHead.Kind;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Converts transition graphs to and from XML (OG-42 to OG-45). */
 public final class GraphXml {
@@ -19,7 +22,22 @@ public final class GraphXml {
   private GraphXml() {}
 
   public static Element write(TransitionGraph graph) {
-    Options options = graph.options();
+    Element root = write(graph.options());
+    synapses(graph).forEach(root::add);
+    return root;
+  }
+
+  /** Returns the graph as XML text. For a large graph, this needs far less memory than a tree. */
+  public static String text(TransitionGraph graph) {
+    return CibWriter.write(write(graph.options()), synapses(graph).iterator());
+  }
+
+  private static Stream<Element> synapses(TransitionGraph graph) {
+    List<Synapse> synapses = graph.synapses();
+    return IntStream.range(0, synapses.size()).mapToObj(id -> write(synapses.get(id), id));
+  }
+
+  private static Element write(Options options) {
     Element root =
         new Element("transition_graph")
             .set("cluster-delay", options.clusterDelay())
@@ -34,14 +52,11 @@ public final class GraphXml {
     if (options.recheckAt() > 0) {
       root.set("recheck-by", Long.toString(options.recheckAt()));
     }
-    for (Synapse synapse : graph.synapses()) {
-      root.add(write(synapse).set("id", Integer.toString(root.children().size())));
-    }
     return root;
   }
 
-  private static Element write(Synapse synapse) {
-    Element element = new Element("synapse").set("id", "");
+  private static Element write(Synapse synapse, int id) {
+    Element element = new Element("synapse").set("id", Integer.toString(id));
     if (synapse.priority() > 0) {
       element.set("priority", Integer.toString(synapse.priority()));
     }

@@ -3,7 +3,6 @@ package io.rulemaker.scheduler.fence;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -46,7 +45,7 @@ class GuestOnItselfTest {
   void producesGraphWhenGuestIsRecordedAsItsOwnHost() throws Exception {
     ClusterSnapshot snapshot = new ClusterSnapshot(CibReader.parse(CIB, "circle"), 1_700_000_000L);
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
-    String graph = CibWriter.write(GraphXml.write(scheduler.schedule(snapshot).graph()));
+    String graph = GraphXml.text(scheduler.schedule(snapshot).graph());
     assertTrue(graph.contains("transition_graph"), graph);
   }
 }

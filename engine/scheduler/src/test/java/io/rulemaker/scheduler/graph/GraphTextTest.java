@@ -4,7 +4,6 @@ import static io.rulemaker.scheduler.order.Decided.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.scheduler.order.Decided;
 import io.rulemaker.scheduler.transition.GraphXml;
 import org.junit.jupiter.api.Test;
@@ -52,7 +51,7 @@ class GraphTextTest {
           </synapse>
         </transition_graph>
         """,
-        CibWriter.write(GraphXml.write(decided().decision().graph())));
+        GraphXml.text(decided().decision().graph()));
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
@@ -58,7 +57,7 @@ class UnknownNamesTest {
     String problems = decision.cluster().problems.toString();
     assertTrue(problems.contains("rule \"r\" (x.drl)") && problems.contains("'nosuch'"), problems);
     assertEquals(1, decision.cluster().problems.size(), problems);
-    String graph = CibWriter.write(GraphXml.write(decision.graph()));
+    String graph = GraphXml.text(decision.graph());
     assertTrue(graph.contains("db_start_0"), graph);
     assertFalse(graph.contains("nosuch"), graph);
   }

@@ -4,7 +4,6 @@ import static io.rulemaker.scheduler.order.Decided.primitive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.order.Decided;
 import java.io.ByteArrayInputStream;
@@ -26,7 +25,7 @@ class GraphXmlTest {
                 "b")
             .decision()
             .graph();
-    assertEquals(graph, read(CibWriter.write(GraphXml.write(graph))));
+    assertEquals(graph, read(GraphXml.text(graph)));
   }
 
   @Test
@@ -46,7 +45,7 @@ class GraphXmlTest {
         new TransitionGraph(
             new TransitionGraph.Options("60s", "60s", false, "0", 2, 1_700_000_100L),
             List.of(new TransitionGraph.Synapse(1_000_000, action, List.of(head))));
-    assertEquals(graph, read(CibWriter.write(GraphXml.write(graph))));
+    assertEquals(graph, read(GraphXml.text(graph)));
   }
 
   private static TransitionGraph read(String text) throws Exception {

@@ -30,7 +30,7 @@ public record OutputFiles(SimulateOptions.Files wanted, boolean verbose, Writer 
   @Override
   public void decided(Decision decision) {
     if (wanted.graph != null) {
-      write(wanted.graph, GraphXml.write(decision.graph()));
+      write(wanted.graph, GraphXml.text(decision.graph()));
     }
     if (wanted.dot != null) {
       write(wanted.dot, DotWriter.write(decision.cluster(), wanted.allActions, verbose));
