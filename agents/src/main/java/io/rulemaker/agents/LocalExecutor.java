@@ -147,10 +147,16 @@ public final class LocalExecutor {
       }
       default -> queue.add(action);
     }
+    discardQueueIfIdle(request.resource());
   }
 
   private ResourceQueue queue(String resource) {
     return queues.computeIfAbsent(resource, id -> new ResourceQueue(this));
+  }
+
+  /** Keeps the queues of deleted resources from accumulating. */
+  void discardQueueIfIdle(String resource) {
+    queues.computeIfPresent(resource, (id, queue) -> queue.isIdle() ? null : queue);
   }
 
   /** Rejects an action that a superseded leader sent. Returns true if the action was rejected. */

@@ -28,6 +28,9 @@ final class ResourceQueue {
   private final Map<String, RecurringTask> recurring = new LinkedHashMap<>();
   private boolean busy;
 
+  /** The number of operations that wait for their start delay. */
+  private int delayed;
+
   ResourceQueue(LocalExecutor owner) {
     this.owner = owner;
   }
@@ -43,7 +46,13 @@ final class ResourceQueue {
     }
     Entry entry = new Entry(action, series);
     if (request.startDelayMs() > 0) {
-      owner.after(request.startDelayMs(), () -> enqueue(entry));
+      delayed++;
+      owner.after(
+          request.startDelayMs(),
+          () -> {
+            delayed--;
+            enqueue(entry);
+          });
     } else {
       enqueue(entry);
     }
@@ -69,9 +78,15 @@ final class ResourceQueue {
     List.copyOf(recurring.keySet()).forEach(this::cancel);
   }
 
+  /** Returns whether no operation is running, waiting or recurring. */
+  boolean isIdle() {
+    return !busy && delayed == 0 && waiting.isEmpty() && recurring.isEmpty();
+  }
+
   private void enqueue(Entry entry) {
     waiting.add(entry);
     next();
+    owner.discardQueueIfIdle(entry.action.request().resource());
   }
 
   private void next() {
@@ -102,6 +117,7 @@ final class ResourceQueue {
       entry.series.recordResult(result);
     }
     next();
+    owner.discardQueueIfIdle(done.request().resource());
   }
 
   /** A queued action; {@code series} is null for one-time operations. */

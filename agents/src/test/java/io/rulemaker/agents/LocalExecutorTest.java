@@ -11,6 +11,7 @@ import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.fixtures.RetainedSize;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayList;
 import java.util.List;
@@ -285,5 +286,36 @@ class LocalExecutorTest {
     executor.advanceTerm(2);
     advance(10_000);
     assertEquals(List.of("web_monitor_10000", "web_monitor_10000"), called);
+  }
+
+  @Test
+  void retainsNothingForDeletedResources() {
+    long before = retainedBytes();
+    for (int i = 0; i < 10; i++) {
+      dispatch("vm" + i, "start", 0, Map.of());
+      answer(0);
+      dispatch("vm" + i, "monitor", 10_000, Map.of());
+      answer(0);
+      dispatch("vm" + i, "stop", 0, Map.of());
+      answer(0);
+      dispatch("vm" + i, "delete", 0, Map.of());
+    }
+    assertEquals(before, retainedBytes());
+  }
+
+  private long retainedBytes() {
+    return RetainedSize.of(executor, type -> type.getName().startsWith(getClass().getName()));
+  }
+
+  @Test
+  void runsDelayedOperationAfterOneThatStartedInTheMeantime() {
+    OperationRequest delayed =
+        new OperationRequest("web", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 500);
+    executor.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", delayed));
+    dispatch("web", "stop", 0, Map.of());
+    advance(500);
+    assertEquals(List.of("web_stop_0"), called);
+    answer(0);
+    assertEquals(List.of("web_stop_0", "web_start_0"), called);
   }
 }

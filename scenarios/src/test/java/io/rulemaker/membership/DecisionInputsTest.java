@@ -55,7 +55,7 @@ class DecisionInputsTest {
     cluster.settle();
     assertTrue(cluster.savedInputs.size() > 1);
     assertTrue(cluster.savedInputs.stream().allMatch(input -> input.series().equals("pe-error")));
-    assertEquals(-1, last(cluster).limit(), "all inputs with errors are kept by default");
+    assertEquals(5000, last(cluster).limit(), "a lasting error must not fill the disk");
     for (String node : List.of("a", "b")) {
       List<String> notes = cluster.machine(node).state().notes();
       assertEquals(

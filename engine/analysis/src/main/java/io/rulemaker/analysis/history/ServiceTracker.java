@@ -268,6 +268,14 @@ final class ServiceTracker {
     return text.matches("\\d{1,12}") ? Long.parseLong(text) : 0;
   }
 
+  /** Discards the results from before a time, except for instances that may still be running. */
+  void forget(long beforeMs) {
+    missingMs.values().removeIf(atMs -> atMs < beforeMs);
+    seenMs
+        .entrySet()
+        .removeIf(seen -> seen.getValue() < beforeMs && states.current(seen.getKey()) == STOPPED);
+  }
+
   /** Returns whether the resource of an operation was last seen running on its node. */
   boolean isRunning(OperationRequest request) {
     return states.current(Observation.serviceOf(request.resource(), request.node())) == RUNNING;

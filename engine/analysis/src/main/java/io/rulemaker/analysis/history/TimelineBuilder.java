@@ -397,6 +397,7 @@ public final class TimelineBuilder {
       events.removeIf(each -> each.atMs() < beforeMs);
       actions.removeIf(each -> each.toMs() < beforeMs);
       states.forget(beforeMs);
+      services.forget(beforeMs);
     }
   }
 

@@ -20,6 +20,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident.Outage;
+import io.rulemaker.fixtures.RetainedSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -335,5 +336,18 @@ class IncidentTest {
     operation(66_000, "probe", "web", "s1", 0, 10);
 
     assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void retainsNothingForResourcesThatStoppedBeforeTheRetentionPeriod() {
+    long[] bytes = new long[3];
+    for (int day = 0; day < bytes.length; day++) {
+      long atMs = day * 86_400_000L;
+      operation(atMs, "start", "vm" + day, "s1", 0, 100);
+      operation(atMs + 1_000, "stop", "vm" + day, "s1", 0, 100);
+      builder.forget(BEGIN_MS + atMs + 2_000);
+      bytes[day] = RetainedSize.of(builder, type -> false);
+    }
+    assertEquals(bytes[1], bytes[2]);
   }
 }

@@ -42,6 +42,9 @@ public final class StatusDocument {
 
   /** Reloads the node ids after the configuration has been replaced. */
   public void configurationReplaced() {
+    if (migrated != null && !migrated.isEmpty()) {
+      migrated = null; // Rebuild the set, so that the names of deleted resources do not accumulate.
+    }
     nodeIdByName.clear();
     Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     for (Element node : nodes.children("node")) {

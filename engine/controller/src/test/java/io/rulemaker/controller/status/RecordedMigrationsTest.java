@@ -31,4 +31,17 @@ class RecordedMigrationsTest {
 
     assertTrue(status.mayHaveMigrated("vm2"));
   }
+
+  @Test
+  void forgetsMigrationWithoutHistoryAtNextConfigurationChange() {
+    Element cib = new Element("cib");
+    Element state = cib.getOrCreateChild("status").add(stateWithMigration("vm1"));
+    StatusDocument status = new StatusDocument(cib);
+    assertTrue(status.mayHaveMigrated("vm1"));
+
+    status.removeResourceHistory(state, "vm1");
+    status.configurationReplaced();
+
+    assertFalse(status.mayHaveMigrated("vm1"));
+  }
 }

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +34,7 @@ public final class AgentLog implements Executor {
   /** The size at which a file is rotated, replacing the previously rotated file. */
   private static final long LIMIT_BYTES = 256 * 1024;
 
+  private static final int MAX_LOGS = 2_000;
   private static final String SUFFIX = ".log";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
@@ -40,8 +42,26 @@ public final class AgentLog implements Executor {
   private final Path directory;
   private final Clock clock;
 
-  /** The last exit code of each recurring operation, by operation key. */
-  private final Map<String, Integer> lastExitCodes = new ConcurrentHashMap<>();
+  /** The last exit code of each recurring operation, by resource and operation key. */
+  private final Map<String, Map<String, Integer>> lastExitCodes = new ConcurrentHashMap<>();
+
+  /** Deletes the least recently written logs, so that those of deleted resources do not pile up. */
+  private void makeRoom() throws IOException {
+    List<String> resources = resources(directory);
+    if (resources.size() < MAX_LOGS) {
+      return;
+    }
+    List<Path> oldest =
+        resources.stream()
+            .map(resource -> file(directory, resource))
+            .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
+            .limit(resources.size() + 1L - MAX_LOGS)
+            .toList();
+    for (Path file : oldest) {
+      Files.deleteIfExists(old(file));
+      Files.delete(file);
+    }
+  }
 
   /**
    * Wraps an executor. Only root can read the log directory, because agents may print passwords.
@@ -68,8 +88,16 @@ public final class AgentLog implements Executor {
     if (request.is(Task.META_DATA)) {
       return false;
     }
+    if (request.is(Task.STOP)) {
+      lastExitCodes.remove(request.resource());
+    }
     boolean recurring = request.recurring();
-    Integer before = recurring ? lastExitCodes.put(request.key(), result.exitCode()) : null;
+    Integer before =
+        recurring
+            ? lastExitCodes
+                .computeIfAbsent(request.resource(), any -> new ConcurrentHashMap<>())
+                .put(request.key(), result.exitCode())
+            : null;
     boolean absent = request.is(Task.MONITOR) && result.exitCode() == ExitCode.NOT_RUNNING;
     boolean succeeded =
         result.status() == ExecutionStatus.DONE
@@ -96,7 +124,9 @@ public final class AgentLog implements Executor {
     Path file = file(directory, request.resource());
     try {
       Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
-      if (Files.exists(file) && Files.size(file) > LIMIT_BYTES) {
+      if (Files.notExists(file)) {
+        makeRoom();
+      } else if (Files.size(file) > LIMIT_BYTES) {
         Files.move(file, old(file), StandardCopyOption.REPLACE_EXISTING);
       }
       Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

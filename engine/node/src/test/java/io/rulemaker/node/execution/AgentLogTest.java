@@ -7,8 +7,10 @@ import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.fixtures.RetainedSize;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Instant;
@@ -73,5 +75,31 @@ class AgentLogTest {
     assertTrue(Files.size(file) < 300_000);
     assertTrue(Files.size(AgentLog.old(file)) < 300_000);
     assertEquals(agents(), AgentLog.file(agents(), "../../x").getParent());
+  }
+
+  @Test
+  void retainsNothingForStoppedResource() {
+    AgentLog log = log();
+    long before = RetainedSize.of(log, AgentLogTest.class::equals);
+    run(log, "monitor", 10_000, 0, "");
+    run(log, "stop", 0, 0, "");
+    assertEquals(before, RetainedSize.of(log, AgentLogTest.class::equals));
+  }
+
+  @Test
+  void deletesLeastRecentlyWrittenLogsBeyondTheLimit() throws Exception {
+    Files.createDirectories(agents());
+    for (int i = 0; i < 2_000; i++) {
+      Files.createFile(AgentLog.file(agents(), "deleted" + i));
+    }
+    Path oldest = AgentLog.file(agents(), "deleted77");
+    Files.setLastModifiedTime(oldest, FileTime.fromMillis(0));
+    Files.createFile(AgentLog.old(oldest));
+
+    run(log(), "start", 0, 1, "failed");
+
+    assertEquals(2_000, AgentLog.resources(agents()).size());
+    assertTrue(Files.exists(AgentLog.file(agents(), "web")));
+    assertTrue(Files.notExists(oldest) && Files.notExists(AgentLog.old(oldest)));
   }
 }

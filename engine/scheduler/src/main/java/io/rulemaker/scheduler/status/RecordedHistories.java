@@ -18,7 +18,7 @@ public final class RecordedHistories {
    * How far the number of interned names may exceed the number of histories before the name table
    * is reset. Without a reset, the names of deleted resources would accumulate.
    */
-  private static final int MAX_INTERNED_NAMES = 100_000;
+  private static final int MAX_INTERNED_NAMES = 100;
 
   private static final HistoryTable NONE =
       new HistoryTable(

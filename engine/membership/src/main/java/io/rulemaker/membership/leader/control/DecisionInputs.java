@@ -26,8 +26,9 @@ public final class DecisionInputs {
   private static final String WARNING = "pe-warn";
   private static final String ERROR = "pe-error";
 
-  /** The default number of inputs kept per series; -1 for all. */
-  private static final Map<String, Integer> LIMITS = Map.of(INPUT, 4000, WARNING, 5000, ERROR, -1);
+  /** The default number of inputs kept per series. */
+  private static final Map<String, Integer> LIMITS =
+      Map.of(INPUT, 4000, WARNING, 5000, ERROR, 5000);
 
   private final Outbox out;
   private final Deque<MemberOutput.SaveInput> queued = new ArrayDeque<>();
