@@ -26,7 +26,8 @@ import picocli.CommandLine.ScopeType;
       LabApplicationsCommand.class,
       LabBenchCommand.class,
       LabCompareCommand.class,
-      LabFailoverCommand.class
+      LabFailoverCommand.class,
+      LabSoakCommand.class
     },
     synopsisSubcommandLabel = "COMMAND",
     description = {

@@ -15,6 +15,7 @@ import io.rulemaker.harness.sim.InterleavingExplorer.ExplorationCase;
 import io.rulemaker.harness.sim.LivenessRun;
 import io.rulemaker.harness.sim.SimulationRun;
 import io.rulemaker.harness.sim.SimulationVerdict;
+import io.rulemaker.harness.sim.SoakRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -256,6 +257,45 @@ final class TryCommand extends HarnessCommand {
       }
     }
     return exitCode(failed == 0);
+  }
+
+  @Command(
+      name = "soak",
+      description =
+          "Simulate one cluster for a long time, with recurring faults and configuration changes."
+              + " Checks that the heap, the CIB and the disk usage of a member that is never"
+              + " restarted level off.",
+      exitCodeList = {
+        "0:the usage levels off",
+        "1:the usage keeps growing, an invariant was violated, or the cluster did not converge",
+        "64:invalid option or argument"
+      })
+  int soak(
+      @Option(
+              names = "--days",
+              defaultValue = "365",
+              description = "Simulated duration. Its first third is the warm-up (default: 365).")
+          int days,
+      @Option(names = "--kafka", description = "Simulate a Kafka bus instead of JGroups.")
+          boolean kafka,
+      @Option(
+              names = "--stable-leader",
+              description = "Keep the measured member the leader for the whole duration.")
+          boolean stableLeader,
+      @Option(names = "--seed", defaultValue = "1", description = "Random seed (default: 1).")
+          long seed,
+      @Option(names = "--trace", description = "Print every event.") boolean trace)
+      throws CommandFailure {
+    if (days < 1) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "Invalid --days '" + days + "': expected 1 or more.");
+    }
+    SoakRun.Options options = new SoakRun.Options(seed, days, kafka, stableLeader);
+    SoakRun run = new SoakRun(options, trace ? console::line : null);
+    SimulationVerdict verdict = run.run();
+    run.usage().print(this::print);
+    print(verdict.line());
+    return exitCode(verdict.clean());
   }
 
   /** The options of the commands that simulate a range of seeds. */

@@ -164,6 +164,8 @@ public final class MessageDelivery {
   /** Discards the held messages from and to an endpoint. */
   void discardHeld(Endpoint end) {
     held.keySet().removeIf(channel -> channel.from == end || channel.to == end);
+    // Past arrivals delay nothing, and would keep every exited service reachable.
+    lastArrivalMs.values().removeIf(arrivalMs -> arrivalMs <= time.nowMs());
   }
 
   void discardHeld(Endpoint from, Endpoint to) {

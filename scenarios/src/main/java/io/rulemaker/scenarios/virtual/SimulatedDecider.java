@@ -30,6 +30,11 @@ final class SimulatedDecider {
     this.cluster = cluster;
   }
 
+  /** Returns the scheduler's state between decisions; null before the first one. */
+  Controller.Decider session() {
+    return decider;
+  }
+
   /** Starts a decision. {@link SimulatedPolicies} determines whether it succeeds or fails. */
   void decide(MemberOutput.Decide request) {
     SimulatedPolicies policies = cluster.simulatedPolicies();

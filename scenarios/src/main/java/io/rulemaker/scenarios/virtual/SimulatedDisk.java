@@ -75,6 +75,11 @@ public final class SimulatedDisk {
     }
   }
 
+  /** Returns the total size of the files. */
+  public long usedBytes() {
+    return files.values().stream().mapToLong(content -> content.length).sum();
+  }
+
   /** Makes the disk reject writes, or accept them again. */
   public void setFull(boolean full) {
     this.full = full;

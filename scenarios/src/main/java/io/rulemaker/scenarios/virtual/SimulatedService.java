@@ -15,6 +15,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -351,5 +352,16 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
     cluster.notifyWatchers(watcher -> watcher.fencing(this, fence.action()));
     actions.fencer().fence(fence.action(), fence.proposed());
+  }
+
+  /** Returns the production objects that hold the state of this service, to measure their size. */
+  public List<Object> productionObjects() {
+    return Arrays.asList(
+        member,
+        decider.session(),
+        actions.executor(),
+        actions.fencer(),
+        actions.connections(),
+        clients);
   }
 }

@@ -19,6 +19,7 @@ final class RandomFaults {
   private final long normalDecisionMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
+  private SimulatedMachine survivor;
 
   RandomFaults(
       VirtualCluster cluster,
@@ -37,6 +38,24 @@ final class RandomFaults {
 
   int faults() {
     return faults;
+  }
+
+  /** Exempts a machine from the faults that would end its service. It can still be partitioned. */
+  void spare(SimulatedMachine machine) {
+    survivor = machine;
+  }
+
+  private SimulatedMachine victim() {
+    return random.pick(cluster.all().stream().filter(machine -> machine != survivor).toList());
+  }
+
+  /** Schedules a host fault that lasts until {@link #end}, a resource failure and a change. */
+  void planOnOneHost(long withinMs) {
+    faults += 2;
+    HostFault.Kind kind = random.pick(List.of(HostFault.Kind.values()));
+    hostFaults.add(HostFault.inject(kind, victim(), random));
+    later(random.between(0, (int) withinMs), () -> breakService(random.pick(cluster.all())));
+    later(random.between(0, (int) withinMs), operator::moveRandomResource);
   }
 
   /** Schedules {@code number} faults at random times within {@code withinMs}. */
@@ -87,7 +106,7 @@ final class RandomFaults {
       network.injectWitnessFault();
       return;
     }
-    SimulatedMachine machine = random.pick(cluster.all());
+    SimulatedMachine machine = victim();
     switch (random.between(0, 32)) {
       case 0, 1, 2 -> losePower(machine);
       case 3, 4, 5 -> kill(machine);
@@ -154,7 +173,7 @@ final class RandomFaults {
   /** Makes a service crash repeatedly, usually while its node is isolated. */
   private void crashInLoop() {
     faults++;
-    SimulatedMachine machine = random.pick(cluster.all());
+    SimulatedMachine machine = victim();
     long forMs = random.between(5_000, 60_000);
     if (random.percent(70)) {
       network.isolate(machine, forMs);
@@ -228,7 +247,7 @@ final class RandomFaults {
     operator.submitMarkerChange(
         () -> {
           for (SimulatedMachine machine : cluster.machines()) {
-            if (random.percent(50)) {
+            if (machine != survivor && random.percent(50)) {
               later(random.between(0, 60), () -> losePower(machine));
             }
           }
@@ -241,7 +260,7 @@ final class RandomFaults {
    * connected members may have no record that A joined.
    */
   private void joinDuringIsolation() {
-    SimulatedMachine joins = random.pick(cluster.all());
+    SimulatedMachine joins = victim();
     SimulatedMachine misses = random.pick(cluster.all());
     if (joins == misses) {
       return;
@@ -283,6 +302,9 @@ final class RandomFaults {
     }
     boolean power = random.percent(30);
     for (SimulatedMachine member : cluster.machines()) {
+      if (member == survivor) {
+        continue;
+      }
       if (power) {
         member.powerOff("power loss of all members");
         later(random.skewedLow(200, 10_000), () -> cluster.boot(member));
@@ -307,7 +329,7 @@ final class RandomFaults {
 
   private void restartLeader(SimulatedMachine spared) {
     SimulatedMachine leader = cluster.leader();
-    if (leader != null && leader != spared) {
+    if (leader != null && leader != spared && leader != survivor) {
       if (random.percent(70)) {
         leader.kill();
         later(random.skewedLow(20, 3_000), leader::start);
@@ -320,7 +342,7 @@ final class RandomFaults {
 
   /** Requests a graceful shutdown of a node, and isolates the node up to 3 s later. */
   private void shutDownAndIsolate() {
-    SimulatedMachine machine = random.pick(cluster.all());
+    SimulatedMachine machine = victim();
     operator.shutDown(machine);
     later(
         random.skewedLow(0, 3_000), () -> network.isolate(machine, random.skewedLow(200, 20_000)));

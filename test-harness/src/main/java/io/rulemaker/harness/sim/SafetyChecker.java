@@ -110,6 +110,11 @@ class SafetyChecker implements Watcher {
     controllers.keySet().removeIf(term -> term > remembered);
   }
 
+  /** Forgets the operations seen so far, to save memory. Call it only while the cluster is idle. */
+  void forgetOperations() {
+    terms.clear();
+  }
+
   Counts counts() {
     return counts;
   }

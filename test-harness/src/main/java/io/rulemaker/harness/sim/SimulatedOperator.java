@@ -32,6 +32,7 @@ final class SimulatedOperator {
   private final Set<String> acknowledged = new TreeSet<>();
   private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
   private int changes;
+  private SimulatedMachine spared;
 
   /**
    * A change that one member of a two-node cluster acknowledged without the other member.
@@ -60,6 +61,11 @@ final class SimulatedOperator {
   SimulatedOperator(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
     this.random = random;
+  }
+
+  /** Makes the operator never shut down a machine. */
+  void spare(SimulatedMachine machine) {
+    spared = machine;
   }
 
   /** Returns the markers of all changes that were acknowledged. */
@@ -143,7 +149,7 @@ final class SimulatedOperator {
                 edit -> edit.property(FailureTimeout.PROPERTY, value)));
   }
 
-  private void moveRandomResource() {
+  void moveRandomResource() {
     String node = random.pick(cluster.all()).name();
     queryState(
         state -> {
@@ -237,7 +243,9 @@ final class SimulatedOperator {
 
   /** Requests a graceful shutdown of a node. */
   void shutDown(SimulatedMachine machine) {
-    injectEvent(new Event.ShutdownRequested(machine.name()));
+    if (machine != spared) {
+      injectEvent(new Event.ShutdownRequested(machine.name()));
+    }
   }
 
   private void fence() {
