@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,9 @@ public record EnrolledKey(
 
   /** Each entry begins with the version, because the witness receives entries one at a time. */
   private static final FormatVersion FORMAT = new FormatVersion("key list", 1);
+
+  private static final Pattern LINE =
+      Pattern.compile("\\d+ \\S+ \\d{1,18} \\d{1,18} (-1|\\d{1,9}) [A-Z]+ -?\\d{1,12}");
 
   /**
    * Orders the entries of one node, so that all hosts choose the same one. No renewal supersedes a
@@ -113,7 +117,7 @@ public record EnrolledKey(
   static EnrolledKey parse(String line) throws UnsupportedFormatException {
     String[] words = line.split(" ", -1);
     FORMAT.check(words[0]);
-    if (!line.matches("\\d+ \\S+ \\d{1,18} \\d{1,18} (-1|\\d{1,9}) [A-Z]+ -?\\d{1,12}")) {
+    if (!LINE.matcher(line).matches()) {
       throw new IllegalArgumentException("malformed entry");
     }
     return new EnrolledKey(

@@ -5,8 +5,11 @@ import io.rulemaker.common.DaemonThread;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,10 +30,19 @@ public final class KeyExchange implements AutoCloseable {
   /** The interval at which an unchanged announcement is repeated, in case one was lost. */
   private static final long REPEAT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
 
+  /** A long list goes to many nodes, so requests for it are answered once a second per 100 keys. */
+  private static final int KEYS_PER_SECOND = 100;
+
   private final NodeIdentity identity;
   private final MessageAuthenticator authenticator;
   private final AtomicBoolean requested = new AtomicBoolean(true);
   private final CountDownLatch closed = new CountDownLatch(1);
+
+  /** The last valid announcement of each member. Receiving it again needs no verification. */
+  private final Map<String, byte[]> received = new ConcurrentHashMap<>();
+
+  private List<Object> signedContent;
+  private byte[] signed;
   private DaemonThread thread;
   private List<Object> announced;
   private long announcedNs;
@@ -83,10 +95,14 @@ public final class KeyExchange implements AutoCloseable {
       failing = true;
     }
     List<Object> content = List.of(identity.key().certificate(), sharedList());
-    boolean stale = System.nanoTime() - announcedNs > REPEAT_INTERVAL_NS;
-    if (!requested.getAndSet(false) && content.equals(announced) && !stale) {
+    long pauseNs =
+        requested.get()
+            ? TimeUnit.SECONDS.toNanos(sharedList().entries().size() / KEYS_PER_SECOND)
+            : REPEAT_INTERVAL_NS;
+    if (content.equals(announced) && System.nanoTime() - announcedNs < pauseNs) {
       return Optional.empty();
     }
+    requested.set(false);
     announced = content;
     announcedNs = System.nanoTime();
     return Optional.of(announcement());
@@ -97,9 +113,15 @@ public final class KeyExchange implements AutoCloseable {
   }
 
   /** Returns the current announcement of this node. */
-  public byte[] announcement() {
-    return authenticator.sign(
-        PURPOSE, Bytes.utf8(sharedList().text()), identity.key(), NodeKey.MAX_CHAIN_LENGTH);
+  public synchronized byte[] announcement() {
+    NodeKey key = identity.key();
+    KeyList list = sharedList();
+    List<Object> content = List.of(key.certificate(), list);
+    if (!content.equals(signedContent)) {
+      signed = authenticator.sign(PURPOSE, Bytes.utf8(list.text()), key, NodeKey.MAX_CHAIN_LENGTH);
+      signedContent = content;
+    }
+    return signed.clone();
   }
 
   /** Schedules an announcement, because another node may be missing keys. */
@@ -109,10 +131,14 @@ public final class KeyExchange implements AutoCloseable {
 
   /** Learns the sender's renewals and, if it is a member, the entries of its list. */
   public void receive(String sender, byte[] announcement) {
+    if (Arrays.equals(announcement, received.get(sender))) {
+      return;
+    }
     Optional<byte[]> body = authenticator.verify(sender, PURPOSE, announcement);
     try {
       if (body.isPresent() && identity.isMember(sender)) {
         identity.learn(KeyList.parse(new String(body.get(), StandardCharsets.UTF_8)));
+        received.put(sender, announcement.clone());
       }
     } catch (UnsupportedFormatException e) {
       LOG.warn("Ignoring the keys from member '{}': {}", sender, e.getMessage());

@@ -79,7 +79,7 @@ public record KeyFiles(Path key) {
         channel.lock();
         KeyList before = readList();
         KeyList after = change.apply(before);
-        if (!after.text().equals(before.text())) {
+        if (!after.equals(before) && !after.text().equals(before.text())) {
           writeList(list(), after);
         }
         return after;

@@ -72,6 +72,7 @@ public record KeyList(Map<String, EnrolledKey> entries) {
     Map<String, EnrolledKey> merged = new HashMap<>(entries);
     Optional<String> cluster = cluster();
     others
+        .filter(entry -> !entry.equals(entries.get(entry.node())))
         .filter(entry -> cluster.map(entry.key().cluster()::equals).orElse(true))
         .forEach(
             entry ->

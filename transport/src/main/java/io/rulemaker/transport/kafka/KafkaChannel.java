@@ -9,6 +9,7 @@ import io.rulemaker.transport.identity.NodeIdentity;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -247,12 +248,9 @@ public final class KafkaChannel implements MemberChannel {
   public synchronized void send(String member, byte[] body) {
     MessageSender open = clients.sender();
     Map<String, String> receivers = new LinkedHashMap<>();
-    for (String to : views.view().members()) {
-      if (member != null && !member.equals(to)) {
-        continue;
-      }
+    for (String to : member == null ? views.view().members() : List.of(member)) {
       String toInstance = views.instanceInView(to);
-      if (to.equals(settings.node())) {
+      if (toInstance != null && to.equals(settings.node())) {
         arrivalListener.accept(new Arrival.Bytes(to, body));
       } else if (toInstance != null) {
         receivers.put(to, toInstance);

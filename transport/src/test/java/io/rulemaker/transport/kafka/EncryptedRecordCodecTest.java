@@ -249,4 +249,52 @@ class EncryptedRecordCodecTest {
     assertTrue(b.message(read(bare)).isEmpty());
     assertTrue(b.message(read(a.leadershipCheck())).isEmpty());
   }
+
+  @Test
+  void executorAcceptsUnchangedHeartbeatByItsTokenExactlyOnce() {
+    EncryptedRecordCodec x = executor();
+    Presence present = new Presence("b", "b1", 7, false, false, 20);
+    assertTrue(x.presence(read(b.presence(present))).isPresent());
+    ProducerRecord<byte[], byte[]> second = b.presence(present);
+    ProducerRecord<byte[], byte[]> third = b.presence(present);
+
+    assertEquals(Optional.of(present), x.presence(read(withoutSignature(second))));
+
+    assertEquals(Optional.empty(), x.presence(read(second)), "a replay");
+    ProducerRecord<byte[], byte[]> guessed = withoutSignature(third);
+    guessed.headers().add("token", new byte[32]);
+    assertEquals(Optional.empty(), x.presence(read(guessed)));
+  }
+
+  @Test
+  void changedHeartbeatNeedsSignatureAndMembersAlwaysVerifyIt() {
+    EncryptedRecordCodec x = executor();
+    Presence present = new Presence("b", "b1", 7, false, false, 20);
+    ProducerRecord<byte[], byte[]> first = b.presence(present);
+    assertTrue(a.presence(read(first)).isPresent());
+    ProducerRecord<byte[], byte[]> second = b.presence(present);
+    assertEquals(Optional.empty(), a.presence(read(withoutSignature(second))));
+    assertTrue(x.presence(read(second)).isPresent());
+
+    for (Presence changed :
+        List.of(
+            new Presence("b", "b1", 9, false, false, 20),
+            new Presence("b", "b1", 9, true, false, 20))) {
+      ProducerRecord<byte[], byte[]> record = b.presence(changed);
+      assertEquals(Optional.empty(), x.presence(read(withoutSignature(record))));
+      assertEquals(Optional.of(changed), x.presence(read(record)));
+    }
+  }
+
+  private static EncryptedRecordCodec executor() {
+    KafkaSettings settings =
+        new KafkaSettings("x", "demo", "k:1", Map.of(), 1, Path.of("node.key"), 3_000, true);
+    return new EncryptedRecordCodec(settings, "x1", new RecordCipher(KEYS.identity("x"), "demo"));
+  }
+
+  private static ProducerRecord<byte[], byte[]> withoutSignature(
+      ProducerRecord<byte[], byte[]> record) {
+    return new ProducerRecord<>(
+        record.topic(), 0, record.key(), new byte[0], List.of(record.headers().toArray()));
+  }
 }
