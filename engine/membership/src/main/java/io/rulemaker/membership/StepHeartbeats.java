@@ -56,11 +56,16 @@ public final class StepHeartbeats {
     if (!busy || last == null || hangs) {
       return null;
     }
+    // Nothing checks the lease or updates the fencing targets during a step, so a copy must not let
+    // a follower keep feeding its watchdog. It then reports no quorum, and is sent only if needed.
+    if (!last.watchdogsReleased() && nowMs - last.sentMs() < last.leaseMs() / 2) {
+      return null;
+    }
     return new MemberMessage.Heartbeat(
         last.term(),
         nowMs,
         last.followers(),
-        last.quorate(),
+        last.quorate() && last.watchdogsReleased(),
         last.allMembersSeen(),
         last.version(),
         last.statusNumber(),

@@ -1,8 +1,10 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,10 @@ class StepHeartbeatsTest {
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
 
   private static MemberMessage.Heartbeat heartbeatIn(long term) {
+    return heartbeatIn(term, true);
+  }
+
+  private static MemberMessage.Heartbeat heartbeatIn(long term, boolean watchdogsReleased) {
     return new MemberMessage.Heartbeat(
         term,
         1_000,
@@ -22,7 +28,7 @@ class StepHeartbeatsTest {
         7,
         List.of("d"),
         1_000,
-        false);
+        watchdogsReleased);
   }
 
   @Test
@@ -33,11 +39,21 @@ class StepHeartbeatsTest {
     MemberMessage.Heartbeat heartbeat =
         assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(1_700));
     assertEquals(64, heartbeat.term());
+    assertTrue(heartbeat.quorate());
     assertEquals(1_700, heartbeat.sentMs(), "the response reflects the current state");
     assertEquals(List.of("a", "b"), heartbeat.followers());
     assertEquals(List.of("d"), heartbeat.fencingTargets());
     stepHeartbeats.ended();
     assertNull(stepHeartbeats.due(1_800));
+  }
+
+  @Test
+  void doesNotKeepWatchdogsOfFollowersFed() {
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64, false)));
+    stepHeartbeats.recordStepStart(1_200);
+
+    assertNull(stepHeartbeats.due(1_300), "a short step must not look like a loss of quorum");
+    assertFalse(((MemberMessage.Heartbeat) stepHeartbeats.due(1_700)).quorate());
   }
 
   @Test

@@ -42,7 +42,7 @@ class MemberLoopTest {
         7,
         List.of(),
         1_000,
-        false);
+        true);
   }
 
   @Test
