@@ -27,8 +27,10 @@
 #define GRACE 1           /* how long a member that nobody counts on keeps feeding */
 #define FEED_INTERVAL 1
 #define WATCHDOG_TIMEOUT 1
-#define FENCING_WAIT \
-  ((GATE(WAIT_COVERS_OWN_LEASE) -> 3 : 2) * LEASE + GRACE + FEED_INTERVAL + 2 * WATCHDOG_TIMEOUT)
+#ifndef LEASES
+#define LEASES MEMBERS    /* the code waits for 4 unless there are two members and a witness */
+#endif
+#define FENCING_WAIT (LEASES * LEASE + GRACE + FEED_INTERVAL + 2 * WATCHDOG_TIMEOUT)
 
 /* A timer counts down to 0. One that is set to THROUGH(d) is still running d ticks later. */
 #define THROUGH(ticks) ((ticks) + 1)
@@ -51,7 +53,6 @@
 #define WITNESS_PERSISTS 13
 #define VOTE_EXPIRES 14
 #define GRANT_AGE 15
-#define WAIT_COVERS_OWN_LEASE 16
 #ifndef REMOVED
 #define REMOVED 0
 #endif
@@ -175,7 +176,7 @@ inline restart(n) {
 
 /* ---- The resource and the watchdog ---- */
 
-/* A pause between the decision to feed and the write can double the timeout of the device. */
+/* A late write or a close restarts the countdown once more; watchdog.pml has the details. */
 inline feed() {
   watchdog = THROUGH(2 * WATCHDOG_TIMEOUT)
 }
@@ -183,7 +184,11 @@ inline feed() {
 /* Ends every step: the grace period starts again while a leader with a valid lease counts on it. */
 inline renew_grace() {
   if
-  :: runs_on != NOBODY && (LEASE_VALID(runs_on) || counted_on > 0) -> grace = THROUGH(GRACE)
+  :: runs_on != NOBODY && LEASE_VALID(runs_on) -> counted_on = THROUGH(LEASE) /* until its next check */
+  :: else
+  fi;
+  if
+  :: runs_on != NOBODY && counted_on > 0 -> grace = THROUGH(GRACE)
   :: else
   fi
 }

@@ -14,7 +14,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the checks of the formal model; see {@code model/README.md}. */
 class ProtocolModelTest {
   static List<String> quickChecks() {
-    return List.of("witness-one-election", "witness-failover", "no-fresh-fencing");
+    return List.of(
+        "witness-one-election",
+        "witness-failover",
+        "no-fresh-fencing",
+        "timing",
+        "timing-shorter-wait");
   }
 
   static List<String> otherChecks() throws IOException {

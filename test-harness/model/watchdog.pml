@@ -1,0 +1,159 @@
+/*
+ * The timing of one member's watchdog, with the real durations (docs/design/protocol.md, "Watchdog
+ * timing"). protocol.pml bounds when the member's standing ends; this model covers what follows.
+ *
+ * By default the member is the target of a fencing, and must be reset before the wait ends.
+ * With -DSURVIVOR it is healthy, and must not be reset during the slowest election.
+ */
+
+/* Durations, in ticks of 50 ms, as in FailureTimeout. */
+#ifndef LEASE
+#define LEASE 20
+#endif
+#ifndef DEVICE
+#define DEVICE 40
+#endif
+#define INTERVAL 2
+#define CLOSE_MARGIN 8
+#define MIN_GRACE (DEVICE < 80 -> DEVICE - 20 : 60)
+#define ELECTION (5 * LEASE)
+
+/* -DSHORTER_GRACE=ticks and -DSHORTER_WAIT=ticks must produce a counterexample. */
+#ifndef SHORTER_GRACE
+#define SHORTER_GRACE 0
+#endif
+#ifndef SHORTER_WAIT
+#define SHORTER_WAIT 0
+#endif
+#define MAX(a, b) ((a) > (b) -> (a) : (b))
+#define GRACE (MAX(MIN_GRACE, ELECTION + 2 * INTERVAL - 2 * DEVICE + CLOSE_MARGIN) - SHORTER_GRACE)
+#define WAIT (GRACE + INTERVAL + 2 * DEVICE - SHORTER_WAIT) /* without the leases */
+
+/* The last moment of the member's standing, as the other members assume it. */
+#define LOST INTERVAL
+
+/* Safety gates. -DREMOVED=name removes one, which must produce a counterexample. */
+#define LATE_WRITE_CHECK 1
+#define STALL_CHECK 2
+#define LASTING_DEADLINE 3
+#ifndef REMOVED
+#define REMOVED 0
+#endif
+#define GATE(name) (REMOVED != name)
+
+short now;
+short standing_until = LOST;
+short reset_at = DEVICE;
+short deadline = GRACE;         /* kept in /run */
+bool open = true;
+short stall;                    /* what the feeder has noticed */
+
+#define RUNS (now < reset_at)
+#ifdef SURVIVOR
+#define COUNTED_ON (now <= standing_until || now >= LOST + ELECTION)
+#else
+#define COUNTED_ON (now <= standing_until)
+#endif
+
+/* Opening, writing and closing all restart the countdown. */
+inline feed() {
+  printf("%d: the countdown restarts\n", now);
+  reset_at = now + DEVICE
+}
+
+inline close() {
+  if
+  :: open -> feed(); open = false
+  :: else
+  fi
+}
+
+inline pass_tick() {
+  now++;
+#ifdef SURVIVOR
+  assert(now < reset_at) /* no needless reset */
+#else
+  assert(now >= reset_at || now < LOST + WAIT) /* no split brain */
+#endif
+}
+
+/* Any time may pass here. */
+inline may_stall() {
+  do
+  :: RUNS -> pass_tick()
+  :: break
+  od
+}
+
+inline sleep(ticks) {
+  due = now + ticks;
+  do
+  :: now < due -> pass_tick()
+  :: else -> due = 0; break
+  od
+}
+
+mtype = { NEVER, BEFORE_WRITE, AFTER_WRITE };
+
+/* WatchdogFeeder.tick, which stalls at most once. */
+inline tick(stalls) {
+  deadline = (COUNTED_ON -> now + GRACE : deadline);
+  if
+  :: now <= deadline ->
+       if
+       :: stalls == BEFORE_WRITE -> may_stall()
+       :: else
+       fi;
+       RUNS -> open = true; feed();
+       if
+       :: stalls == AFTER_WRITE -> may_stall()
+       :: else
+       fi;
+       if
+       :: now - INTERVAL > deadline && GATE(LATE_WRITE_CHECK) -> RUNS -> close()
+       :: else
+       fi
+  :: now > deadline && now >= deadline + DEVICE - CLOSE_MARGIN - stall -> close()
+  :: else
+  fi
+}
+
+#ifdef SURVIVOR
+
+/* A healthy service ticks at every interval, in any phase. */
+active proctype Service() {
+  short due;
+  if
+  :: sleep(1)
+  :: skip
+  fi;
+  do
+  :: now <= LOST + ELECTION + INTERVAL -> tick(NEVER); sleep(INTERVAL)
+  :: else -> break
+  od
+}
+
+#else
+
+/* A service that blocks has been reset, which is a valid end (pan -E). */
+active proctype Service() {
+  short due;
+  if
+  :: /* It stalls any number of times, is killed, and is restarted. */
+     do
+     :: RUNS -> tick(BEFORE_WRITE)
+     :: RUNS -> tick(AFTER_WRITE)
+     :: RUNS -> pass_tick()
+     :: RUNS -> close(); deadline = (GATE(LASTING_DEADLINE) -> deadline : now + GRACE)
+     od
+  :: /* It stalls once, and then processes a heartbeat that was queued all that time. */
+     may_stall();
+     standing_until = LOST + now;
+     stall = (now > 2 * INTERVAL && GATE(STALL_CHECK) -> now - INTERVAL : 0);
+     do
+     :: RUNS -> tick(NEVER); sleep(INTERVAL)
+     od
+  fi
+}
+
+#endif
