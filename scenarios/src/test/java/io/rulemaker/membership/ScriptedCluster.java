@@ -228,7 +228,7 @@ final class ScriptedCluster implements Watcher {
     virtual.machines().forEach(this::add);
   }
 
-  private Machine add(SimulatedMachine simulated) {
+  Machine add(SimulatedMachine simulated) {
     Machine machine = new Machine(simulated);
     machines.put(machine.name, machine);
     return machine;

@@ -14,12 +14,24 @@ final class WatchdogClusters {
    * @param properties additional cluster properties, each as {@code name=value}
    */
   static ScriptedCluster three(String home, String... properties) {
+    return new ScriptedCluster(false, false, cib(home, properties), "a", "b", "c");
+  }
+
+  /** Returns a cluster of members a and b and a witness, with the tutorial's 2 s watchdogs. */
+  static ScriptedCluster twoWithWitness(String home) {
+    // With freeze, an isolated member keeps db, so only its watchdog prevents a split brain.
+    String cib = cib(home, "witness=w", "no-quorum-policy=freeze");
+    ScriptedCluster cluster = new ScriptedCluster(true, false, cib, "a", "b");
+    cluster.virtual.machines().forEach(machine -> machine.watchdog().forceTimeout(2_000));
+    return cluster;
+  }
+
+  private static String cib(String home, String... properties) {
     String pairs =
-        Stream.concat(Stream.of("stonith-watchdog-timeout=10s"), Stream.of(properties))
+        Stream.concat(Stream.of("stonith-watchdog-timeout=-1"), Stream.of(properties))
             .map(property -> property.split("="))
             .map(pair -> "<nvpair id='%1$s' name='%1$s' value='%2$s'/>".formatted(pair[0], pair[1]))
             .collect(Collectors.joining());
-    String cib = ScriptedCluster.cib(false, home).replaceFirst("<nvpair id=\"o1\".*/>", pairs);
-    return new ScriptedCluster(false, false, cib, "a", "b", "c");
+    return ScriptedCluster.cib(false, home).replaceFirst("<nvpair id=\"o1\".*/>", pairs);
   }
 }

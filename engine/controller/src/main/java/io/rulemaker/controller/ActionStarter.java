@@ -87,9 +87,10 @@ final class ActionStarter {
   }
 
   private void fence(GraphAction action, Step step) {
+    // The controller does not know the voters, so it allows for the longer wait.
+    long watchdogMs = controller.watchdogMs(action.node(), false);
     FencingRequest request =
-        ActionRequestFactory.fencing(
-            action, controller.fencingTimeoutMs(), controller.watchdogMs(action.node()));
+        ActionRequestFactory.fencing(action, controller.fencingTimeoutMs(), watchdogMs);
     step.add(new FenceNode(controller.key(action.id(), 0), term, request));
     expectResponse(action, request.timeoutMs(), step);
   }

@@ -156,9 +156,15 @@ public final class Controller {
     return WatchdogPromise.of(cib.status().find(node));
   }
 
-  /** Returns how long a node's watchdog may take to reset it, in ms; 0 if it is not relied on. */
-  public long watchdogMs(String node) {
-    return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
+  /**
+   * Returns how long a node's watchdog may take to reset it, in ms; 0 if it is not relied on.
+   *
+   * @param witnessPair whether the only voters are the leader, that node and a witness
+   */
+  public long watchdogMs(String node, boolean witnessPair) {
+    return watchdogPromise(node)
+        .map(promise -> settings.watchdogWaitMs(promise, witnessPair))
+        .orElse(0L);
   }
 
   /** Returns the cluster's {@code fencing-timeout}, in ms. */

@@ -58,6 +58,14 @@ public record Voters(Set<String> members, Set<String> before) {
         || (before != null && before.stream().anyMatch(Voters::isWitness));
   }
 
+  /** Returns whether the voters are exactly two given members and a witness, with no change. */
+  public boolean areWitnessAnd(String member, String other) {
+    return before == null
+        && includesWitness()
+        && !member.equals(other)
+        && memberNames().equals(Set.of(member, other));
+  }
+
   /** Returns the members that have a vote, or had one before the change in progress. */
   public Set<String> memberNames() {
     Set<String> names = new TreeSet<>(members);

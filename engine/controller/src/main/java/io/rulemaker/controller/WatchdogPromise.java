@@ -66,9 +66,20 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
     return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
   }
 
+  /** Returns the promise with the longer of each timeout, which is safe in place of either. */
+  public WatchdogPromise extendedTo(WatchdogPromise other) {
+    return new WatchdogPromise(
+        Math.max(deviceMs, other.deviceMs), Math.max(leaseMs, other.leaseMs));
+  }
+
+  /** Returns whether a wait that is derived from this promise is long enough for the other one. */
+  public boolean covers(WatchdogPromise other) {
+    return equals(extendedTo(other));
+  }
+
   /** Returns how long after the start of fencing the member is certain to have reset, in ms. */
-  public long waitMs() {
-    return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs);
+  long waitMs(boolean witnessPair) {
+    return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs, witnessPair);
   }
 
   /** Returns the value of {@link #ATTRIBUTE}. */

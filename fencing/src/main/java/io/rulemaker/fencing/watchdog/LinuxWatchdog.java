@@ -13,7 +13,8 @@ import java.nio.file.Path;
  * A watchdog of the Linux kernel, controlled through the ioctls of {@code linux/watchdog.h}.
  *
  * <p>An emulated watchdog, such as the named pipe of a lab host, has no ioctls. Its timeout, in
- * seconds, is read from the file {@code PATH.timeout}.
+ * seconds, is read from the file {@code PATH.timeout}. It cannot detect a close, so {@link
+ * #release} feeds it explicitly.
  */
 public final class LinuxWatchdog implements WatchdogDevice {
   private static final int O_WRONLY = 1;
@@ -42,6 +43,7 @@ public final class LinuxWatchdog implements WatchdogDevice {
   private final Path path;
   private final LibC libc;
   private int descriptor = -1;
+  private boolean emulated;
 
   interface LibC extends Library {
     int open(String path, int flags, Object... mode) throws LastErrorException;
@@ -88,7 +90,8 @@ public final class LinuxWatchdog implements WatchdogDevice {
       }
       return (options & WDIOF_MAGICCLOSE) == 0 ? 0 : 1000L * ioctl(WDIOC_GETTIMEOUT, new int[1]);
     } catch (LastErrorException e) {
-      return e.getErrorCode() == ENOTTY ? declaredTimeoutMs() : 0;
+      emulated = e.getErrorCode() == ENOTTY;
+      return emulated ? declaredTimeoutMs() : 0;
     }
   }
 
@@ -123,7 +126,7 @@ public final class LinuxWatchdog implements WatchdogDevice {
   @Override
   public void disarm() throws IOException {
     write(MAGIC_CLOSE);
-    release();
+    close();
   }
 
   private void write(byte value) throws IOException {
@@ -136,6 +139,13 @@ public final class LinuxWatchdog implements WatchdogDevice {
 
   @Override
   public void release() throws IOException {
+    if (emulated) {
+      feed();
+    }
+    close();
+  }
+
+  private void close() throws IOException {
     try {
       libc.close(descriptor);
     } catch (LastErrorException e) {

@@ -1,6 +1,8 @@
 package io.rulemaker.fencing.watchdog;
 
 import static io.rulemaker.fencing.watchdog.WatchdogState.NO_DEADLINE;
+import static io.rulemaker.scheduler.config.FailureTimeout.WATCHDOG_CLOSE_MARGIN_MS;
+import static io.rulemaker.scheduler.config.FailureTimeout.WATCHDOG_FEED_INTERVAL_MS;
 
 import io.rulemaker.membership.SelfFencing;
 import io.rulemaker.membership.SelfFencing.Mode;
@@ -20,6 +22,9 @@ import java.util.function.LongSupplier;
  *       loop.
  *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline is
  *       extended while the node is in contact with a quorate leader or runs no resources.
+ *   <li>Closing the device feeds it once more. The other members must allow for that in any case,
+ *       because a killed process closes it too. It is therefore closed just before it expires,
+ *       which gives an election more time without delaying a failover.
  *   <li>The deadline is persisted across process restarts, and the device is not opened once it has
  *       passed. Opening feeds the device, so a service in a restart loop would otherwise postpone
  *       the reset forever.
@@ -38,6 +43,12 @@ public final class WatchdogFeeder {
   /** The timeout and feeding deadline of the armed watchdog, or null while it is not armed. */
   private WatchdogState state;
 
+  private long lastTickMs;
+
+  /** The longest stall of this service that may have postponed the deadline, in ms. */
+  private long stallMs;
+
+  private long lastStallEndMs;
   private boolean joined;
   private boolean open;
   private boolean stopped;
@@ -67,6 +78,9 @@ public final class WatchdogFeeder {
     this.idle = idle;
     this.warnings = warnings;
     this.state = store.load().orElse(null);
+    this.lastTickMs = clock.getAsLong();
+    this.lastStallEndMs = lastTickMs;
+    this.stallMs = state == null ? 0 : state.timeoutMs(); // The previous process may have stalled.
   }
 
   /** Records that the node has joined the cluster. The next {@link #tick} arms the device. */
@@ -92,17 +106,38 @@ public final class WatchdogFeeder {
       return;
     }
     required = selfFencing.mode() == Mode.REQUIRED;
+    long nowMs = clock.getAsLong();
+    boolean safe =
+        selfFencing.standing() == Standing.COUNTED_ON
+            || (selfFencing.standing() == Standing.ALONE && idle.getAsBoolean());
+    trackStalls(selfFencing.timeout(), safe, nowMs);
     try {
       if (!joined && idle.getAsBoolean()) {
         disarm();
       } else if (state != null) {
-        feedUntilDeadline(selfFencing);
+        feedUntilDeadline(selfFencing, safe, nowMs);
       } else if (joined) {
         arm();
-        feedUntilDeadline(selfFencing);
+        feedUntilDeadline(selfFencing, safe, nowMs);
       }
     } catch (IOException e) {
       warn("Cannot use watchdog " + device + ": " + e.getMessage());
+    }
+  }
+
+  /**
+   * Remembers a stall, because a heartbeat or an action that was queued during it extends the
+   * deadline later than the other members assume. The stall is forgotten once the deadline is
+   * extended by newer input.
+   */
+  private void trackStalls(FailureTimeout timeout, boolean safe, long nowMs) {
+    long lateMs = nowMs - lastTickMs - WATCHDOG_FEED_INTERVAL_MS;
+    lastTickMs = nowMs;
+    if (lateMs > WATCHDOG_FEED_INTERVAL_MS) {
+      stallMs = Math.max(stallMs, lateMs);
+      lastStallEndMs = nowMs;
+    } else if (safe && nowMs - lastStallEndMs > 2 * timeout.ms()) {
+      stallMs = 0;
     }
   }
 
@@ -125,34 +160,38 @@ public final class WatchdogFeeder {
     }
   }
 
-  private void feedUntilDeadline(SelfFencing selfFencing) throws IOException {
-    long nowMs = clock.getAsLong();
-    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, nowMs));
+  private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs)
+      throws IOException {
+    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, safe, nowMs));
     if (nowMs <= state.feedUntilMs()) {
       openIfClosed();
       device.feed();
+      if (clock.getAsLong() - WATCHDOG_FEED_INTERVAL_MS > state.feedUntilMs()) {
+        release(); // The write was late, so a later close would postpone the reset too far.
+      }
       store.save(state);
       lastWarning = null;
-    } else {
+    } else if (nowMs >= closeAtMs()) {
       warn(
           (selfFencing.standing() == Standing.FENCED
                   ? "This node is being fenced"
                   : "This node runs resources without a quorate leader")
               + ": the watchdog will reset the machine");
-      release(); // Closing feeds the watchdog, so close now rather than in a later crash.
+      release();
     }
   }
 
-  private long deadline(SelfFencing selfFencing, long nowMs) {
+  private long closeAtMs() {
+    return state.feedUntilMs() + state.timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS - stallMs;
+  }
+
+  private long deadline(SelfFencing selfFencing, boolean safe, long nowMs) {
     boolean mustSelfFence =
         selfFencing.mode() == Mode.REQUIRED
             || (selfFencing.mode() == Mode.ENDING && state.feedUntilMs() != NO_DEADLINE);
     if (!mustSelfFence || state.timeoutMs() == 0) {
       return NO_DEADLINE;
     }
-    boolean safe =
-        selfFencing.standing() == Standing.COUNTED_ON
-            || (selfFencing.standing() == Standing.ALONE && idle.getAsBoolean());
     long afterGraceMs = nowMs + selfFencing.timeout().selfFencingGraceMs(state.timeoutMs());
     return safe ? afterGraceMs : Math.min(state.feedUntilMs(), afterGraceMs);
   }

@@ -31,6 +31,7 @@ class WatchdogFeederTest {
   private final List<String> warnings = new ArrayList<>();
   private String bootId = "first-boot";
   private long nowMs;
+  private long stallAfterClockReadMs;
   private boolean idle;
 
   @BeforeEach
@@ -67,7 +68,7 @@ class WatchdogFeederTest {
   @Test
   void disarmsDeviceOnUncleanExitOnlyIfNoResourcesRun() throws IOException {
     joined().stop(false);
-    assertEquals("", written());
+    assertEquals(FED, written(), "closed without being disarmed");
 
     idle = true;
     joined().stop(false);
@@ -97,6 +98,39 @@ class WatchdogFeederTest {
   }
 
   @Test
+  void closesDeviceJustBeforeItExpires() throws IOException {
+    assertEquals(3_000 + 60_000 - 400, lastFeedMs(joined()));
+  }
+
+  @Test
+  void closesDeviceEarlierIfStallMayHaveDelayedLastHeartbeat() throws IOException {
+    WatchdogFeeder feeder = joined();
+    nowMs = 30_100;
+    tick(feeder, Standing.COUNTED_ON);
+
+    assertEquals(100 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
+  }
+
+  @Test
+  void forgetsStallAfterNewerHeartbeats() throws IOException {
+    WatchdogFeeder feeder = joined();
+    for (nowMs = 30_000; nowMs < 33_000; nowMs += 100) {
+      tick(feeder, Standing.COUNTED_ON);
+    }
+
+    assertEquals(32_900 + 3_000 + 60_000 - 400, lastFeedMs(feeder));
+  }
+
+  @Test
+  void closesDeviceImmediatelyAfterLateWrite() throws IOException {
+    WatchdogFeeder feeder = joined();
+    stallAfterClockReadMs = 5_000;
+    assertEquals(FED, tick(feeder, Standing.ALONE));
+
+    assertEquals(5_000, lastFeedMs(feeder));
+  }
+
+  @Test
   void keepsDeadlineAcrossProcessRestartButNotReboot() throws IOException {
     joined();
     nowMs = 4_000;
@@ -121,7 +155,23 @@ class WatchdogFeederTest {
   private WatchdogFeeder newProcess() throws IOException {
     WatchdogStateFile store = new WatchdogStateFile(directory.resolve("state"), bootId);
     return new WatchdogFeeder(
-        new LinuxWatchdog(device), 5_000, store, () -> nowMs, () -> idle, warnings::add);
+        new LinuxWatchdog(device), 5_000, store, this::readClock, () -> idle, warnings::add);
+  }
+
+  private long readClock() {
+    long readMs = nowMs;
+    nowMs += stallAfterClockReadMs;
+    stallAfterClockReadMs = 0;
+    return readMs;
+  }
+
+  /** Ticks without a leader until the device has expired, and returns when it was last fed. */
+  private long lastFeedMs(WatchdogFeeder feeder) throws IOException {
+    long fedMs = nowMs;
+    for (; nowMs < fedMs + 60_000; nowMs += FailureTimeout.WATCHDOG_FEED_INTERVAL_MS) {
+      fedMs = tick(feeder, Standing.ALONE).equals(FED) ? nowMs : fedMs;
+    }
+    return fedMs;
   }
 
   private WatchdogFeeder joined() throws IOException {

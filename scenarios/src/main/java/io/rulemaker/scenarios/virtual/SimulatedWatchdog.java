@@ -14,13 +14,14 @@ import java.util.function.LongUnaryOperator;
  * virtual machine, the device cannot reset a frozen host.
  */
 public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.Store {
-  /** The {@code watchdog-timeout} of all simulated nodes, in ms. */
-  private static final long REQUESTED_TIMEOUT_MS = 5_000;
-
   /** The device's default timeout after a boot, in ms. */
   private static final long DRIVER_DEFAULT_TIMEOUT_MS = 60_000;
 
   private final SimulatedMachine machine;
+
+  /** The node's {@code watchdog-timeout}, in ms. */
+  private final long configuredMs;
+
   private LongUnaryOperator driver;
   private long timeoutMs = DRIVER_DEFAULT_TIMEOUT_MS;
   private boolean open;
@@ -31,6 +32,7 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
     this.machine = machine;
     long fixedMs = random.between(3, 20) * 1_000L;
     this.driver = random.percent(70) ? requestedMs -> requestedMs : requestedMs -> fixedMs;
+    this.configuredMs = random.percent(50) ? 5_000 : 2_000;
   }
 
   /** Makes the device ignore the requested timeout and use the given timeout, in ms. */
@@ -40,14 +42,14 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
 
   /** Returns the device's effective timeout once the service has armed it, in ms. */
   public long armedTimeoutMs() {
-    return driver.applyAsLong(REQUESTED_TIMEOUT_MS);
+    return driver.applyAsLong(configuredMs);
   }
 
   /** Creates the production watchdog feeder for a new service process. */
   WatchdogFeeder newFeeder(BooleanSupplier idle) {
     LongSupplier clock = machine.cluster().time()::runningMs;
     return new WatchdogFeeder(
-        this, REQUESTED_TIMEOUT_MS, this, clock, idle, warning -> machine.log(() -> warning));
+        this, configuredMs, this, clock, idle, warning -> machine.log(() -> warning));
   }
 
   @Override

@@ -81,7 +81,7 @@ public final class LivenessRun {
   private Element configuration(List<String> nodes) {
     Element cib = SmallClusters.independent(seed, nodes, fencing != Fencing.DISABLED);
     if (fencing == Fencing.WATCHDOG) {
-      SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
+      SmallClusters.set(cib, "stonith-watchdog-timeout", "-1");
       SmallClusters.removeFenceDevice(cib);
     }
     if (nodes.size() == 2 && (fencing == Fencing.WATCHDOG || random.percent(50))) {
@@ -180,7 +180,7 @@ public final class LivenessRun {
             .mapToLong(machine -> machine.watchdog().armedTimeoutMs())
             .max()
             .orElseThrow();
-    long watchdogMs = cluster.hasWatchdogs() ? timeout.watchdogWaitMs(deviceMs) : 0;
+    long watchdogMs = cluster.hasWatchdogs() ? timeout.watchdogWaitMs(deviceMs, false) : 0;
     return 60_000 + 20 * timeout.ms() + 2 * watchdogMs;
   }
 

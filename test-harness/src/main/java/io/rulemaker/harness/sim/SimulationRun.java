@@ -67,7 +67,7 @@ public final class SimulationRun {
     boolean watchdogs =
         fencing && new RandomChoices(seed ^ WATCHDOG_SALT).percent(witness ? 70 : 25);
     if (watchdogs) {
-      SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
+      SmallClusters.set(cib, "stonith-watchdog-timeout", "-1");
       boolean watchdogsFence = size > 2 || witness;
       if (watchdogsFence && new RandomChoices(~seed ^ WATCHDOG_SALT).percent(75)) {
         SmallClusters.removeFenceDevice(cib);

@@ -21,14 +21,17 @@ serve() {
   echo "$code $answer" 1<> "$pipes/$reply"
 }
 
-# Emulates a host's watchdog. After the first write, it must be fed every 5 s or the host is reset,
-# even if all its processes are frozen. Writing V disarms it.
+# Emulates a host's watchdog. After the first write, it must be fed within its timeout or the host is
+# reset, even if all its processes are frozen. Writing V disarms it.
 watchdog() {
-  local host=$1 byte limit=()
+  local host=$1 byte seconds limit=()
   while :; do
     if IFS= read -r -d '' -n 1 "${limit[@]}" byte; then
-      limit=(-t 5)
-      [ "$byte" != V ] || limit=()
+      limit=()
+      if [ "$byte" != V ]; then
+        read -r seconds < "$pipes/watchdog.$host.timeout"
+        limit=(-t "${seconds:-5}")
+      fi
       continue
     fi
     limit=()

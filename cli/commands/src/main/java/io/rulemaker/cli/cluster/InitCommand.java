@@ -104,7 +104,7 @@ public final class InitCommand extends InvitationCommand {
   private List<String> advice(int memberCount, boolean watchdog) {
     if (witness != null && !watchdog) {
       return List.of(
-          "Enable a watchdog on both members: modprobe softdog soft_margin=5, and 'watchdog: %s' in %s"
+          "Enable a watchdog on both members: modprobe softdog soft_margin=2, and 'watchdog: %s' in %s"
               .formatted(WATCHDOG, cluster.file()));
     } else if (witness == null && memberCount == 2) {
       return List.of(

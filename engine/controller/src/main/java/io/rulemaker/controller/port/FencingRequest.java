@@ -37,6 +37,10 @@ public record FencingRequest(
     return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, remaining);
   }
 
+  public FencingRequest withWatchdogWait(long waitMs) {
+    return new FencingRequest(target, action, timeoutMs, delayMs, waitMs, devices);
+  }
+
   public boolean unfences() {
     return action.equals("on");
   }

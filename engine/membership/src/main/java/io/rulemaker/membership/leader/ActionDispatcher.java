@@ -4,6 +4,7 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
+import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.port.OperationResult;
@@ -19,6 +20,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.executors.StartBarrier;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
@@ -48,6 +50,7 @@ final class ActionDispatcher {
   private final StartBarrier startBarrier;
   private final ExecutorActionRouter router;
   private final FencingCoordinator fencings;
+  private final WatchdogPromises promises;
   private final List<Event> results = new ArrayList<>();
 
   ActionDispatcher(
@@ -67,6 +70,7 @@ final class ActionDispatcher {
     this.startBarrier = startBarrier;
     this.router = router;
     this.fencings = leader.fencings();
+    this.promises = leader.promises();
   }
 
   /** Dispatches an action now, or once it has passed all barriers. */
@@ -192,8 +196,13 @@ final class ActionDispatcher {
               + " other resources keep running. Repair and clean up the failed resource, or fence"
               + " the node manually");
     } else {
+      FencingRequest request = action.request().withWatchdogWait(promises.waitMs(target));
       fencings.begin(
-          action, FencingHistory.CLUSTER, term.instance(target), term.followers().names(), null);
+          new FenceNode(action.key(), action.term(), request),
+          FencingHistory.CLUSTER,
+          term.instance(target),
+          term.followers().names(),
+          null);
     }
   }
 

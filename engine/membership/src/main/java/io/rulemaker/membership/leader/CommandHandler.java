@@ -19,6 +19,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
@@ -36,6 +37,7 @@ public final class CommandHandler {
   private final Replication replication;
   private final MemberChanges memberChanges;
   private final FencingCoordinator fencings;
+  private final WatchdogPromises promises;
   private final ControlLoop loop;
   private final Partition partition;
   private final Dampening dampening;
@@ -55,6 +57,7 @@ public final class CommandHandler {
     this.replication = replication;
     this.memberChanges = memberChanges;
     this.fencings = leader.fencings();
+    this.promises = leader.promises();
     this.loop = loop;
     this.partition = partition;
     this.dampening = new Dampening(leader, loop);
@@ -170,7 +173,7 @@ public final class CommandHandler {
 
   private void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
-    long watchdogMs = control.controller().watchdogMs(node);
+    long watchdogMs = promises.waitMs(node);
     long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
     FencingRequest fencing = new FencingRequest(node, request.action(), timeoutMs, 0, watchdogMs);
     fencings.begin(

@@ -54,6 +54,12 @@ public final class Member implements Participant {
   private final ClientHandler clients;
   private final MessageHandler messages;
 
+  /**
+   * Until when the last heartbeat lets this member feed its watchdog. This outlasts the loss of the
+   * leader, because an election cannot end sooner if that loss is detected early.
+   */
+  private long countedOnUntilMs = Long.MIN_VALUE;
+
   /** Creates a member from its last persisted state, which is null on the first start. */
   public Member(MemberSettings settings, PolicySet rules, MemberDocument document) {
     member = MemberContext.create(settings, rules, usable(document));
@@ -164,14 +170,11 @@ public final class Member implements Participant {
   private Standing standing(long nowMs) {
     Leadership leading = state.leadership();
     Follower following = state.follower();
-    boolean fenced;
-    boolean quorate;
+    boolean fenced = following != null && following.fenced();
+    boolean quorate = nowMs <= countedOnUntilMs;
     if (leading != null) {
       fenced = leading.fencings().targets().contains(self.name());
-      quorate = nowMs - self.nowMs() <= self.leaseMs() && leading.term().hasConfirmedQuorum();
-    } else {
-      fenced = following != null && following.fenced();
-      quorate = following != null && following.untilMs() >= nowMs && following.quorate();
+      quorate |= nowMs - self.nowMs() <= self.leaseMs() && leading.term().hasConfirmedQuorum();
     }
     return fenced ? Standing.FENCED : quorate ? Standing.COUNTED_ON : Standing.ALONE;
   }
@@ -189,6 +192,11 @@ public final class Member implements Participant {
       member.alerts().detectChanges();
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       handleFailedStep(input, e);
+    }
+    Follower following = state.follower();
+    if (following != null) {
+      boolean counts = following.quorate() && !following.fenced();
+      countedOnUntilMs = counts ? following.untilMs() : Long.MIN_VALUE;
     }
     return out.take();
   }

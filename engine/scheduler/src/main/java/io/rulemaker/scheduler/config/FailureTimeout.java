@@ -23,17 +23,23 @@ public record FailureTimeout(long ms) {
   public static final long MAX_MS = 600_000;
 
   /** The interval at which a node feeds its watchdog, in ms. */
-  public static final long WATCHDOG_FEED_INTERVAL_MS = 1_000;
-
-  /** The lower bound of {@link #selfFencingGraceMs}, in ms. */
-  private static final long MIN_GRACE_MS = 3_000;
+  public static final long WATCHDOG_FEED_INTERVAL_MS = 100;
 
   /**
-   * The duration of the slowest election, as a multiple of the failure timeout. That election takes
-   * three witness leases: one for the previous leader's lease to expire, and two for voting. Each
-   * witness lease lasts two failure timeouts.
+   * How long before its watchdog expires a node that has stopped feeding closes the device, in ms.
+   * Closing restarts the countdown once.
    */
-  private static final int ELECTION_LEASES = 6;
+  public static final long WATCHDOG_CLOSE_MARGIN_MS = 400;
+
+  /** The time that a crashed service needs to restart and feed its watchdog again, in ms. */
+  private static final long RESTART_MS = 3_000;
+
+  /**
+   * How long the slowest election lasts after a follower's lease has expired, as a multiple of the
+   * failure timeout. Counted from the last heartbeat, one timeout earlier, it takes three witness
+   * leases: one for the previous leader's vote to expire, and two for voting.
+   */
+  private static final int ELECTION_LEASES = 5;
 
   /**
    * Reads the timeout from the cluster properties.
@@ -65,34 +71,31 @@ public record FailureTimeout(long ms) {
 
   /**
    * Returns how long, in ms, a node with active resources keeps feeding its watchdog after it loses
-   * contact with a quorate leader. This period plus the device timeout is long enough for an
-   * election to finish.
+   * contact with a quorate leader. This period and the two countdowns that follow it, before and
+   * after the device is closed, are long enough for an election to finish.
    *
    * @param deviceMs the timeout of the watchdog device
    */
   public long selfFencingGraceMs(long deviceMs) {
-    return Math.max(MIN_GRACE_MS, ELECTION_LEASES * ms - deviceMs);
+    // The node notices both the loss and the return of a leader up to one interval late.
+    long electionMs = ELECTION_LEASES * ms + 2 * WATCHDOG_FEED_INTERVAL_MS;
+    // A restart helps only if the device does not expire first.
+    long restartMs = Math.min(RESTART_MS, deviceMs - 1_000);
+    return Math.max(restartMs, electionMs - (2 * deviceMs - WATCHDOG_CLOSE_MARGIN_MS));
   }
 
   /**
    * Returns how long to wait, in ms, from the start of fencing until the target's watchdog is
-   * guaranteed to have reset it.
-   *
-   * <p>The wait includes one lease period for each of these delays:
-   *
-   * <ol>
-   *   <li>A deposed leader can still assume that it has quorum.
-   *   <li>The target can still trust that leader's last heartbeat.
-   *   <li>The target can join another quorum before the fencing leader notices.
-   * </ol>
-   *
-   * <p>The device timeout is added twice, because a process that is paused or killed can feed the
-   * device once more just before the timeout expires.
+   * guaranteed to have reset it. "Watchdog timing" in {@code docs/design/protocol.md} derives each
+   * term.
    *
    * @param deviceMs the timeout of the target's watchdog device
+   * @param witnessPair whether the only voters are the leader, the target and a witness, so that no
+   *     third member can keep the target in a quorum
    */
-  public long watchdogWaitMs(long deviceMs) {
-    return 3 * ms + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
+  public long watchdogWaitMs(long deviceMs, boolean witnessPair) {
+    long leasesMs = (witnessPair ? 2 : 4) * ms;
+    return leasesMs + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
   }
 
   /** Returns the timeout formatted as a property value, such as {@code 1s} or {@code 300ms}. */

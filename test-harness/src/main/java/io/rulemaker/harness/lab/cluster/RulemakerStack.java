@@ -176,6 +176,9 @@ public final class RulemakerStack implements ClusterStack {
         lab.write(
             host.name(), "/etc/rulemaker/" + KeyFiles.LIST, "644", Files.readAllBytes(keys.list()));
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
+        if (witnessEnabled) {
+          lab.script(host.name(), "echo 2 > /dev/watchdog.timeout"); // as in the tutorial
+        }
       }
       if (witnessEnabled) {
         Path member = new ClusterKeys(directory.path()).of(names.get(false).get(0)).key();
@@ -211,7 +214,7 @@ public final class RulemakerStack implements ClusterStack {
       text.append("loss-detection: " + timeout.toMillis() + "ms\n");
     }
     if (watchdogs) {
-      text.append("watchdog: /dev/watchdog\nwatchdog-timeout: 5s\n");
+      text.append("watchdog: /dev/watchdog\nwatchdog-timeout: " + (witnessEnabled ? 2 : 5) + "s\n");
     }
     return text.toString();
   }
@@ -222,7 +225,7 @@ public final class RulemakerStack implements ClusterStack {
         .filter(primitive -> "stonith".equals(primitive.get("class")))
         .forEach(Element::detach);
     Element options = configuration.child("crm_config").child("cluster_property_set");
-    option(options, "stonith-watchdog-timeout", "10s");
+    option(options, "stonith-watchdog-timeout", "-1");
     if (witness != null) {
       option(options, PeerLink.WITNESS, witness.address());
     }

@@ -172,7 +172,7 @@ class SbdLabTest {
 
   /**
    * Starts the sbd daemon on a host. {@code -T} keeps sbd from setting the watchdog timeout, which
-   * is fixed at 5 s in the lab.
+   * is 5 s in the lab.
    */
   private void startDaemon(String host) throws LabException {
     lab.script(

@@ -62,12 +62,17 @@ public final class WatchdogPromises {
         (node, stored) -> {
           WatchdogPromise promise = stored.extendedToLease(self.leaseMs());
           Optional<WatchdogPromise> known = control.controller().watchdogPromise(node);
-          boolean covered = known.isPresent() && known.get().waitMs() >= promise.waitMs();
+          boolean covered = known.isPresent() && known.get().covers(promise);
           if (!covered && view.isMember(node) && !watchdog.canBothBeQuorate()) {
-            events.add(attributeChange(node, promise.value()));
+            events.add(attributeChange(node, known.orElse(promise).extendedTo(promise).value()));
           }
         });
     return events;
+  }
+
+  /** Returns how long to wait for a node's watchdog, in ms; 0 if it is not relied on. */
+  public long waitMs(String node) {
+    return control.controller().watchdogMs(node, quorum.voters().areWitnessAnd(self.name(), node));
   }
 
   /** Returns the promises that the next CIB must store, by node name. */

@@ -85,6 +85,6 @@ final class LeaderRecords {
   boolean keepsStoredPromise(String node) {
     WatchdogPromise stored = WatchdogPromise.readAll(committed.cib()).get(node);
     WatchdogPromise current = promises.promisesToPersist().get(node);
-    return stored == null || (current != null && current.waitMs() <= stored.waitMs());
+    return stored == null || (current != null && stored.covers(current));
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
@@ -23,6 +24,7 @@ public final class VoterChanges {
   private final WitnessVote witness;
   private final Term term;
   private final LeaderController control;
+  private final FencingCoordinator fencings;
   private final Replication replication;
   private final MemberChanges memberChanges;
   private List<String> present = List.of();
@@ -35,6 +37,7 @@ public final class VoterChanges {
     this.witness = leader.member().witness();
     this.term = leader.term();
     this.control = leader.control();
+    this.fencings = leader.fencings();
     this.replication = replication;
     this.memberChanges = memberChanges;
   }
@@ -54,7 +57,7 @@ public final class VoterChanges {
     if (!term.hasConfirmedQuorum()) {
       return false;
     }
-    if (!replication.idle()) {
+    if (!replication.idle() || mustKeepWitness()) {
       return true;
     }
     Voters wanted = wanted();
@@ -62,6 +65,17 @@ public final class VoterChanges {
       replication.changeVoters(wanted);
     }
     return wanted != null;
+  }
+
+  /**
+   * Returns whether the change in progress must stay incomplete for now. The shorter watchdog wait
+   * of two members with a witness is safe only while every quorum needs the leader or the witness.
+   */
+  private boolean mustKeepWitness() {
+    Voters voters = quorum.voters();
+    return voters.before() != null
+        && voters.includesWitness()
+        && !fencings.watchdogTargets().isEmpty();
   }
 
   /** Returns the voters for the next step, or null if there is nothing to change. */

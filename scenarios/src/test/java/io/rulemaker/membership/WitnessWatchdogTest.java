@@ -1,0 +1,88 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the timing of two members with a witness and 2 s watchdogs. The leader is a. */
+class WitnessWatchdogTest {
+  @ParameterizedTest
+  @CsvSource({"a, b", "b, a"})
+  void resetsIsolatedMemberAndFailsOverWithinTenSeconds(String active, String survivor) {
+    ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness(active));
+
+    cluster.partition(List.of(active), List.of(survivor));
+    cluster.virtual.witness().cut(active, false, false);
+    cluster.run(10_000);
+
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+    assertFalse(cluster.virtual.machine(active).isOn());
+    assertEquals(Set.of("db"), Set.copyOf(cluster.machine(survivor).running()));
+  }
+
+  @Test
+  void doesNotResetSurvivorIfElectionTakesThreeWitnessLeases() {
+    ScriptedCluster cluster = started(WatchdogClusters.twoWithWitness("b"));
+
+    // The restarted witness withholds its vote for one lease, until 5.2 s after the failure.
+    cluster.machine("a").powerOff();
+    cluster.virtual.witness().stop();
+    cluster.run(1_900);
+    cluster.virtual.witness().start();
+    cluster.run(1_300);
+    cluster.virtual.witness().stop();
+    cluster.virtual.witness().start();
+    cluster.run(1_900);
+    assertFalse(cluster.virtual.witness().isHeldBy("witness:w1", "b"));
+    cluster.run(30_000);
+
+    assertTrue(cluster.virtual.machine("b").isOn());
+    assertEquals(Set.of("db"), Set.copyOf(cluster.machine("b").running()));
+  }
+
+  @Test
+  void waitsForTwoMoreLeasesIfThereIsAThirdMember() {
+    ScriptedCluster three = WatchdogClusters.three("b");
+    three.virtual.machine("b").watchdog().forceTimeout(2_000);
+
+    assertEquals(7_700, waitForB(WatchdogClusters.twoWithWitness("b")));
+    assertEquals(9_700, waitForB(three));
+  }
+
+  @Test
+  void keepsWitnessAsVoterUntilShorterWaitHasEnded() {
+    ScriptedCluster cluster = WatchdogClusters.twoWithWitness("b");
+    cluster.virtual.machine("b").watchdog().forceTimeout(20_000);
+    waitForB(cluster);
+
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    leader.answer(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
+    cluster.add(cluster.virtual.addMachine("c")).start();
+    cluster.run(30_000);
+    assertEquals("a b witness:w1", leader.disk().cib().get("expected-voters-before"));
+
+    cluster.run(30_000);
+    assertEquals("a b c", leader.disk().cib().get("expected-voters"));
+    assertNull(leader.disk().cib().get("expected-voters-before"));
+  }
+
+  private static long waitForB(ScriptedCluster cluster) {
+    started(cluster).machine("b").powerOff();
+    cluster.until(() -> !cluster.fenced.isEmpty());
+    return cluster.fenced.get(0).request().watchdogMs();
+  }
+
+  private static ScriptedCluster started(ScriptedCluster cluster) {
+    cluster.startAll();
+    cluster.settle();
+    cluster.run(5_000);
+    return cluster;
+  }
+}
