@@ -35,6 +35,7 @@ public final class RulemakerStack implements ClusterStack {
   private static final String SETTINGS = "/etc/rulemaker/node.yaml";
   private static final int PORT = 7800;
   private static final long RESPONSE_TIMEOUT_MS = 15_000;
+  private static final long TIMEOUT_PER_RESOURCE_MS = 100;
   private static final int ATTEMPTS = 5;
   private static final long POLL_INTERVAL_MS = 1_000;
   private static final String MARKER_PROPERTY = "lab-mark";
@@ -266,10 +267,11 @@ public final class RulemakerStack implements ClusterStack {
       useWatchdogFencing(element);
     }
     Command change = new Command.ChangeConfiguration(null, element, "configured", "lab on " + host);
+    int resources = element.child("resources").children().size();
     // The leader may change on a busy machine, so retry this idempotent request.
     Optional<Reply> reply = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS && !succeeded(reply); attempt++) {
-      reply = ask(lab, host, change, RESPONSE_TIMEOUT_MS);
+      reply = ask(lab, host, change, RESPONSE_TIMEOUT_MS + resources * TIMEOUT_PER_RESOURCE_MS);
     }
     if (!succeeded(reply)) {
       String why =

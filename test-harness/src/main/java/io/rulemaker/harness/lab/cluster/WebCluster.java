@@ -46,7 +46,7 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
         cluster.lab.run(host.name(), "lab-service", "start");
       }
       // Wait only for members: executors cannot connect until fencing is configured.
-      long limitMs = Math.max(60_000, 20_000L * plan.members().size());
+      long limitMs = 60_000L * plan.members().size();
       await("the membership converges", limitMs, () -> cluster.isSettled(plan.members()));
       return cluster;
     } catch (LabException e) {

@@ -12,6 +12,9 @@ interface AddressService extends AutoCloseable {
   /** The last octet of the virtual address. */
   int ADDRESS_NUMBER = 26;
 
+  /** The longest wait for the hosts to become idle. */
+  int IDLE_WAIT_SECONDS = 30;
+
   Lab lab();
 
   /**

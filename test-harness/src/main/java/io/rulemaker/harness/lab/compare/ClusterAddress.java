@@ -74,7 +74,7 @@ record ClusterAddress(WebCluster cluster, FailoverCase failover, FailoverPhases.
     // The leader can change while the hosts are starting, so check the placement after the wait.
     for (int attempt = 0; attempt < MAX_PLACEMENTS; attempt++) {
       cluster.awaitAllConverged(LIMIT_MS);
-      HostUsage.awaitIdle(lab());
+      HostUsage.awaitIdle(lab(), IDLE_WAIT_SECONDS);
       String leader = cluster.stack().leader(lab(), cluster.anyHost());
       if (AddressService.holder(addresses).equals(leader) == failover.onLeader) {
         return;

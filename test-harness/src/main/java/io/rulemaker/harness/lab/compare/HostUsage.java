@@ -17,7 +17,6 @@ import java.util.Map;
  */
 record HostUsage(long cpuPpm, long memoryKib) {
   private static final long IDLE_CPU_PPM = 150_000;
-  private static final int IDLE_WAIT_SECONDS = 30;
 
   static HostUsage measure(Lab lab, long periodMs) throws LabException {
     Map<ProcessHandle, Long> before = cpuMs(lab);
@@ -37,9 +36,9 @@ record HostUsage(long cpuPpm, long memoryKib) {
    * Waits for a limited time until the hosts use little CPU time. They share the processors, so a
    * host that is still starting would slow down the others.
    */
-  static void awaitIdle(Lab lab) throws LabException {
+  static void awaitIdle(Lab lab, int maxSeconds) throws LabException {
     int seconds = 1;
-    while (measure(lab, 1000).cpuPpm() > IDLE_CPU_PPM && seconds < IDLE_WAIT_SECONDS) {
+    while (measure(lab, 1000).cpuPpm() > IDLE_CPU_PPM && seconds < maxSeconds) {
       seconds++;
     }
   }

@@ -69,7 +69,8 @@ record KeepalivedAddress(Lab lab) implements AddressService {
 
   @Override
   public void prepare(AddressMonitor addresses) throws LabException {
-    HostUsage.awaitIdle(lab); // keepalived starts as a backup, so there is no join to wait for.
+    // keepalived starts as a backup, so there is no join to wait for.
+    HostUsage.awaitIdle(lab, IDLE_WAIT_SECONDS);
   }
 
   @Override

@@ -25,6 +25,9 @@ final class ScaleRun {
   private static final long CONVERGENCE_POLL_MS = 2_000;
   private static final long MONITOR_INTERVAL_MS = 30_000;
 
+  /** The wait is short, because many monitors keep the hosts from ever becoming idle. */
+  private static final int IDLE_WAIT_SECONDS = 8;
+
   /**
    * Both stacks run the same number of agents at a time. Pacemaker must not throttle itself because
    * of the load average, which here includes the load of all other hosts.
@@ -146,6 +149,6 @@ final class ScaleRun {
           Lab.pause(CONVERGENCE_POLL_MS);
           return cluster.areAllConverged();
         });
-    HostUsage.awaitIdle(lab);
+    HostUsage.awaitIdle(lab, IDLE_WAIT_SECONDS);
   }
 }
