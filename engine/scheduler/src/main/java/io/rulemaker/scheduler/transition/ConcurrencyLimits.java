@@ -32,9 +32,14 @@ public final class ConcurrencyLimits {
     this.migrations = migrations <= 0 ? Integer.MAX_VALUE : migrations;
   }
 
+  /** Returns whether no further action of any kind can start on a node. */
+  boolean isFull(String node) {
+    return total >= batch || count(jobsByNode, node) >= nodeJobs;
+  }
+
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
   boolean take(GraphAction action) {
-    if (total >= batch || count(jobsByNode, action.node()) >= nodeJobs) {
+    if (isFull(action.node())) {
       return false;
     }
     if (isMigration(action)

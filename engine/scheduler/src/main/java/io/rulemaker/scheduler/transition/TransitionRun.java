@@ -53,7 +53,16 @@ public final class TransitionRun {
   private final Map<Integer, List<Item>> waitingFor = new HashMap<>();
   private final Map<Integer, Item> inProgress = new LinkedHashMap<>();
   private final Map<String, Integer> unfinished = new HashMap<>();
+
+  /** The ready actions that exceed the migration limit. */
   private final List<Item> held = new ArrayList<>();
+
+  /**
+   * The ready actions that wait for a free slot, by node. They return to the pass one at a time, so
+   * that the cost of a result does not depend on the length of the queues.
+   */
+  private final Map<String, PriorityQueue<Item>> queued = new HashMap<>();
+
   private final int size;
   private PriorityQueue<Item> thisPass = new PriorityQueue<>(IN_GRAPH_ORDER);
   private PriorityQueue<Item> nextPass = new PriorityQueue<>(IN_GRAPH_ORDER);
@@ -138,6 +147,7 @@ public final class TransitionRun {
         if (nextPass.isEmpty()) {
           thisPass.addAll(held);
           held.clear();
+          queued.keySet().forEach(this::dequeue);
           return null;
         }
         PriorityQueue<Item> finishedPass = thisPass;
@@ -150,6 +160,12 @@ public final class TransitionRun {
         finish(item, true);
         return item.action;
       }
+      String node = item.action.node();
+      if (limits.isFull(node)) {
+        queued.computeIfAbsent(node, name -> new PriorityQueue<>(IN_GRAPH_ORDER)).add(item);
+        continue;
+      }
+      dequeue(node);
       if (aborted && item.priority < abortPriority) {
         continue; // The transition was aborted, so this action will never start.
       }
@@ -158,6 +174,13 @@ public final class TransitionRun {
         return item.action;
       }
       held.add(item);
+    }
+  }
+
+  private void dequeue(String node) {
+    PriorityQueue<Item> queue = queued.get(node);
+    if (queue != null && !queue.isEmpty()) {
+      thisPass.add(queue.poll());
     }
   }
 

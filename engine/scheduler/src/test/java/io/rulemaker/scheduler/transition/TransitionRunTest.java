@@ -151,6 +151,40 @@ class TransitionRunTest {
   }
 
   @Test
+  void queuedActionsStartInGraphOrderAndDoNotWaitBehindBlockedMigration() {
+    action(1, "n1", 0);
+    action(2, "n1", 0);
+    migration(3, "n2", "n3");
+    migration(4, "n1", "n3");
+    action(5, "n1", 0, 1);
+    action(6, "n1", 0);
+    action(7, "n1", 0);
+    TransitionRun transition = transition(new ConcurrencyLimits(0, 2, 1));
+    assertEquals(List.of(1, 2, 3), ids(transition.begin()));
+    transition.confirm(1);
+    transition.confirm(2);
+    assertEquals(List.of(5, 6), ids(transition.begin()));
+    transition.confirm(3);
+    transition.confirm(5);
+    assertEquals(List.of(4), ids(transition.begin()));
+    transition.confirm(4);
+    assertEquals(List.of(7), ids(transition.begin()));
+  }
+
+  @Test
+  void abortKeepsQueuedActionsWithTopPriority() {
+    action(1, "n1", 0);
+    action(2, "n1", 0);
+    action(3, "n1", 0);
+    action(4, "n1", Score.INFINITY);
+    TransitionRun transition = transition(new ConcurrencyLimits(0, 1, -1));
+    assertEquals(List.of(1), ids(transition.begin()));
+    transition.abort(Score.INFINITY);
+    transition.confirm(1);
+    assertEquals(List.of(4), ids(transition.begin()));
+  }
+
+  @Test
   void limitsMigrationsOnlyIfMigrationLimitIsPositive() {
     migration(1, "n1", "n3");
     migration(2, "n2", "n3");
