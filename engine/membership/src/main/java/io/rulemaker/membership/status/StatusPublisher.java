@@ -14,6 +14,7 @@ import io.rulemaker.membership.status.StatusReplica.NodeEntry;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ public final class StatusPublisher {
   private final StatusReplica replica;
   private final long term;
   private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
+  private final Map<String, HistoryTracker> trackers = new HashMap<>();
   private final Notes notes = new Notes();
   private Element root = new Element("root");
   private boolean processedReportsChanged;
@@ -92,6 +94,7 @@ public final class StatusPublisher {
    */
   public StatusSnapshot begin(Element cib, StatusSnapshot before, boolean settled) {
     replica.beginTerm(term, before);
+    trackers.clear();
     List<Element> states = StatusDocument.statesOf(cib);
     List<String> removed = new ArrayList<>(replica.nodeNames());
     states.forEach(state -> removed.remove(state.get("uname")));
@@ -105,6 +108,7 @@ public final class StatusPublisher {
     fencings = null;
     findings = null;
     processedReportsChanged = false;
+    update.removedNodes().forEach(trackers::remove);
     replica.apply(update);
   }
 
@@ -173,26 +177,22 @@ public final class StatusPublisher {
     NodeEntry known = replica.node(state.get("uname"));
     Element head = state.copyWithoutChildren();
     Element attributes = state.child("transient_attributes");
-    Map<String, Element> now = new LinkedHashMap<>();
-    StatusDocument.historiesOf(state).forEach(history -> now.put(history.id(), history));
-    Map<String, Element> before = known == null ? Map.of() : known.histories();
-    List<Element> changed =
-        now.values().stream()
-            .filter(history -> !same(before.get(history.id()), history))
-            .map(Element::copy)
-            .toList();
-    List<String> removed = before.keySet().stream().filter(id -> !now.containsKey(id)).toList();
+    HistoryTracker.Changes histories =
+        trackers
+            .computeIfAbsent(state.get("uname"), name -> new HistoryTracker())
+            .compare(
+                StatusDocument.historiesOf(state), known == null ? Map.of() : known.histories());
     boolean sameHead = known != null && same(known.head(), head);
     boolean sameAttributes = known != null && same(known.attributes(), attributes);
-    if (sameHead && sameAttributes && changed.isEmpty() && removed.isEmpty()) {
+    if (sameHead && sameAttributes && histories.isEmpty()) {
       return null;
     }
     boolean confirmed = known == null || becameConfirmed(known.head(), head);
     return new NodeChange(
         head,
         attributes == null ? null : attributes.copy(),
-        changed,
-        removed,
+        histories.changed(),
+        histories.removed(),
         confirmed ? term : known.confirmedTerm(),
         confirmed ? replica.number() + 1 : known.confirmedNumber());
   }
@@ -208,7 +208,7 @@ public final class StatusPublisher {
     return member || down;
   }
 
-  private static boolean same(Element left, Element right) {
+  static boolean same(Element left, Element right) {
     return left == null || right == null ? left == right : left.contentEquals(right);
   }
 }
