@@ -50,10 +50,10 @@ final class RandomFaults {
   }
 
   /** Schedules a host fault that lasts until {@link #end}, a resource failure and a change. */
-  void planOnOneHost(long withinMs) {
+  void planOnOneHost(SimulatedMachine machine, long withinMs) {
     faults += 2;
     HostFault.Kind kind = random.pick(List.of(HostFault.Kind.values()));
-    hostFaults.add(HostFault.inject(kind, victim(), random));
+    hostFaults.add(HostFault.inject(kind, machine, random));
     later(random.between(0, (int) withinMs), () -> breakService(random.pick(cluster.all())));
     later(random.between(0, (int) withinMs), operator::moveRandomResource);
   }

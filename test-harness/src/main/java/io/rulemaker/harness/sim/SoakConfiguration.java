@@ -17,7 +17,7 @@ final class SoakConfiguration {
       """
       property stonith-enabled=true start-failure-is-fatal=false cluster-recheck-interval=2h
       rsc_defaults resource-stickiness=100
-      primitive fencing stonith:fence_sim op monitor interval=10min
+      primitive fencing stonith:fence_sim op monitor interval=4min
       primitive web ocf:sim:Dummy op monitor interval=2min
       primitive db ocf:sim:Stateful op monitor interval=3min op monitor interval=2min role=Promoted
       clone db-clone db meta promotable=true notify=true

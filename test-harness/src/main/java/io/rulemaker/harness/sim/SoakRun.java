@@ -146,7 +146,8 @@ public final class SoakRun {
 
   private void injectFaults() {
     if (options.stableLeader()) {
-      faults.planOnOneHost(FAULT_PHASE_MS);
+      // A member that has been alone returns with a higher term, which renews the leader's state.
+      faults.planOnOneHost(cluster.executors().get(0), FAULT_PHASE_MS);
     } else {
       faults.plan(FAULTS_PER_ROUND, FAULT_PHASE_MS);
     }
