@@ -7,14 +7,12 @@ import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import io.rulemaker.transport.kafka.RecordCipher.Label;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Header;
@@ -32,19 +30,16 @@ final class EncryptedRecordCodec {
   private static final String EXECUTOR_PRESENCE = "attendance";
   private static final String MESSAGE = "message";
   private static final String ACTION = "order";
-  private static final String TOKEN = "token";
   private static final String KEYS = "keys-of";
   private static final String FORMAT = "3";
-
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   private final KafkaSettings settings;
   private final String instance;
   private final byte[] node;
   private final byte[] instanceBytes;
   private final RecordCipher cipher;
+  private final ObjectMapper json =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
 
   /**
@@ -55,13 +50,6 @@ final class EncryptedRecordCodec {
 
   /** The offset at which reading began, by topic. */
   private final Map<String, Long> startOffsets = new HashMap<>();
-
-  private final HeartbeatChain chain = new HeartbeatChain();
-
-  /** On an executor, the last accepted heartbeat of each member. */
-  private final Map<String, Chained> lastHeartbeats = new HashMap<>();
-
-  private record Chained(Presence presence, ByteBuffer token) {}
 
   private volatile int partitions = 1;
 
@@ -94,10 +82,7 @@ final class EncryptedRecordCodec {
   /** Creates a heartbeat record for the presence topic. */
   ProducerRecord<byte[], byte[]> presence(Presence presence) {
     Label label = nextLabel(PRESENCE, "", "");
-    ProducerRecord<byte[], byte[]> record =
-        record(settings.presenceTopic(), 0, label, cipher.sign(label, bytes(presence)));
-    record.headers().add(TOKEN, chain.next(presence));
-    return record;
+    return record(settings.presenceTopic(), 0, label, cipher.sign(label, bytes(presence)));
   }
 
   /** Creates a heartbeat record for the executors' topic. */
@@ -109,7 +94,7 @@ final class EncryptedRecordCodec {
 
   private byte[] bytes(Presence presence) {
     try {
-      return JSON.writeValueAsBytes(presence);
+      return json.writeValueAsBytes(presence);
     } catch (IOException e) {
       throw new IllegalStateException("cannot serialize record: " + presence, e);
     }
@@ -194,31 +179,7 @@ final class EncryptedRecordCodec {
 
   /** Returns the heartbeat in a record of the presence topic, if a member wrote it. */
   Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record) {
-    Label label = label(record, PRESENCE);
-    Header token = record.headers().lastHeader(TOKEN);
-    if (!settings.executor() || token == null || token.value() == null) {
-      return presence(record, label);
-    }
-    Optional<Presence> found = continued(label, token.value()).or(() -> presence(record, label));
-    found.ifPresent(
-        it -> lastHeartbeats.put(it.node(), new Chained(it, ByteBuffer.wrap(token.value()))));
-    return found;
-  }
-
-  /** Returns a member's previous heartbeat if the token proves that the member has repeated it. */
-  private Optional<Presence> continued(Label label, byte[] token) {
-    Chained last = lastHeartbeats.get(label.from());
-    if (last == null
-        || !cipher.isMember(label.from())
-        || !HeartbeatChain.follows(token, last.token().array())) {
-      return Optional.empty();
-    }
-    highestNumbers.merge(senderOf(label), label.number(), Math::max);
-    return Optional.of(last.presence());
-  }
-
-  private static List<String> senderOf(Label label) {
-    return List.of(label.kind(), label.from(), label.fromInstance());
+    return presence(record, label(record, PRESENCE));
   }
 
   /** Returns the heartbeat in a record of the executors' topic, if a cluster node wrote it. */
@@ -231,7 +192,7 @@ final class EncryptedRecordCodec {
     try {
       Optional<byte[]> body = open(record, label);
       if (body.isPresent()) {
-        Presence presence = JSON.readValue(body.get(), Presence.class);
+        Presence presence = json.readValue(body.get(), Presence.class);
         if (presence != null && label.from().equals(presence.node()) && isFresh(presence)) {
           return Optional.of(presence);
         }
@@ -300,7 +261,7 @@ final class EncryptedRecordCodec {
           record.topic());
       return Optional.empty();
     }
-    List<String> sender = senderOf(label);
+    List<String> sender = List.of(label.kind(), label.from(), label.fromInstance());
     if (label.number() <= highestNumbers.getOrDefault(sender, 0L)) {
       return Optional.empty(); // A duplicate or replay of a record that was already read.
     }
@@ -316,7 +277,7 @@ final class EncryptedRecordCodec {
         header(record, "from-instance"),
         header(record, "to"),
         header(record, "to-instance"),
-        NUMBER.matcher(number).matches() ? Long.parseLong(number) : 0);
+        number.matches("\\d{1,18}") ? Long.parseLong(number) : 0);
   }
 
   private static String header(ConsumerRecord<byte[], byte[]> record, String name) {

@@ -127,10 +127,6 @@ final class RecordCipher {
     return output;
   }
 
-  boolean isMember(String node) {
-    return identity.isMember(node);
-  }
-
   /** Signs a member's heartbeat, which all nodes read. */
   byte[] sign(Label label, byte[] body) {
     return authenticator.sign(label.text(cluster), body);
@@ -140,7 +136,7 @@ final class RecordCipher {
    * Returns the body of a heartbeat; empty unless it was signed by the member named in its label.
    */
   Optional<byte[]> verify(Label label, byte[] value) {
-    return isMember(label.from())
+    return identity.isMember(label.from())
         ? authenticator.verify(label.from(), label.text(cluster), value)
         : Optional.empty();
   }
