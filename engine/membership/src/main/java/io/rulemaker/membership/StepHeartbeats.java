@@ -19,8 +19,10 @@ public final class StepHeartbeats {
   private MemberMessage.Heartbeat last;
   private long startedMs;
   private boolean busy;
+  private boolean selfFences;
 
-  public synchronized void recordStepStart(long nowMs) {
+  public synchronized void recordStepStart(long nowMs, SelfFencing.Mode mode) {
+    selfFences = mode == SelfFencing.Mode.REQUIRED;
     startedMs = nowMs;
     busy = true;
   }
@@ -59,6 +61,10 @@ public final class StepHeartbeats {
     // Nothing checks the lease or updates the fencing targets during a step, so a copy must not let
     // a follower keep feeding its watchdog. It then reports no quorum, and is sent only if needed.
     if (!last.watchdogsReleased() && nowMs - last.sentMs() < last.leaseMs() / 2) {
+      return null;
+    }
+    // Copies that delayed an election any longer could get healthy followers reset.
+    if (selfFences && nowMs - last.sentMs() > last.leaseMs()) {
       return null;
     }
     return new MemberMessage.Heartbeat(

@@ -35,7 +35,7 @@ class StepHeartbeatsTest {
   void sendsHeartbeatsDuringLongStep() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     assertNull(stepHeartbeats.due(1_100), "it sends its own heartbeats between steps");
-    stepHeartbeats.recordStepStart(1_200);
+    stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
     MemberMessage.Heartbeat heartbeat =
         assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(1_700));
     assertEquals(64, heartbeat.term());
@@ -50,10 +50,19 @@ class StepHeartbeatsTest {
   @Test
   void doesNotKeepWatchdogsOfFollowersFed() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64, false)));
-    stepHeartbeats.recordStepStart(1_200);
+    stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
 
     assertNull(stepHeartbeats.due(1_300), "a short step must not look like a loss of quorum");
     assertFalse(((MemberMessage.Heartbeat) stepHeartbeats.due(1_700)).quorate());
+  }
+
+  @Test
+  void letsFollowersElectAnotherLeaderBeforeTheirWatchdogsExpire() {
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64, false)));
+    stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.REQUIRED);
+
+    assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(2_000));
+    assertNull(stepHeartbeats.due(2_001));
   }
 
   @Test
@@ -72,14 +81,14 @@ class StepHeartbeatsTest {
             1_000,
             false);
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
-    stepHeartbeats.recordStepStart(1_200);
+    stepHeartbeats.recordStepStart(1_200, SelfFencing.Mode.OFF);
     assertEquals(
         List.of("a", "b", "c"), ((MemberMessage.Heartbeat) stepHeartbeats.due(1_700)).followers());
   }
 
   @Test
   void sendsNoHeartbeatsUnlessLeader() {
-    stepHeartbeats.recordStepStart(1_000);
+    stepHeartbeats.recordStepStart(1_000, SelfFencing.Mode.OFF);
     assertNull(stepHeartbeats.due(1_500));
     stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     // Cancelling the heartbeat timer means that the member has stepped down.
@@ -90,7 +99,7 @@ class StepHeartbeatsTest {
   @Test
   void stopsHeartbeatsWhenStepHangs() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
-    stepHeartbeats.recordStepStart(1_000);
+    stepHeartbeats.recordStepStart(1_000, SelfFencing.Mode.OFF);
     assertNull(stepHeartbeats.due(1_001 + StepHeartbeats.MAX_STEP_DURATION_MS));
   }
 }

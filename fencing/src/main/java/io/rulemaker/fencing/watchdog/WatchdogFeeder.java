@@ -100,8 +100,11 @@ public final class WatchdogFeeder {
    * Arms, feeds or disarms the device as the self-fencing state requires. Call this every {@link
    * FailureTimeout#WATCHDOG_FEED_INTERVAL_MS} on the member's thread, so that a hung member causes
    * a reset.
+   *
+   * @param queuedMs how long this call has waited for that thread. The grace period counts from
+   *     before the wait, because the inputs that arrived since have not been processed.
    */
-  public synchronized void tick(SelfFencing selfFencing) {
+  public synchronized void tick(SelfFencing selfFencing, long queuedMs) {
     if (stopped) {
       return;
     }
@@ -115,10 +118,10 @@ public final class WatchdogFeeder {
       if (!joined && idle.getAsBoolean()) {
         disarm();
       } else if (state != null) {
-        feedUntilDeadline(selfFencing, safe, nowMs);
+        feedUntilDeadline(selfFencing, safe, nowMs, queuedMs);
       } else if (joined) {
         arm();
-        feedUntilDeadline(selfFencing, safe, nowMs);
+        feedUntilDeadline(selfFencing, safe, nowMs, queuedMs);
       }
     } catch (IOException e) {
       warn("Cannot use watchdog " + device + ": " + e.getMessage());
@@ -160,9 +163,9 @@ public final class WatchdogFeeder {
     }
   }
 
-  private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs)
+  private void feedUntilDeadline(SelfFencing selfFencing, boolean safe, long nowMs, long queuedMs)
       throws IOException {
-    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, safe, nowMs));
+    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, safe, nowMs - queuedMs));
     if (nowMs <= state.feedUntilMs()) {
       openIfClosed();
       device.feed();
@@ -185,14 +188,14 @@ public final class WatchdogFeeder {
     return state.feedUntilMs() + state.timeoutMs() - WATCHDOG_CLOSE_MARGIN_MS - stallMs;
   }
 
-  private long deadline(SelfFencing selfFencing, boolean safe, long nowMs) {
+  private long deadline(SelfFencing selfFencing, boolean safe, long checkedMs) {
     boolean mustSelfFence =
         selfFencing.mode() == Mode.REQUIRED
             || (selfFencing.mode() == Mode.ENDING && state.feedUntilMs() != NO_DEADLINE);
     if (!mustSelfFence || state.timeoutMs() == 0) {
       return NO_DEADLINE;
     }
-    long afterGraceMs = nowMs + selfFencing.timeout().selfFencingGraceMs(state.timeoutMs());
+    long afterGraceMs = checkedMs + selfFencing.timeout().selfFencingGraceMs(state.timeoutMs());
     return safe ? afterGraceMs : Math.min(state.feedUntilMs(), afterGraceMs);
   }
 

@@ -32,6 +32,7 @@ class WatchdogFeederTest {
   private String bootId = "first-boot";
   private long nowMs;
   private long stallAfterClockReadMs;
+  private long queuedMs;
   private boolean idle;
 
   @BeforeEach
@@ -131,6 +132,16 @@ class WatchdogFeederTest {
   }
 
   @Test
+  void countsGracePeriodFromBeforeBacklog() throws IOException {
+    WatchdogFeeder feeder = joined();
+    idle = true;
+    nowMs = 10_000;
+    queuedMs = 3_001;
+
+    assertEquals("", tick(feeder, Standing.ALONE));
+  }
+
+  @Test
   void keepsDeadlineAcrossProcessRestartButNotReboot() throws IOException {
     joined();
     nowMs = 4_000;
@@ -182,7 +193,7 @@ class WatchdogFeederTest {
   }
 
   private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
-    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, FailureTimeout.DEFAULT));
+    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, FailureTimeout.DEFAULT), queuedMs);
     return written();
   }
 

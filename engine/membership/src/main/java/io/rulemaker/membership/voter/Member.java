@@ -181,10 +181,16 @@ public final class Member implements Participant {
 
   @Override
   public List<MemberOutput> step(MemberInput input, long nowMs) {
+    return step(input, nowMs, 0);
+  }
+
+  @Override
+  public List<MemberOutput> step(MemberInput input, long nowMs, long queuedMs) {
     if (stepDown.isStopped()) {
       return List.of();
     }
     self.beginStep(nowMs);
+    Follower before = state.follower();
     try {
       role.beginStep();
       handleInput(input);
@@ -194,9 +200,11 @@ public final class Member implements Participant {
       handleFailedStep(input, e);
     }
     Follower following = state.follower();
-    if (following != null) {
-      boolean counts = following.quorate() && !following.fenced();
-      countedOnUntilMs = counts ? following.untilMs() : Long.MIN_VALUE;
+    if (following != null
+        && !following.equals(before)
+        && following.quorate()
+        && !following.fenced()) {
+      countedOnUntilMs = following.untilMs() - queuedMs; // The lease counts from the arrival.
     }
     return out.take();
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,7 +88,7 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   }
 
   public void offer(MemberInput input) {
-    inbox.add(() -> step(input));
+    later(queuedMs -> step(input, queuedMs));
   }
 
   /** Queues a command. The callback runs on the loop thread. */
@@ -111,6 +112,12 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
   /** Runs a task on the loop thread after all inputs that are already queued. */
   public void later(Runnable task) {
     inbox.add(task);
+  }
+
+  /** Like {@link #later(Runnable)}, but passes the task how long it has waited, in ms. */
+  public void later(LongConsumer task) {
+    long arrivedMs = clock.nowMs();
+    inbox.add(() -> task.accept(clock.nowMs() - arrivedMs));
   }
 
   private void run() {
@@ -152,9 +159,9 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     attempt("a leadership change", () -> leadership.accept(leads));
   }
 
-  private List<MemberOutput> advance(MemberInput input, long nowMs) {
+  private List<MemberOutput> advance(MemberInput input, long nowMs, long queuedMs) {
     try {
-      return member.step(input, nowMs);
+      return member.step(input, nowMs, queuedMs);
     } catch (RuntimeException | Error e) {
       failed = true;
       fatalErrorHandler.accept(e);
@@ -164,13 +171,17 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
 
   /** Passes an input to the member synchronously. Must be called on the loop thread. */
   public void step(MemberInput input) {
+    step(input, 0);
+  }
+
+  private void step(MemberInput input, long queuedMs) {
     if (failed) {
       return;
     }
     long startedNanos = System.nanoTime();
     long nowMs = clock.nowMs();
-    stepHeartbeats.recordStepStart(nowMs);
-    List<MemberOutput> results = advance(input, nowMs);
+    stepHeartbeats.recordStepStart(nowMs, member.selfFencing(nowMs).mode());
+    List<MemberOutput> results = advance(input, nowMs, queuedMs);
     leads = member.leads();
     logLeaderChange();
     // The outputs must be sent while the bus considers this node the leader. Therefore report

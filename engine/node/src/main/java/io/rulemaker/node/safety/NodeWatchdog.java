@@ -77,8 +77,8 @@ public final class NodeWatchdog {
     }
   }
 
-  private void tick() {
-    feeder.tick(loop.selfFencing());
+  private void tick(long queuedMs) {
+    feeder.tick(loop.selfFencing(), queuedMs);
     long confirmedTimeoutMs = feeder.confirmedTimeoutMs();
     if (confirmedTimeoutMs != reportedMs) {
       reportedMs = confirmedTimeoutMs;

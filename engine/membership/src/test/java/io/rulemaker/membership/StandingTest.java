@@ -1,0 +1,37 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.membership.MemberInput.MessageReceived;
+import io.rulemaker.membership.SelfFencing.Standing;
+import io.rulemaker.membership.voter.Member;
+import io.rulemaker.rules.PolicySet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests how long a heartbeat lets a follower feed its watchdog. */
+class StandingTest {
+  private static final List<String> NODES = List.of("a", "b");
+  private static final ConfigurationVersion VERSION = ConfigurationVersion.OLDEST;
+
+  @Test
+  void countsHeartbeatFromItsArrivalInTheQueue() {
+    QuorumCounter.Settings quorum =
+        new QuorumCounter.Settings(Set.copyOf(NODES), false, false, false, null);
+    Member b =
+        new Member(
+            new MemberSettings("b", "demo", quorum, 1_000, "b-1"), PolicySet.builtIn(), null);
+    b.step(new MemberInput.ViewChanged(new ClusterView(1, NODES)), 0);
+    b.step(new MessageReceived("a", new MemberMessage.VoteRequest(64, VERSION, 0, 0)), 0);
+    MemberMessage heartbeat =
+        new MemberMessage.Heartbeat(64, 0, NODES, true, true, VERSION, 0, List.of(), 1_000, false);
+
+    b.step(new MessageReceived("a", heartbeat), 900, 800);
+
+    assertEquals(Standing.COUNTED_ON, b.selfFencing(1_100).standing());
+    assertEquals(Standing.ALONE, b.selfFencing(1_101).standing());
+  }
+}
