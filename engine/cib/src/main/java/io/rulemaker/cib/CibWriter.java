@@ -71,24 +71,28 @@ public final class CibWriter {
   private static void escape(String value, Appendable out) throws IOException {
     int written = 0;
     for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      String replacement =
-          switch (c) {
-            case '&' -> "&amp;";
-            case '<' -> "&lt;";
-            case '>' -> "&gt;";
-            case '"' -> "&quot;";
-            case '\t' -> "&#9;";
-            case '\n' -> "&#10;";
-            case '\r' -> "&#13;";
-            // Agent output, such as an exit reason, may contain characters that are invalid in XML.
-            default -> c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? "?" : null;
-          };
+      String replacement = replacement(value.charAt(i));
       if (replacement != null) {
         out.append(value, written, i).append(replacement);
         written = i + 1;
       }
     }
     out.append(value.substring(written));
+  }
+
+  /** Returns the text that replaces a character in an attribute value; null if none is needed. */
+  private static String replacement(char c) {
+    // Agent output, such as an exit reason, may contain characters that are invalid in XML.
+    String ifInvalid = c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? "?" : null;
+    return switch (c) {
+      case '&' -> "&amp;";
+      case '<' -> "&lt;";
+      case '>' -> "&gt;";
+      case '"' -> "&quot;";
+      case '\t' -> "&#9;";
+      case '\n' -> "&#10;";
+      case '\r' -> "&#13;";
+      default -> ifInvalid;
+    };
   }
 }
