@@ -77,6 +77,7 @@ public final class LabSoak {
   private final Lab lab;
   private final Consumer<String> out;
   private final Random random;
+  private final Evidence evidence;
   private final SafetyTestRun safety;
   private final String survivor;
   private final ServiceGauges gauges;
@@ -89,6 +90,7 @@ public final class LabSoak {
     this.lab = cluster.lab();
     this.out = out;
     this.random = random;
+    this.evidence = evidence;
     this.safety = new SafetyTestRun(cluster, out, random, evidence);
     this.survivor = lab.plan().hostNames().get(0);
     this.gauges = new ServiceGauges(lab, survivor);
@@ -101,6 +103,9 @@ public final class LabSoak {
     UsageHistory usage = new UsageHistory(durationMs);
     try {
       runRounds(usage, durationMs);
+    } catch (LabException e) {
+      out.accept(evidence.save("soak"));
+      throw e;
     } finally {
       usage.print(out);
     }
