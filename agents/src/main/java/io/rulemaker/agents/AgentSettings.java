@@ -87,7 +87,7 @@ public record AgentSettings(
     return name.isEmpty() || name.contains("/") || name.startsWith(".");
   }
 
-  /** Returns a copy of these settings with the additional environment variables replaced. */
+  /** Returns a copy of these settings with the given variables as its {@code environment}. */
   public AgentSettings withEnvironment(Map<String, String> additions) {
     return new AgentSettings(ocfRoot, initDirectory, systemd, additions, featureSet);
   }

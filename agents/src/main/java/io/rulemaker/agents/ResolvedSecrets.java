@@ -26,7 +26,10 @@ public final class ResolvedSecrets {
     this.store = store;
   }
 
-  /** Resolves parameters. Passwords that they contain in plain text are also redacted later. */
+  /**
+   * Returns the parameters with their secret references resolved. Also records their plain-text
+   * passwords, so that {@link #redact} removes those too.
+   */
   public Map<String, String> resolve(Map<String, String> parameters) {
     Map<String, String> resolved = new HashMap<>();
     parameters.forEach(

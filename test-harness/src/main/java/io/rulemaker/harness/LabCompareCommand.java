@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     name = "compare",
     mixinStandardHelpOptions = true,
     description = {
-      "Measure failover times and large clusters with Rulemaker, Pacemaker and keepalived.",
+      "Compare the failover times and scalability of Rulemaker, Pacemaker and keepalived.",
       "The results replace those of the same benchmarks in docs/design/performance/results.json,"
           + " from which the tables and plots of the performance page are generated. Use an idle"
           + " machine; all benchmarks together take several hours."

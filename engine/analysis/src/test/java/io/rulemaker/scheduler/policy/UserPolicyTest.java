@@ -263,7 +263,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void policyOverridesNoQuorumPolicy() throws Exception {
+  void userPolicyCanAllowStartWithoutQuorum() throws Exception {
     String cib = CIB.replace("have-quorum=\"1\"", "have-quorum=\"0\"");
     assertTrue(!start(decide(cib, "", new PlacementReasons()), "a").runnable());
     String ignore = rule("new QuorumDemand( \"ignore\" )").replace(" when", " @EndangersData when");

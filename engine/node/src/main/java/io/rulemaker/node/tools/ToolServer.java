@@ -81,7 +81,10 @@ public final class ToolServer implements AutoCloseable {
         admit(server.accept());
       } catch (IOException e) {
         if (server.isOpen()) {
-          LOG.error("Cannot accept a tool call on socket '{}': {}", path, e.getMessage());
+          LOG.error(
+              "Cannot accept a connection from a command-line tool on socket '{}': {}",
+              path,
+              e.getMessage());
           LockSupport.parkNanos(ACCEPT_RETRY_DELAY.toNanos());
         }
       }
@@ -155,7 +158,7 @@ public final class ToolServer implements AutoCloseable {
   /** Disconnects the client, and aborts the call when it next blocks or sends a request. */
   private void expire(SocketChannel channel, String user, Thread call) {
     LOG.warn(
-        "A tool call of user '{}' timed out after {} s; closing its connection",
+        "A command of user '{}' timed out after {} s; closing its connection",
         user,
         timeout.toSeconds());
     disconnect(channel);

@@ -27,7 +27,7 @@ public record Times(ZoneId zone) {
     return CALENDAR.format(Instant.ofEpochSecond(seconds).atZone(zone));
   }
 
-  /** Converts a timestamp that Rulemaker wrote. Other text is returned unchanged. */
+  /** Formats an ISO 8601 instant like {@link #calendar(long)}. Other text is returned unchanged. */
   public String calendar(String timestamp) {
     try {
       return calendar(Instant.parse(timestamp).getEpochSecond());

@@ -93,7 +93,10 @@ public final class PolicySelector {
     select(all);
   }
 
-  /** Disables an unreadable local file, or the known files in an unreadable directory. */
+  /**
+   * Disables an unreadable local policy path. If it is a directory, also disables the policy files
+   * under it that have retained bans.
+   */
   private void disableUnder(String path, String reason, Set<String> existing) {
     Set<String> files = new TreeSet<>(known.report().bans().keySet());
     files.removeIf(file -> !file.startsWith(path + "/"));
