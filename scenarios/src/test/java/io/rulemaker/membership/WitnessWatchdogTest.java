@@ -2,6 +2,7 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -71,6 +72,31 @@ class WitnessWatchdogTest {
     cluster.run(30_000);
     assertEquals("a b c", leader.disk().cib().get("expected-voters"));
     assertNull(leader.disk().cib().get("expected-voters-before"));
+  }
+
+  @Test
+  void memberWithoutQuorumCannotFenceByWatchdog() {
+    ScriptedCluster cluster = started(WatchdogClusters.three("b"));
+    cluster.partition(List.of("a"), List.of("b", "c"));
+    cluster.run(5_000);
+
+    long request = cluster.machine("a").ask(new Command.FenceNow("b", "reboot"));
+    cluster.run(60_000);
+
+    assertEquals(Set.of("db"), Set.copyOf(cluster.machine("b").running()));
+    assertInstanceOf(Reply.Refused.class, cluster.machine("a").reply(request));
+  }
+
+  @Test
+  void watchdogWaitFailsIfLeaderHasLostQuorum() {
+    ScriptedCluster cluster = started(WatchdogClusters.three("b"));
+
+    long request = cluster.machine("a").ask(new Command.FenceNow("b", "reboot"));
+    cluster.partition(List.of("a"), List.of("b", "c"));
+    cluster.run(60_000);
+
+    assertEquals(Set.of("db"), Set.copyOf(cluster.machine("b").running()));
+    assertInstanceOf(Reply.Refused.class, cluster.machine("a").reply(request));
   }
 
   private static long waitForB(ScriptedCluster cluster) {

@@ -149,27 +149,36 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Returns a fencing result, replacing it with a failure if it reports a watchdog reset that
-   * cannot have happened. That is the case if the Rulemaker service on the target has restarted
-   * during the wait, or if the target itself reported the result.
+   * Returns a fencing result, replacing it with a failure if it reports a watchdog reset that is
+   * not certain. That is the case if the Rulemaker service on the target has restarted during the
+   * wait, if the target itself reported the result, or if this leader lacked quorum during the
+   * wait, because the target keeps feeding its watchdog as a member of another quorum.
+   *
+   * @param quorateSinceMs the monotonic time since which this leader has had quorum
    */
-  public FencingFinished validate(String fencer, FencingFinished event) {
+  public FencingFinished validate(String fencer, FencingFinished event, long quorateSinceMs) {
+    if (!event.result().byWatchdog() || !event.confirmsTargetDown()) {
+      return event;
+    }
     PendingFencing fencing = find(fencer, event);
     String target = event.request().target();
     boolean alive = fencer.equals(target) || (fencing != null && fencing.targetRestarted);
-    if (!alive || !event.result().byWatchdog() || !event.confirmsTargetDown()) {
+    if (!alive && (fencing == null || quorateSinceMs <= fencing.startedMs)) {
       return event;
     }
     if (fencing != null) {
       fencing.noRetry = true; // The watchdog wait would also fail on any other fencer.
-      quarantine.recordRestart(target, self.nowMs());
+      if (alive) {
+        quarantine.recordRestart(target, self.nowMs());
+      }
     }
     String reason =
-        "'" + target + "' was not reset by its watchdog: it rejoined, or was never down";
-    return new FencingFinished(
-        event.key(),
-        event.request(),
-        new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG));
+        alive
+            ? "'%s' was not reset by its watchdog: it rejoined, or was never down"
+            : "'%s' may not have been reset: watchdog fencing requires quorum for the whole wait";
+    FencingResult failure =
+        new FencingResult(Outcome.FAILED, reason.formatted(target), FencingResult.WATCHDOG);
+    return new FencingFinished(event.key(), event.request(), failure);
   }
 
   /**

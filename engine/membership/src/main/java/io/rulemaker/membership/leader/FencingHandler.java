@@ -49,7 +49,7 @@ final class FencingHandler {
    * target's instance.
    */
   void handle(String fencer, FencingFinished reported, String targetInstance) {
-    FencingFinished event = fencings.validate(fencer, reported);
+    FencingFinished event = fencings.validate(fencer, reported, term.quorateSinceMs());
     boolean known = fencings.isPending(fencer, event);
     PendingFencing ended = fencings.finished(fencer, event, term.followers().names());
     if (ended != null) {

@@ -25,6 +25,7 @@ public final class Term {
   private final Heartbeats heartbeats;
   private final LeaseGuard guard = new LeaseGuard();
   private boolean quorate;
+  private long quorateSinceMs = Long.MAX_VALUE;
   private boolean hadQuorum;
   private boolean ended;
 
@@ -78,6 +79,7 @@ public final class Term {
   public boolean count() {
     boolean before = quorate;
     quorate = quorum.count(votesOf(followers.names()));
+    quorateSinceMs = quorate ? Math.min(quorateSinceMs, self.nowMs()) : Long.MAX_VALUE;
     hadQuorum |= quorate;
     return before && !quorate;
   }
@@ -85,6 +87,14 @@ public final class Term {
   /** Returns whether the followers formed a quorum at the last call to {@link #count}. */
   public boolean quorate() {
     return quorate;
+  }
+
+  /**
+   * Returns the monotonic time since which the followers have been a quorum without interruption,
+   * in ms; {@code Long.MAX_VALUE} if they are none.
+   */
+  public long quorateSinceMs() {
+    return quorateSinceMs;
   }
 
   /** Returns whether the followers form a quorum and the lease is not in doubt. */
