@@ -18,6 +18,14 @@ import java.util.stream.IntStream;
 final class LabBrokers implements AutoCloseable {
   private static final int PORT = 9092;
 
+  /**
+   * Gives a broker its own session (autogroup) with a large CPU share. Linux divides CPU time
+   * between sessions first, and every agent has its own. A broker that shared one with the caller
+   * would miss the members' timeouts on a busy machine; a real broker has its own host.
+   */
+  private static final List<String> PRIORITIZED =
+      List.of("setsid", "sh", "-c", "echo -10 > /proc/self/autogroup; exec \"$@\"", "sh");
+
   private final Path directory;
   private final List<LocalBroker> brokers = new ArrayList<>();
   private int first;
@@ -29,7 +37,7 @@ final class LabBrokers implements AutoCloseable {
     int[] ports = IntStream.range(PORT, PORT + 2 * count).toArray();
     for (BrokerSettings each : BrokerSettings.together(count, lab.plan().clientAddress(), ports)) {
       Path own = Files.createDirectory(directory.resolve(each.address()));
-      brokers.add(new LocalBroker(own, classPath, lab.inside(Lab.CLIENT, List.of()), each));
+      brokers.add(new LocalBroker(own, classPath, lab.inside(Lab.CLIENT, PRIORITIZED), each));
     }
     for (LocalBroker broker : brokers) {
       broker.awaitStart();

@@ -271,6 +271,12 @@ public final class RulemakerStack implements ClusterStack {
     // The leader may change on a busy machine, so retry this idempotent request.
     Optional<Reply> reply = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS && !succeeded(reply); attempt++) {
+      if (reply.filter(last -> last.isRefused(Reply.Kind.NO_LEADER)).isPresent()) {
+        WebCluster.await(
+            host + " has a leader",
+            RESPONSE_TIMEOUT_MS,
+            () -> state(lab, host).map(Reply.State::leader).isPresent());
+      }
       reply = ask(lab, host, change, RESPONSE_TIMEOUT_MS + resources * TIMEOUT_PER_RESOURCE_MS);
     }
     if (!succeeded(reply)) {

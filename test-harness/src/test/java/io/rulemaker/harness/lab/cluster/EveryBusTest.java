@@ -10,6 +10,7 @@ import io.rulemaker.scenarios.StepAction;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +25,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EveryBusTest {
   private static final String SCENARIO = "apache-vip/power-off.yaml";
   private static final String PAGE = "http://192.168.1.26/";
+
+  /**
+   * A leader steps down if the broker does not respond within the failure timeout. The real-time
+   * services of a concurrent lab can keep the broker from running for several seconds.
+   */
+  private static final Duration KAFKA_TIMEOUT = Duration.ofSeconds(10);
 
   private enum Bus {
     IN_PROCESS,
@@ -41,7 +48,7 @@ class EveryBusTest {
     }
     RulemakerStack stack =
         bus == Bus.KAFKA
-            ? new RulemakerStack(LiveCluster.brokerClassPath(), 1)
+            ? new RulemakerStack(LiveCluster.brokerClassPath(), 1).failureTimeout(KAFKA_TIMEOUT)
             : new RulemakerStack();
     try (LiveCluster cluster =
         LiveCluster.start(

@@ -143,7 +143,11 @@ final class LiveCluster implements AutoCloseable {
 
   /** Replaces the configuration. */
   void configure(String configuration) throws LabException {
-    cluster.configure(configuration);
+    try {
+      cluster.configure(configuration);
+    } catch (LabException e) {
+      fail(e.getMessage() + "\n" + diagnostics());
+    }
     settle();
   }
 
