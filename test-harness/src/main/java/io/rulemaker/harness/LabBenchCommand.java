@@ -204,8 +204,8 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
 
   private boolean run(BenchmarkKind benchmark, List<SafetyFault> faults, Random random)
       throws CommandFailure {
+    int hosts = stackName == Stack.RULEMAKER_WITNESS ? 2 : 3;
     if (benchmark == BenchmarkKind.SAFETY) {
-      int hosts = stackName == Stack.RULEMAKER_WITNESS ? 2 : 3;
       return safety(WebCluster.hosts(hosts), faults, false, random)
           & safety(WebCluster.hosts(3, 2), faults, true, random);
     }
@@ -215,7 +215,7 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
         return true;
       }
     }
-    try (WebCluster cluster = start(WebCluster.hosts(3), benchmark)) {
+    try (WebCluster cluster = start(WebCluster.hosts(hosts), benchmark)) {
       return load(cluster);
     }
   }

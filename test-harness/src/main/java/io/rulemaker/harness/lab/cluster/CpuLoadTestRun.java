@@ -18,6 +18,7 @@ public record CpuLoadTestRun(WebCluster cluster, Consumer<String> report) {
    * @param seconds how long the load lasts
    * @param perProcessor the number of busy processes per CPU on each host
    * @return the number of failovers and fencing events
+   * @throws LabException if the page is no longer served after the load
    */
   public int run(long seconds, int perProcessor) throws LabException {
     cluster.configure(WebConfiguration.web(cluster.address(), true));
@@ -31,6 +32,8 @@ public record CpuLoadTestRun(WebCluster cluster, Consumer<String> report) {
       long busySince = System.currentTimeMillis();
       saturateCpus(seconds, perProcessor);
       Lab.pause(seconds * 1000);
+      // A service that stopped for good causes no move, and leaves no gap between two responses.
+      web.awaitPage(System.currentTimeMillis(), LIMIT_MS);
       int powerEvents = cluster.lab().powerLog().size() - powerBefore;
       int moves = addresses.history().size() - movesBefore;
       Optional<Outage> longest = web.longestOutage(busySince);

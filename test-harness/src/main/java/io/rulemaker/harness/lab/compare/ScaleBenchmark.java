@@ -27,7 +27,7 @@ record ScaleBenchmark(ScaleCase size, Contender contender) implements Benchmark 
   public List<Run> measure(Settings settings) throws LabException {
     List<Run> runs = new ArrayList<>();
     LabPlan plan = settings.plan(LabPlan.numbered(size.nodes()));
-    while (runs.size() < settings.runs()) {
+    while (runs.size() < settings.runs() && runs.stream().allMatch(run -> run.timedOut() == null)) {
       ClusterStack stack = stack().failureTimeout(FAILURE_TIMEOUT);
       try (WebCluster cluster = WebCluster.start(plan, stack, AddressService.ADDRESS_NUMBER)) {
         Run run = new ScaleRun(cluster, size.resources()).measure();

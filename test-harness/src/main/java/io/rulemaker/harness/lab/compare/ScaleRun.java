@@ -64,11 +64,19 @@ final class ScaleRun {
     for (LabIo.Task step :
         List.<LabIo.Task>of(this::start, this::idle, this::change, this::drain, this::powerOff)) {
       if (timedOut == null) {
-        awaitConverged();
-        LabIo.run("measure the cluster", step);
+        perform(step);
       }
     }
     return new Run(values, timedOut);
+  }
+
+  private void perform(LabIo.Task step) throws LabException {
+    try {
+      awaitConverged();
+      LabIo.run("measure the cluster", step);
+    } catch (LabException e) {
+      throw new LabException(e.getMessage() + "; measured so far: " + new Run(values), e);
+    }
   }
 
   private void start() throws LabException {
@@ -116,7 +124,11 @@ final class ScaleRun {
   }
 
   private String leader() throws LabException {
-    return stack.leader(lab, cluster.anyHost());
+    String leader = stack.leader(lab, hosts.get(0));
+    if (!leader.equals(stack.leader(lab, hosts.get(1)))) {
+      throw new LabException("the hosts do not report the same leader");
+    }
+    return leader;
   }
 
   /** Measures the time from a command until each resource runs on exactly one of the targets. */
