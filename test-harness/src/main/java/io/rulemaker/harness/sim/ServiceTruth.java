@@ -10,6 +10,7 @@ import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -45,6 +46,9 @@ final class ServiceTruth implements Watcher {
   /** When a resource was probed or an operation on it failed, by resource and node. */
   private final Map<List<String>, TreeSet<Long>> doubts = new HashMap<>();
 
+  /** The instances whose last operation was a failed recurring monitor, by resource and node. */
+  private final Set<List<String>> failing = new HashSet<>();
+
   /** When a resource was promoted or demoted, by resource and node. */
   private final Map<List<String>, TreeSet<Long>> roleChanges = new HashMap<>();
 
@@ -75,11 +79,7 @@ final class ServiceTruth implements Watcher {
           .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
           .add(cluster.time().nowMs());
     }
-    if (request.probes() || request.isUnexpectedExitCode(result.exitCode())) {
-      doubts
-          .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
-          .add(cluster.time().nowMs());
-    }
+    recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
     // A silent failure is not detected by a notification, or by a monitor that began before the
     // failure.
@@ -91,6 +91,18 @@ final class ServiceTruth implements Watcher {
     }
     if (request.is(Task.MIGRATE_FROM)) {
       sample(request.resource(), request.meta().get("migrate_source"));
+    }
+  }
+
+  /** Records probes and failures. A monitor's failure lasts until the monitor passes again. */
+  private void recordDoubt(String node, OperationRequest request, boolean failed) {
+    List<String> instance = List.of(request.resource(), node);
+    boolean wasFailing = !request.is(Task.NOTIFY) && failing.remove(instance);
+    if (request.probes() || failed || (wasFailing && request.recurring())) {
+      doubts.computeIfAbsent(instance, key -> new TreeSet<>()).add(cluster.time().nowMs());
+    }
+    if (failed && request.recurring()) {
+      failing.add(instance);
     }
   }
 

@@ -24,7 +24,8 @@ class SimulationRunTest {
   void statusAndDowntimeAreAccurateAfterConnectionLoss() {
     assertClean(
         LongStream.of(
-            248, 351, 481, 560, 1100, 1250, 1471, 1632, 2641, 900920, 901110, 901222, 902848),
+            248, 351, 481, 560, 1100, 1250, 1471, 1632, 2641, 900920, 901110, 901222, 902422,
+            902848, 904805),
         seed -> SimulationRun.run(seed, null));
   }
 
