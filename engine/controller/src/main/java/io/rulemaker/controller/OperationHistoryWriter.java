@@ -15,6 +15,7 @@ import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.OperationRecord.Ending;
 import io.rulemaker.controller.status.ParameterDigest;
+import io.rulemaker.controller.status.RunningSince;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
@@ -252,6 +253,11 @@ final class OperationHistoryWriter {
             request.meta().get("notify_operation"),
             ending(event.key(), event.result(), nowSeconds));
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
+    if (request.probes()) {
+      cib.status().operations(state, request.resource()).stream()
+          .filter(entry -> event.key().toString().equals(entry.get("transition-key")))
+          .forEach(entry -> RunningSince.probed(entry, event.result().endedMs() / 1000));
+    }
     cib.statusChanged();
   }
 

@@ -10,6 +10,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.RunningSince;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,6 +56,9 @@ final class ServiceTracker {
 
   /** For each instance whose last operation did not find it running, when that operation ended. */
   private final Map<Instance, Long> missingMs = new HashMap<>();
+
+  /** For each running service whose recurring monitor has not run yet, when it was last seen. */
+  private final Map<Instance, Long> unmonitoredMs = new HashMap<>();
 
   ServiceTracker(ServiceStates states) {
     this.states = states;
@@ -210,24 +214,42 @@ final class ServiceTracker {
     Instance service = Observation.serviceOf(history.id(), node);
     Instance promoted = Observation.promotedOf(history.id(), node);
     Observation last = null;
-    long sinceMs = 0;
+    Element latest = null;
     boolean dated = false;
+    boolean monitored = false;
     for (Element entry : chronological(history)) {
       Observation seen = Observation.of(entry);
-      if (seen.service() != null && !(isRecurring(entry) && dated && seen.equals(last))) {
+      if (seen.service() == null) {
+        continue;
+      }
+      monitored = isRecurring(entry);
+      if (!(monitored && dated && seen.equals(last))) {
         last = seen;
+        latest = entry;
         // An entry without a call ID has the time of the pending operation that replaced it.
         dated = HistoryWriter.callId(entry) >= 0;
-        // The history has a resolution of one second.
-        sinceMs = Math.min(atMs, seconds(entry) * 1000 + 999);
       }
     }
-    if (last != null) {
-      restore(service, last.service(), sinceMs, fromMs);
-      if (last.promoted() != UNKNOWN || states.current(promoted) != STOPPED) {
-        restore(promoted, last.promoted(), sinceMs, fromMs);
-      }
+    if (last == null) {
+      return;
     }
+    long changedMs = endOfSecondMs(seconds(latest), atMs);
+    long runningMs = endOfSecondMs(RunningSince.of(latest), atMs);
+    boolean running = last.service() == RUNNING;
+    boolean uninterrupted = running && runningMs >= missingMs.getOrDefault(service, 0L);
+    long sinceMs = uninterrupted ? runningMs : changedMs;
+    restore(service, last.service(), sinceMs, fromMs);
+    if (last.promoted() != UNKNOWN || states.current(promoted) != STOPPED) {
+      boolean probed = Task.of(latest.get("operation", "")) == Task.MONITOR;
+      restore(promoted, last.promoted(), probed ? sinceMs : changedMs, fromMs);
+    }
+    boolean unmonitored = running && !monitored;
+    unmonitoredMs.compute(service, (key, before) -> unmonitored ? changedMs : null);
+  }
+
+  /** Converts a time from the history, which has a resolution of one second. */
+  private static long endOfSecondMs(long seconds, long nowMs) {
+    return Math.min(nowMs, seconds * 1000 + 999);
   }
 
   /**
@@ -238,7 +260,7 @@ final class ServiceTracker {
     if (state == RUNNING && sinceMs < missingMs.getOrDefault(instance, 0L)) {
       return; // A later failure has been cleared from the history.
     }
-    long unknownMs = states.current(instance) == UNKNOWN ? states.sinceMs(instance) : missedMs;
+    long unknownMs = unknownSinceMs(instance, sinceMs, missedMs);
     if (states.current(instance) != state) {
       // If the history ends with an operation that was already seen, nothing has happened since.
       boolean seen = state == RUNNING && sinceMs < seenMs.getOrDefault(instance, 0L) + 1000;
@@ -248,6 +270,20 @@ final class ServiceTracker {
     if (state == RUNNING && executors.contains(instance.node())) {
       presumedMs.put(instance, unknownMs);
     }
+  }
+
+  /** Returns the earliest time at which a change that the history shows may have been missed. */
+  private long unknownSinceMs(Instance instance, long changedMs, long missedMs) {
+    if (states.current(instance) == UNKNOWN) {
+      return states.sinceMs(instance);
+    }
+    // Another partition may have started the instance while its node was out of contact.
+    Instance node = Instance.anyOn(instance.node());
+    boolean startedUnseen =
+        states.current(instance) == STOPPED
+            && states.current(node) == UNKNOWN
+            && changedMs > states.sinceMs(instance);
+    return startedUnseen ? Math.min(missedMs, states.sinceMs(node)) : missedMs;
   }
 
   /** Returns the entries of a history in order, without recurring operations that are pending. */
@@ -271,9 +307,11 @@ final class ServiceTracker {
   /** Discards the results from before a time, except for instances that may still be running. */
   void forget(long beforeMs) {
     missingMs.values().removeIf(atMs -> atMs < beforeMs);
-    seenMs
-        .entrySet()
-        .removeIf(seen -> seen.getValue() < beforeMs && states.current(seen.getKey()) == STOPPED);
+    for (Map<Instance, Long> times : List.of(seenMs, unmonitoredMs)) {
+      times
+          .entrySet()
+          .removeIf(seen -> seen.getValue() < beforeMs && states.current(seen.getKey()) == STOPPED);
+    }
   }
 
   /** Returns whether the resource of an operation was last seen running on its node. */
@@ -293,8 +331,14 @@ final class ServiceTracker {
     }
     Instance service = Observation.serviceOf(request.resource(), request.node());
     Instance promoted = Observation.promotedOf(request.resource(), request.node());
-    // A monitor detects a change that happened at any time since its previous run.
+    // A monitor detects a change that happened at any time since its previous run. On its first
+    // run, the change may date back to the previous operation.
     long changedMs = fromMs - request.intervalMs();
+    if (request.is(Task.MONITOR)) {
+      changedMs = Math.min(changedMs, unmonitoredMs.getOrDefault(service, changedMs));
+    }
+    boolean unmonitored = seen.service() == RUNNING && !request.recurring();
+    unmonitoredMs.compute(service, (key, before) -> unmonitored ? toMs : null);
     switch (request.type()) {
       case START, MIGRATE_FROM -> states.set(service, fromMs, UNKNOWN);
       case PROMOTE -> states.set(promoted, fromMs, UNKNOWN);

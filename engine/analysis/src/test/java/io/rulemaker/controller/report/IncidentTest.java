@@ -242,15 +242,25 @@ class IncidentTest {
   /** Reports that s2 has joined, and that it started web at the given time. */
   private void joinWithHistory(TimelineBuilder timeline, long atMs, long startedMs, String... lost)
       throws CibException {
+    String start = "operation='start' last-rc-change='%d'".formatted(seconds(startedMs));
+    joinWithEntry(timeline, atMs, start, lost);
+  }
+
+  private static long seconds(long atMs) {
+    return (BEGIN_MS + atMs) / 1000;
+  }
+
+  /** Reports that s2 has joined, with one successful operation in the history of web. */
+  private void joinWithEntry(TimelineBuilder timeline, long atMs, String attributes, String... lost)
+      throws CibException {
     Element history =
         CibReader.parse(
             """
             <node_state uname="s2"><lrm><lrm_resources><lrm_resource id="web" class="ocf">
-              <lrm_rsc_op id="web_last_0" operation="start" call-id="2" rc-code="0" op-status="0"
-                  interval="0" last-rc-change="%d"/>
+              <lrm_rsc_op id="web_last_0" call-id="2" rc-code="0" op-status="0" interval="0" %s/>
             </lrm_resource></lrm_resources></lrm></node_state>
             """
-                .formatted((BEGIN_MS + startedMs) / 1000),
+                .formatted(attributes),
             "test",
             "node_state");
     timeline.take(
@@ -268,6 +278,39 @@ class IncidentTest {
     builder.addClusterEvent(BEGIN_MS + 98_000, "later");
 
     assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void endsOutageWhenServiceStartedOnNodeThatWasOutOfContact() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(10_000, "s2");
+    operation(12_000, "stop", "web", "s1", 0, 1_000);
+    joinWithHistory(builder, 60_000, 15_000);
+
+    assertEquals(
+        List.of(new Outage("web", "s1", "s2", BEGIN_MS + 11_000, 4_999, 0)),
+        incidents().get(0).outages());
+  }
+
+  @Test
+  void reportsNoDowntimeIfOnlyTheRoleChangedOnNodeThatWasOutOfContact() throws CibException {
+    operation(1_000, "start", "web", "s2", 0, 10);
+    loss(10_000, "s2");
+    String promote = "operation='promote' last-rc-change='%d' running-since='%d'";
+    joinWithEntry(builder, 60_000, promote.formatted(seconds(30_000), seconds(1_000)));
+
+    assertEquals("s2 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void failureFoundByFirstMonitorMayHaveOccurredAtAnyTimeSinceTheStart() {
+    operation(1_000, "start", "web", "s1", 0, 10);
+    operation(60_000, "monitor", "web", "s1", 7, 5);
+    operation(62_000, "start", "web", "s1", 0, 1_000);
+
+    assertEquals(
+        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 1_001, 60_999, 1_000)),
+        incidents().get(0).outages());
   }
 
   @Test

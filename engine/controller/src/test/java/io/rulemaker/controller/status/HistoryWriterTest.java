@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.OperationRecord.Agent;
+import io.rulemaker.controller.status.OperationRecord.Ending;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,31 @@ class HistoryWriterTest {
   }
 
   @Test
+  void keepsStartTimeAcrossRoleChangesUntilResourceStops() {
+    execute("start", 100);
+    assertEquals("100", execute("promote", 200).get("running-since"));
+    assertEquals("100", execute("demote", 300).get("running-since"));
+    assertNull(execute("stop", 400).get("running-since"));
+  }
+
+  @Test
+  void discardsStartTimeAfterFailure() {
+    execute("start", 100);
+    execute("promote", 200);
+    assertEquals("100", execute("reload", 210).get("running-since"));
+    writer.record(state, "db", operation(DUMMY, "monitor", 10_000, Ending.simulated(1, "", 250)));
+    assertNull(execute("demote", 300).get("running-since"));
+  }
+
+  /** Records an operation as pending and then as successful, and returns its entry. */
+  private Element execute(String task, long atSeconds) {
+    writer.record(state, "db", operation(DUMMY, task, 0, Ending.pending("key", atSeconds)));
+    Ending done = new Ending(0, "", 0, 0, "key", atSeconds, null);
+    writer.record(state, "db", operation(DUMMY, task, 0, done));
+    return histories().get(0).child("lrm_rsc_op");
+  }
+
+  @Test
   void writesToFirstOfTwoHistoriesWithSameResourceId() {
     Element resources = state.getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (int i = 0; i < 2; i++) {
@@ -92,17 +118,12 @@ class HistoryWriterTest {
 
   private static OperationRecord operation(
       Agent agent, String task, long intervalMs, int exitCode) {
+    return operation(agent, task, intervalMs, Ending.simulated(exitCode, "", 1));
+  }
+
+  private static OperationRecord operation(
+      Agent agent, String task, long intervalMs, Ending ending) {
     return new OperationRecord(
-        agent,
-        task,
-        intervalMs,
-        0,
-        "n1",
-        null,
-        null,
-        null,
-        null,
-        null,
-        OperationRecord.Ending.simulated(exitCode, "", 1));
+        agent, task, intervalMs, 0, "n1", null, null, null, null, null, ending);
   }
 }
