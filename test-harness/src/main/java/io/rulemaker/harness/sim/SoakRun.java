@@ -33,9 +33,9 @@ public final class SoakRun {
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
   // A leader also holds the controller and the scheduler, so each role has its own gauge.
-  private static final Gauge LEADER_HEAP = new Gauge("heap as leader, KiB", 10, 0);
-  private static final Gauge FOLLOWER_HEAP = new Gauge("heap as follower, KiB", 10, 0);
-  private static final Gauge CIB = new Gauge("CIB, KiB", 10, 0);
+  private static final Gauge LEADER_HEAP = new Gauge("heap as leader, KiB", 3, 12);
+  private static final Gauge FOLLOWER_HEAP = new Gauge("heap as follower, KiB", 3, 12);
+  private static final Gauge CIB = new Gauge("CIB, KiB", 5, 3);
   private static final Gauge DISK = new Gauge("stored configurations, KiB", 10, 0);
 
   private final Options options;
