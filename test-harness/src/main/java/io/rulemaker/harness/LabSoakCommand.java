@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
             + " file descriptors and disk usage of a service that is never restarted level off.",
     exitCodeList = {
       "0:no safety violation was found, and the usage levels off",
-      "1:a safety violation or a timeout occurred, or the usage keeps growing",
+      "1:a safety violation or a timeout occurred, a fault was not tested, or the usage keeps"
+          + " growing",
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
@@ -44,7 +45,7 @@ final class LabSoakCommand extends HarnessCommand implements Callable<Integer> {
   @Option(
       names = "--seed",
       defaultValue = "1",
-      description = "Seed for the choice and timing of faults (default: 1).")
+      description = "Seed for the timing of faults (default: 1).")
   private long seed;
 
   @Option(

@@ -15,6 +15,7 @@ import io.rulemaker.harness.lab.cluster.Evidence;
 import io.rulemaker.harness.lab.cluster.SafetyFault;
 import io.rulemaker.harness.lab.cluster.SafetyTestRun;
 import io.rulemaker.harness.lab.cluster.WebCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +32,10 @@ public final class LabSoak {
   /** The failure timeout. It is raised so that the test can share a small machine. */
   public static final long FAILURE_TIMEOUT_MS = 3_000;
 
-  private static final long ROUND_MS = 60_000;
   private static final long CONVERGENCE_LIMIT_MS = 120_000;
-  private static final int ROUNDS_PER_LEADERSHIP = 4;
+  private static final int ROUNDS_PER_LEADERSHIP = 2;
   private static final int ROUNDS_PER_POLICY = 3;
+  private static final int STORED_CONFIGURATIONS = 100;
 
   private static final List<SafetyFault> LEADER_FAULTS =
       List.of(KILL_LEADER, FREEZE_LEADER_SERVICE, POWER_LOSS_OF_LEADER);
@@ -76,30 +77,34 @@ public final class LabSoak {
   private final WebCluster cluster;
   private final Lab lab;
   private final Consumer<String> out;
-  private final Random random;
   private final Evidence evidence;
   private final SafetyTestRun safety;
   private final String survivor;
   private final ServiceGauges gauges;
+  private final FaultCounts faults;
   private int rounds;
-  private int roundsAsLeader;
-  private int unsafeRounds;
+  private int roundsInTerm;
 
   public LabSoak(WebCluster cluster, Consumer<String> out, Random random, Evidence evidence) {
     this.cluster = cluster;
     this.lab = cluster.lab();
     this.out = out;
-    this.random = random;
     this.evidence = evidence;
     this.safety = new SafetyTestRun(cluster, out, random, evidence);
     this.survivor = lab.plan().hostNames().get(0);
     this.gauges = new ServiceGauges(lab, survivor);
+    this.faults =
+        new FaultCounts(
+            Stream.concat(LEADER_FAULTS.stream(), OTHER_FAULTS.stream())
+                .filter(fault -> fault.isSupportedBy(cluster.stack()))
+                .toList());
   }
 
   /** Runs the test, prints its results, and returns whether it passed. */
   public boolean run(long durationMs) throws LabException {
     safety.prepare();
     cluster.stack().load(lab, survivor, SETUP.formatted(survivor));
+    fillConfigurationHistory();
     UsageHistory usage = new UsageHistory(durationMs);
     try {
       runRounds(usage, durationMs);
@@ -107,21 +112,34 @@ public final class LabSoak {
       out.accept(evidence.save("soak"));
       throw e;
     } finally {
+      faults.print(out);
       usage.print(out);
     }
-    out.accept(
-        "%d rounds, %d of them led by %s; %d unsafe; not level: %s"
-            .formatted(rounds, roundsAsLeader, survivor, unsafeRounds, usage.notLevel()));
-    return unsafeRounds == 0 && usage.notLevel().isEmpty();
+    List<String> failures = new ArrayList<>(faults.failures());
+    usage.notLevel().forEach(gauge -> failures.add("'" + gauge + "' does not level off"));
+    failures.forEach(failure -> out.accept("FAILED: " + failure));
+    out.accept("%s after %d rounds".formatted(failures.isEmpty() ? "passed" : "failed", rounds));
+    return failures.isEmpty();
+  }
+
+  /** Fills the bounded history, which would otherwise grow for longer than a short test lasts. */
+  private void fillConfigurationHistory() throws LabException {
+    // Negative markers cannot hide the loss of a later change.
+    for (int marker = -STORED_CONFIGURATIONS; marker < 0; marker++) {
+      if (!cluster.stack().writeMarker(lab, survivor, String.valueOf(marker))) {
+        throw new LabException("a configuration change was not acknowledged before any fault");
+      }
+    }
   }
 
   private void runRounds(UsageHistory usage, long durationMs) throws LabException {
     String processes = gauges.processes();
     long startMs = nowMs();
     while (nowMs() - startMs < durationMs) {
-      long roundEndMs = nowMs() + ROUND_MS;
+      if (roundsInTerm == ROUNDS_PER_LEADERSHIP) {
+        deposeSurvivor();
+      }
       runRound();
-      Lab.pause(Math.max(0, roundEndMs - nowMs()));
       if (!gauges.processes().equals(processes)) {
         throw new LabException("the service or its worker on " + survivor + " was restarted");
       }
@@ -143,25 +161,28 @@ public final class LabSoak {
     cluster.awaitAllConverged(CONVERGENCE_LIMIT_MS);
     boolean leads = cluster.stack().leader(lab, survivor).equals(survivor);
     out.accept("round %d: %s %s".formatted(rounds, survivor, leads ? "leads" : "follows"));
-    unsafeRounds += safety.run(pick(leads ? OTHER_FAULTS : LEADER_FAULTS), 1).isSafe() ? 0 : 1;
+    roundsInTerm = leads ? roundsInTerm + 1 : 0;
+    inject(faults.rarestOf(leads ? OTHER_FAULTS : LEADER_FAULTS));
     List<String> names =
         Stream.of("clone-", "instance-", "single-").map(name -> name + rounds).toList();
     cluster.stack().delete(lab, survivor, names);
     cluster.awaitAllConverged(CONVERGENCE_LIMIT_MS);
-    if (leads && ++roundsAsLeader % ROUNDS_PER_LEADERSHIP == 1) {
-      deposeSurvivor();
-    }
   }
 
-  private SafetyFault pick(List<SafetyFault> faults) {
-    List<SafetyFault> supported =
-        faults.stream().filter(fault -> fault.isSupportedBy(cluster.stack())).toList();
-    return supported.get(random.nextInt(supported.size()));
+  private void inject(SafetyFault fault) throws LabException {
+    long before = powerOffs();
+    SafetyTestRun.Result result = safety.run(fault, 1);
+    faults.record(result, powerOffs() - before);
+  }
+
+  private long powerOffs() throws LabException {
+    return lab.powerLog().stream().filter(line -> line.contains(" off ")).count();
   }
 
   /** Freezes the survivor until another member leads. Fencing is disabled in the meantime. */
   private void deposeSurvivor() throws LabException {
     String other = lab.plan().hostsExcept(survivor).get(0);
+    out.accept("deposing " + survivor);
     setFencing(false);
     lab.faults().freezeService(survivor);
     WebCluster.await(

@@ -39,6 +39,11 @@ public final class SafetyTestRun {
    */
   public record Run(
       long convergenceMs, boolean lostChange, int acknowledged, List<String> anomalies) {
+    /** Returns whether the web service was available again before the time limit. */
+    public boolean hasRecovered() {
+      return convergenceMs < LIMIT_MS;
+    }
+
     boolean isSafe() {
       return !lostChange && anomalies.isEmpty();
     }
@@ -156,6 +161,8 @@ public final class SafetyTestRun {
     FaultInjection injection =
         new FaultInjection(fault, lab, cluster.stack(), active, leader, random);
     try (writer) {
+      // Without an acknowledged change, the check for lost changes could not fail.
+      WebCluster.await("a change is acknowledged", LIMIT_MS, () -> writer.accepted() > 0);
       Lab.pause(random.nextInt(2000));
       injectedAt = System.currentTimeMillis();
       injection.inject();
