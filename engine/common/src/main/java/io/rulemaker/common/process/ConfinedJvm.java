@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,11 @@ public final class ConfinedJvm {
           "-XX:+DisplayVMOutputToStderr",
           "-Xshare:auto",
           "-Xlog:disable");
+
+  private static final Path THREAD_STAT = Path.of("/proc/thread-self/stat");
+
+  /** The index of {@code rt_priority} among the fields after the thread's name; see proc(5). */
+  private static final int RT_PRIORITY_INDEX = 37;
 
   private static final String ARCHIVE_OPTION = "-XX:SharedArchiveFile=";
 
@@ -186,10 +192,24 @@ public final class ConfinedJvm {
   private Process launch(List<String> command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(wrapper)).directory(new File("/"));
     builder.command().addAll(command);
+    if (isRealTimeThread()) {
+      // A child inherits the scheduling policy, and would keep all applications from running.
+      builder.command().addAll(0, List.of("chrt", "--other", "0"));
+    }
     builder.environment().clear();
     // Without a locale, the JVM cannot open paths that contain non-ASCII characters.
     builder.environment().put("LC_ALL", "C.UTF-8");
     return builder.start();
+  }
+
+  /** Returns whether the calling thread has a real-time priority, as in the node service. */
+  private static boolean isRealTimeThread() throws IOException {
+    if (!Files.exists(THREAD_STAT)) {
+      return false;
+    }
+    String stat = Files.readString(THREAD_STAT, StandardCharsets.ISO_8859_1);
+    String[] fields = stat.substring(stat.lastIndexOf(") ") + 2).split(" ");
+    return !fields[RT_PRIORITY_INDEX].equals("0");
   }
 
   private static Stream<Path> classPath() {

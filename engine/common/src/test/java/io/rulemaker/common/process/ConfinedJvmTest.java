@@ -20,6 +20,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,25 @@ class ConfinedJvmTest {
     assertEquals(
         "The child JVM did not start within 0.1 s.",
         assertThrows(IOException.class, stuck::start).getMessage());
+  }
+
+  @Test
+  void processDoesNotInheritRealTimePriority() throws Exception {
+    FutureTask<String> policy =
+        new FutureTask<>(
+            () -> {
+              String thread = Path.of("/proc/thread-self").toRealPath().getFileName().toString();
+              if (new ProcessBuilder("chrt", "--rr", "--pid", "1", thread).start().waitFor() != 0) {
+                return null;
+              }
+              // The wrapper prints its policy instead of starting a JVM that might hog a CPU.
+              ConfinedJvm jvm =
+                  new ConfinedJvm(Spinner.class, 16).wrapper("sh", "-c", "chrt --pid $$ >&2");
+              return assertThrows(IOException.class, jvm::start).getMessage();
+            });
+    new Thread(policy).start();
+    assumeTrue(policy.get() != null, "real-time priority is not permitted");
+    assertTrue(policy.get().contains("policy: SCHED_OTHER"), policy.get());
   }
 
   @Test
