@@ -298,6 +298,8 @@ public final class NodeService {
     if (!config.role().isExecutor()) {
       timeline.start();
       timers.every(POLL_INTERVAL_MS, integrations::reconcile);
+      // The server's threads inherit this priority, so that clients cannot delay heartbeats.
+      httpsTimers.after(0, ThreadPriority::setCompute);
       httpsTimers.every(POLL_INTERVAL_MS, https::reconcile);
     }
     try {

@@ -9,10 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the kernel scheduling priority of this service's threads. Membership threads get real-time
+ * Sets the kernel scheduling priority of this service's threads. By default they get real-time
  * priority, so that a busy host still responds in time. Compute-heavy threads (JIT compilers,
- * decisions) only get a large CPU share, so that they do not starve applications. Resource
- * operations run at normal priority (see {@code ProcessRunner}).
+ * HTTPS, the timeline) only get a large CPU share, so that they do not starve applications.
+ * Resource operations run at normal priority (see {@code ProcessRunner}).
  */
 public final class ThreadPriority {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadPriority.class);

@@ -24,7 +24,7 @@ class SafetyWarningsLabTest {
 
   @Test
   void allMembersWarnAboutUnwritableDataDirectoryAndDisabledFencing() throws LabException {
-    try (LiveCluster started = LiveCluster.start("warn", LabPlan.numbered(3), "curl")) {
+    try (LiveCluster started = LiveCluster.start("warn", LabPlan.numbered(3), "curl", "ps")) {
       cluster = started;
       lab = started.lab();
       cluster.command("node1", "configure", "primitive", "power", "stonith:fence_lab");
@@ -60,6 +60,8 @@ class SafetyWarningsLabTest {
   private void enableHttps(String host) throws LabException {
     cluster.command(host, "cluster", "console", "enable", "--port", "9443");
     cluster.await("the console is enabled", () -> !health(host).equals("000"));
+    String policies = "ps -eLo cls=,comm= | awk '$2 ~ /^https/ { print $1 }' | sort -u";
+    assertEquals("TS\n", lab.script(host, policies), "HTTPS threads must not be real-time");
   }
 
   private String health(String host) throws LabException {
