@@ -43,9 +43,10 @@ class SafetyWarningsLabTest {
       String leader = cluster.status().path("leader").asText();
       lab.faults().fillDisk(leader);
       awaitOnAllMembers(leader + " is not writable (" + DATA + "/cib: ");
+      String follower = lab.plan().hostsExcept(leader).get(0);
       cluster.await(
-          "node3 is degraded",
-          () -> health("node3").equals("degraded: data-directory-unwritable\n200"));
+          follower + " is degraded",
+          () -> health(follower).equals("degraded: data-directory-unwritable\n200"));
       lab.faults().freeDiskSpace(leader);
       awaitNoWarnings();
 
