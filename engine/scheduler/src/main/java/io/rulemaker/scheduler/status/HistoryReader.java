@@ -21,6 +21,7 @@ final class HistoryReader {
   private final Cluster cluster;
   private final RemoteNodeStates remoteNodes;
   private final ResourceMapping mapping;
+  private final MigrationHistory migrations;
   private final OperationReplay replay;
   private final FailureReactions reactions;
   private final ResourceState state;
@@ -31,7 +32,8 @@ final class HistoryReader {
     this.cluster = cluster;
     this.remoteNodes = new RemoteNodeStates(cluster);
     this.mapping = new ResourceMapping(cluster);
-    this.replay = new OperationReplay(cluster);
+    this.migrations = new MigrationHistory(cluster);
+    this.replay = new OperationReplay(cluster, migrations);
     this.reactions = new FailureReactions(cluster);
     this.state = new ResourceState(cluster, reactions);
     this.recorded = RecordedHistories.of(cluster);
@@ -48,6 +50,10 @@ final class HistoryReader {
       readPass(nodeStates, true);
     }
     idleProbes.applyAll();
+    for (ResourceHistory arrival : migrations.unconfirmedArrivals()) {
+      arrival.raiseToActive();
+      state.conclude(arrival);
+    }
     reactions.stopContainers();
     finalizeRemoteNodes();
   }

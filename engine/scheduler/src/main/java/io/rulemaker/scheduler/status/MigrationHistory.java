@@ -5,7 +5,9 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -19,10 +21,22 @@ final class MigrationHistory {
 
   private final Cluster cluster;
   private final HistoryIndex index;
+  private final List<ResourceHistory> remoteTargets = new ArrayList<>();
 
   MigrationHistory(Cluster cluster) {
     this.cluster = cluster;
     this.index = HistoryIndex.of(cluster);
+  }
+
+  /**
+   * Returns the histories of remote nodes on which an interrupted migration may have left a
+   * resource active, and on which it is not marked as active yet (ST-37a). Call this method after
+   * all nodes have been read.
+   */
+  List<ResourceHistory> unconfirmedArrivals() {
+    return remoteTargets.stream()
+        .filter(target -> !target.resource.seen.activeOn.contains(target.node))
+        .toList();
   }
 
   /** The names of the source and target nodes of a migration. */
@@ -85,6 +99,9 @@ final class MigrationHistory {
     if (target != null && target.online() && isUnknown(id, route.target)) {
       return;
     }
+    if (target != null && target.isRemoteNode() && !targetChanged && !isUnknown(id, route.target)) {
+      remoteTargets.add(new ResourceHistory(target, history.resource));
+    }
     if (activeThere) {
       Activation.activate(cluster, history.resource, target, false);
       Node source = cluster.nodes.named(route.source);
@@ -93,6 +110,16 @@ final class MigrationHistory {
       }
     } else if (!sourceChanged) {
       disallowMigration(history);
+    }
+  }
+
+  /**
+   * Applies a pending {@code migrate_from} (ST-37a). Unlike a member, a lost remote node is fenced
+   * only if a resource may be active on it.
+   */
+  void applyPendingMigrateFrom(ResourceHistory history) {
+    if (history.node.isRemoteNode()) {
+      history.raiseToActive();
     }
   }
 

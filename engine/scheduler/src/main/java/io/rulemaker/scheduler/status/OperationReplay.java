@@ -12,9 +12,8 @@ final class OperationReplay {
   private final SuccessfulOperationHandler successes;
   private final FailedOperationHandler failures;
 
-  OperationReplay(Cluster cluster) {
+  OperationReplay(Cluster cluster, MigrationHistory migrations) {
     this.cluster = cluster;
-    MigrationHistory migrations = new MigrationHistory(cluster);
     this.expiry = new FailureExpiry(cluster);
     this.classifier = new ResultClassifier(cluster);
     this.successes = new SuccessfulOperationHandler(cluster, migrations);

@@ -80,6 +80,7 @@ final class SuccessfulOperationHandler {
       }
       case PROMOTE -> history.setRole(Role.PROMOTED);
       case MIGRATE_TO -> stopAtTarget(history, entry);
+      case MIGRATE_FROM -> migrations.applyPendingMigrateFrom(history);
       default -> {}
     }
     if (!entry.probe()) {

@@ -43,6 +43,38 @@ class MigrationHistoryTest {
     return Observed.primitive(observed.read(), "a");
   }
 
+  /** Adds the remote node x1, on which a probe found the resource stopped. */
+  private void addProbedRemoteNode() {
+    observed.primitive("x1").set("provider", "pacemaker").set("type", "remote");
+    observed.record("n2", "x1", "start", 0, 0);
+    observed.history("n2", "x1").set("provider", "pacemaker").set("type", "remote");
+    observed.state("x1").set("remote_node", "true");
+    observed.record("x1", "a", "monitor", 0, 7);
+  }
+
+  @Test
+  void interruptedMigrationToRemoteNodeMayBeActiveThere() {
+    addProbedRemoteNode();
+    departure(0).set("migrate_target", "x1");
+    assertEquals(List.of("n1", "x1"), names(read().seen.activeOn));
+
+    observed.record("n1", "a", "stop", 0, 0);
+    assertEquals(List.of("x1"), names(read().seen.activeOn));
+
+    observed.record("x1", "a", "stop", 0, 0);
+    assertEquals(List.of(), read().seen.activeOn);
+  }
+
+  @Test
+  void remoteNodeThatIsLostDuringMigrateFromIsFenced() {
+    addProbedRemoteNode();
+    observed.record("x1", "a", "migrate_from", 0, 193).set("op-status", "-1").set("call-id", "-1");
+    observed.record("n2", "x1", "monitor", 1000, 1);
+    Primitive a = read();
+    assertEquals(List.of("x1"), names(a.seen.activeOn));
+    assertTrue(a.seen.activeOn.get(0).unclean());
+  }
+
   @Test
   void migrationSourceStillNeedsStopAfterSuccessfulMigrateFrom() {
     departure(0);
