@@ -25,8 +25,13 @@ class SimulationRunTest {
     assertClean(
         LongStream.of(
             248, 351, 481, 560, 1100, 1250, 1471, 1632, 2641, 900920, 901110, 901222, 902422,
-            902848, 904805),
+            902848, 904805, 911347, 912886, 913764),
         seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void executorThatIsLostDuringLiveMigrationCausesNoSplitBrain() {
+    assertClean(LongStream.of(912412), seed -> SimulationRun.run(seed, null));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.FailCountAttributes;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
@@ -68,9 +69,14 @@ public record StatusView(Reply.State state, Cluster cluster) {
     return new Uncertainty(recorded.stale(), nodes);
   }
 
-  /** Executors report only to a leader that has quorum. */
+  /**
+   * Executors report only to a leader that has quorum. A lost executor stays online until the
+   * monitor of its connection fails.
+   */
   private boolean isUnreachableExecutor(Node node) {
-    return node.isRemoteNode() && !state.members().isEmpty() && !state.quorate();
+    return node.isRemoteNode()
+        && !state.members().isEmpty()
+        && (!state.quorate() || FailCountAttributes.isMarkedLost(state.cib(), node.name));
   }
 
   /** Like {@link #uncertainty()}, but cheap, because it considers only members. */

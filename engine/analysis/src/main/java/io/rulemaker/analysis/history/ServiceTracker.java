@@ -114,9 +114,13 @@ final class ServiceTracker {
 
   /** Marks the presumed instances on connected executors as confirmed running again. */
   private void resumePresumed() {
-    presumedMs.keySet().stream()
-        .filter(instance -> !lostMs.containsKey(instance.node()))
-        .forEach(instance -> states.set(instance, states.sinceMs(instance), RUNNING));
+    presumedMs.keySet().forEach(this::confirmPresumed);
+  }
+
+  private void confirmPresumed(Instance instance) {
+    if (presumedMs.containsKey(instance) && !lostMs.containsKey(instance.node())) {
+      states.set(instance, states.sinceMs(instance), RUNNING);
+    }
   }
 
   private boolean isQuorate() {
@@ -343,6 +347,9 @@ final class ServiceTracker {
       case START, MIGRATE_FROM -> states.set(service, fromMs, UNKNOWN);
       case PROMOTE -> states.set(promoted, fromMs, UNKNOWN);
       default -> {} // No other operation activates a service.
+    }
+    if (request.recurring() && seen.service() == RUNNING) {
+      confirmPresumed(service);
     }
     apply(service, seen.service(), request.probes(), changedMs, toMs);
     if (seen.promoted() != UNKNOWN || states.current(promoted) != STOPPED) {

@@ -175,13 +175,21 @@ public final class TimelineBuilder {
 
   /** Returns whether a checkpoint includes the leader's first step, even if its decision failed. */
   private static boolean isAfterFirstStep(Recording.SegmentBegun beginning) {
-    return beginning.transitions() > 0 || !beginning.causes().isEmpty();
+    String leader = beginning.controller().node();
+    return beginning.transitions() > 0
+        || !beginning.causes().isEmpty()
+        || StatusDocument.statesOf(beginning.cib()).stream()
+            .anyMatch(state -> leader.equals(state.get("uname")) && hasJoined(state));
+  }
+
+  private static boolean hasJoined(Element state) {
+    return "member".equals(state.get("join"));
   }
 
   private void restoreNode(Recording.SegmentBegun beginning, Element state) {
     String node = state.get("uname", "");
     // A new leader's CIB has states only for absent members; the others join in its first step.
-    boolean member = "member".equals(state.get("join")) && isAfterFirstStep(beginning);
+    boolean member = hasJoined(state) && isAfterFirstStep(beginning);
     if (StatusDocument.isExecutor(state)) {
       services.addExecutor(node);
     }
