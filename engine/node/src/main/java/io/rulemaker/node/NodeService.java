@@ -275,6 +275,7 @@ public final class NodeService {
    */
   public void start() throws CommandFailure {
     LOG.info("Starting node {} of cluster {}", config.node(), config.cluster());
+    ThreadPriority.raise();
     loop.start();
     watchdog.start(timers);
     if (!config.role().isExecutor()) {
@@ -287,7 +288,6 @@ public final class NodeService {
       timers.every(POLL_INTERVAL_MS, unconfirmed::check);
     }
     useFailureTimeout(failureTimeout);
-    ThreadPriority.raise();
     disk.start();
     timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     server.start();

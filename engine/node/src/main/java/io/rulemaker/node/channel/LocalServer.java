@@ -3,6 +3,7 @@ package io.rulemaker.node.channel;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.node.runtime.ThreadPriority;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
@@ -58,7 +59,7 @@ public final class LocalServer implements AutoCloseable {
     server.configureBlocking(false);
     this.selector = Selector.open();
     server.register(selector, SelectionKey.OP_ACCEPT);
-    this.thread = new DaemonThread(this::serve, "local-socket");
+    this.thread = ThreadPriority.computeThread(this::serve, "local-socket");
   }
 
   public void start() {

@@ -11,14 +11,16 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.ForwardIds;
 import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.runtime.ThreadPriority;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -44,6 +46,8 @@ public final class HostReports {
   private final HostReport.Source source;
   private final TaskTimer timers;
   private final ClusterLink link;
+  private final Executor reader =
+      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "report"));
   private final AtomicLong lastRequestId = new AtomicLong(FIRST_REQUEST_ID);
   private final Map<Pending, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
 
@@ -71,7 +75,7 @@ public final class HostReports {
   /** Handles a client's request for a report chunk, forwarding it if it is for another host. */
   public void ask(GetDiagnostics request, Consumer<Reply> callback) {
     if (request.node().equals(node)) {
-      CompletableFuture.runAsync(() -> callback.accept(chunk(request)));
+      reader.execute(() -> callback.accept(chunk(request)));
       return;
     }
     long id = lastRequestId.incrementAndGet();
@@ -87,7 +91,7 @@ public final class HostReports {
     if (message instanceof ForwardRequest forwarded
         && forwarded.command() instanceof GetDiagnostics request) {
       if (isMember.test(sender)) {
-        CompletableFuture.runAsync(
+        reader.execute(
             () -> link.send(sender, new ForwardResponse(forwarded.id(), chunk(request))));
       }
       return true;
@@ -106,7 +110,7 @@ public final class HostReports {
     }
   }
 
-  private synchronized Reply chunk(GetDiagnostics request) {
+  private Reply chunk(GetDiagnostics request) {
     Path archive =
         directory.resolve("report-" + request.fromMs() + "-" + request.toMs() + ".tar.gz");
     try {

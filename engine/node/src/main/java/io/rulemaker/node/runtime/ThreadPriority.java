@@ -10,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sets the kernel scheduling priority of this service's threads. By default they get real-time
- * priority, so that a busy host still responds in time. Compute-heavy threads (JIT compilers,
- * HTTPS, the timeline) only get a large CPU share, so that they do not starve applications.
+ * priority, so that a busy host still responds in time. Threads that serve clients or compute for a
+ * long time only get a large CPU share, so that they delay neither heartbeats nor applications.
  * Resource operations run at normal priority (see {@code ProcessRunner}).
  */
 public final class ThreadPriority {
@@ -25,7 +25,10 @@ public final class ThreadPriority {
 
   private ThreadPriority() {}
 
-  /** Gives real-time priority to all threads except the JIT compilers. New threads inherit it. */
+  /**
+   * Gives real-time priority to all threads except the JIT compilers. New threads inherit it. Call
+   * this method before starting any {@link #computeThread}.
+   */
   public static void raise() {
     try {
       HostCommand.run(
@@ -56,7 +59,7 @@ public final class ThreadPriority {
   }
 
   /** Creates a daemon thread that runs with the priority set by {@link #setCompute()}. */
-  public static Thread computeThread(Runnable task, String name) {
+  public static DaemonThread computeThread(Runnable task, String name) {
     Runnable prioritized =
         () -> {
           setCompute();

@@ -3,6 +3,7 @@ package io.rulemaker.node.tools;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalSockets;
+import io.rulemaker.node.runtime.ThreadPriority;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
 import java.io.IOException;
@@ -72,7 +73,8 @@ public final class ToolServer implements AutoCloseable {
   }
 
   public void start() {
-    new DaemonThread(this::listen, "tool-socket").start();
+    // The threads that run the tools inherit this priority.
+    ThreadPriority.computeThread(this::listen, "tool-socket").start();
   }
 
   private void listen() {

@@ -61,8 +61,15 @@ class SafetyWarningsLabTest {
   private void enableHttps(String host) throws LabException {
     cluster.command(host, "cluster", "console", "enable", "--port", "9443");
     cluster.await("the console is enabled", () -> !health(host).equals("000"));
-    String policies = "ps -eLo cls=,comm= | awk '$2 ~ /^https/ { print $1 }' | sort -u";
-    assertEquals("TS\n", lab.script(host, policies), "HTTPS threads must not be real-time");
+    for (String threads : List.of("https", "local-socket", "tool-", "decisions")) {
+      assertEquals("TS\n", schedulingClasses(host, threads), threads + " must not be real-time");
+    }
+    assertEquals("RR\n", schedulingClasses(host, "member"));
+  }
+
+  private String schedulingClasses(String host, String threadPrefix) throws LabException {
+    return lab.script(
+        host, "ps -eLo cls=,comm= | awk '$2 ~ /^" + threadPrefix + "/ { print $1 }' | sort -u");
   }
 
   private String health(String host) throws LabException {
