@@ -40,6 +40,13 @@ public final class MessageAuthenticator {
    */
   public record Secret(ByteBuffer header, SecretKeySpec key) {}
 
+  /** An implementation of ECDSA with SHA-256. */
+  @FunctionalInterface
+  public interface Verifier {
+    /** Returns whether a DER-encoded signature is valid; false if it or the key is malformed. */
+    boolean verify(PublicNodeKey key, byte[] content, byte[] signature);
+  }
+
   public MessageAuthenticator(NodeIdentity identity) {
     this.identity = identity;
   }
@@ -141,6 +148,11 @@ public final class MessageAuthenticator {
 
   /** Returns the body of a signed message; empty unless the peer has signed it for this purpose. */
   public Optional<byte[]> verify(String peer, String purpose, byte[] signed) {
+    return verify(peer, purpose, signed, MessageAuthenticator::verifyWithJdk);
+  }
+
+  /** Like {@link #verify(String, String, byte[])}, but with another implementation of ECDSA. */
+  public Optional<byte[]> verify(String peer, String purpose, byte[] signed, Verifier verifier) {
     ByteBuffer in = ByteBuffer.wrap(signed);
     try {
       PublicNodeKey sender = readHeader(peer, in).orElse(null);
@@ -149,12 +161,21 @@ public final class MessageAuthenticator {
       }
       byte[] proof = readWithLength(in);
       byte[] body = rest(in);
-      Signature signature = Signature.getInstance(SIGNATURE);
-      signature.initVerify(sender.decode());
-      signature.update(signedContent(peer, purpose, body));
-      return signature.verify(proof) ? Optional.of(body) : Optional.empty();
-    } catch (GeneralSecurityException | BufferUnderflowException e) {
+      boolean valid = verifier.verify(sender, signedContent(peer, purpose, body), proof);
+      return valid ? Optional.of(body) : Optional.empty();
+    } catch (BufferUnderflowException e) {
       return Optional.empty();
+    }
+  }
+
+  private static boolean verifyWithJdk(PublicNodeKey key, byte[] content, byte[] proof) {
+    try {
+      Signature signature = Signature.getInstance(SIGNATURE);
+      signature.initVerify(key.decode());
+      signature.update(content);
+      return signature.verify(proof);
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 

@@ -34,6 +34,7 @@ final class RecordCipher {
 
   private final NodeIdentity identity;
   private final MessageAuthenticator authenticator;
+  private final HeartbeatVerifier verifier = new HeartbeatVerifier();
   private final String cluster;
   private final AtomicLong lastNumber = new AtomicLong();
 
@@ -75,6 +76,7 @@ final class RecordCipher {
     authenticator.deriveMemberSecrets();
     Label label = new Label("warm-up", identity.node(), "", identity.node(), "", 0);
     encrypt(label, new byte[1]).ifPresent(value -> decrypt(label, value));
+    authenticator.verify(label.from(), label.text(cluster), sign(label, new byte[1]), verifier);
   }
 
   /** Returns the sequence number for the next record that this node writes. */
@@ -137,7 +139,7 @@ final class RecordCipher {
    */
   Optional<byte[]> verify(Label label, byte[] value) {
     return identity.isMember(label.from())
-        ? authenticator.verify(label.from(), label.text(cluster), value)
+        ? authenticator.verify(label.from(), label.text(cluster), value, verifier)
         : Optional.empty();
   }
 
