@@ -8,6 +8,7 @@ import static io.rulemaker.harness.lab.cluster.SafetyFault.KILL_LEADER;
 import static io.rulemaker.harness.lab.cluster.SafetyFault.PARTITION_OF_ACTIVE;
 import static io.rulemaker.harness.lab.cluster.SafetyFault.POWER_LOSS_OF_ACTIVE;
 import static io.rulemaker.harness.lab.cluster.SafetyFault.POWER_LOSS_OF_LEADER;
+import static io.rulemaker.harness.lab.cluster.SafetyFault.UNPLUG_ACTIVE;
 
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
@@ -40,7 +41,13 @@ public final class LabSoak {
   private static final List<SafetyFault> LEADER_FAULTS =
       List.of(KILL_LEADER, FREEZE_LEADER_SERVICE, POWER_LOSS_OF_LEADER);
   private static final List<SafetyFault> OTHER_FAULTS =
-      List.of(KILL_ACTIVE, FREEZE_ACTIVE, PARTITION_OF_ACTIVE, POWER_LOSS_OF_ACTIVE, KILL_BROKER);
+      List.of(
+          KILL_ACTIVE,
+          FREEZE_ACTIVE,
+          PARTITION_OF_ACTIVE,
+          UNPLUG_ACTIVE,
+          POWER_LOSS_OF_ACTIVE,
+          KILL_BROKER);
 
   /**
    * Keeps the web server, and thus its faults, away from the survivor. The series of scheduler

@@ -20,7 +20,7 @@ public enum SafetyFault {
   PARTITION,
   PARTITION_OF_ACTIVE,
   ONE_WAY_PARTITION,
-  /** Disconnects the active host from both the other host and the witness. */
+  /** Disconnects the active host from the other hosts, and from the witness or the brokers. */
   UNPLUG_ACTIVE,
   LOSE_WITNESS,
   /** Delays the witness's responses by up to half a second and powers off the active host. */
@@ -36,8 +36,11 @@ public enum SafetyFault {
       case KILL_BROKER -> stack.brokerCount() > 0;
       case KILL_ONE_OF_THREE_BROKERS, KILL_TWO_OF_THREE_BROKERS -> stack.brokerCount() == 3;
       // With a witness, the isolated host may win the witness's vote and keep the web server.
-      case HANGING_STOP, PARTITION_OF_ACTIVE -> !stack.hasWitness();
-      case UNPLUG_ACTIVE, LOSE_WITNESS, SLOW_WITNESS_AND_POWER_LOSS -> stack.hasWitness();
+      // Members that use Kafka do not notice a partition, because they still reach the brokers.
+      case HANGING_STOP, PARTITION_OF_ACTIVE -> !stack.hasWitness() && stack.brokerCount() == 0;
+      case PARTITION, ONE_WAY_PARTITION -> stack.brokerCount() == 0;
+      case UNPLUG_ACTIVE -> stack.hasWitness() || stack.brokerCount() > 0;
+      case LOSE_WITNESS, SLOW_WITNESS_AND_POWER_LOSS -> stack.hasWitness();
       default -> !needsExecutors() || stack.hasExecutors();
     };
   }
