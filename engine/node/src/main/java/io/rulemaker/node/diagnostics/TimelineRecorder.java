@@ -1,8 +1,6 @@
 package io.rulemaker.node.diagnostics;
 
 import io.rulemaker.admin.analysis.Analyzer;
-import io.rulemaker.admin.analysis.RemedyAnalysis;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.Element;
@@ -66,8 +64,7 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private final Path directory;
   private final MemberClient member;
-  private final Analyzer analyzer;
-  private final Supplier<List<PolicySource>> policies;
+  private final IncidentRemedies remedies;
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
@@ -115,8 +112,7 @@ public final class TimelineRecorder implements AutoCloseable {
       Listener listener) {
     this.directory = directory;
     this.member = member;
-    this.analyzer = analyzer;
-    this.policies = policies;
+    this.remedies = new IncidentRemedies(analyzer, policies);
     this.clock = clock;
     this.listener = listener;
     this.timeline = new TimelineBuilder(detectionMs);
@@ -127,7 +123,6 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private void run() {
-
     try {
       resume();
       while (true) {
@@ -267,7 +262,10 @@ public final class TimelineRecorder implements AutoCloseable {
         return;
       }
       boolean reported = ongoing.containsKey(incident.id());
-      Incident report = reported ? incident : incident.withRemedy(remedy(incident));
+      Incident report = reported ? incident : remedies.addTo(incident, lastIdleCib).orElse(null);
+      if (report == null) {
+        return; // Try again after the next poll.
+      }
       save(new Incidents(excerpt(now, report), List.of(report)));
       if (report.ongoing()) {
         ongoing.put(report.id(), report);
@@ -309,23 +307,6 @@ public final class TimelineRecorder implements AutoCloseable {
   /** Returns the part of the timeline that covers an incident and the period just before it. */
   private static Timeline excerpt(Timeline all, Incident incident) {
     return all.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
-  }
-
-  private String remedy(Incident incident) {
-    if (lastIdleCib == null || incident.subject().isEmpty()) {
-      return null;
-    }
-    try {
-      return analyzer.run(
-          new RemedyAnalysis(
-              lastIdleCib, incident.fromMs() / 1000, policies.get(), incident.subject()));
-    } catch (AdminException e) {
-      LOG.warn(
-          "Cannot compute a suggested fix for incident {}; saving the report without one: {}",
-          incident.id(),
-          e.getMessage());
-      return null;
-    }
   }
 
   private void save(Incidents report) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
@@ -20,11 +21,13 @@ import io.rulemaker.membership.Reply;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +41,8 @@ class TimelineRecorderTest {
 
   private long completeMs;
   private final FakeCluster cluster = new FakeCluster();
-  private final Deque<Recording> lines = new ArrayDeque<>();
+  private final Deque<Recording> lines = new ConcurrentLinkedDeque<>();
+  private final Semaphore polls = new Semaphore(0);
 
   private final List<String> notifications = new CopyOnWriteArrayList<>();
 
@@ -55,19 +59,22 @@ class TimelineRecorderTest {
         }
       };
 
+  private Analyzer analyzer = Analyzer.IN_PROCESS;
+
   private TimelineRecorder timelineRecorder() {
     return new TimelineRecorder(
         directory.resolve("incidents"),
         1_000,
         (command, answer) ->
             answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
-        Analyzer.IN_PROCESS,
+        analyzer,
         List::of,
         () -> BEGIN_MS + 100_000,
         listener);
   }
 
   private synchronized Reply next() {
+    polls.release();
     List<Recording> page = lines.isEmpty() ? List.of() : List.of(lines.remove());
     return new Reply.Recorded("n1", 3, 1, page, lines.isEmpty(), completeMs);
   }
@@ -75,16 +82,7 @@ class TimelineRecorderTest {
   @Test
   void resolvesOngoingIncidentAfterServiceRestart() throws Exception {
     lines.add(segmentStart(BEGIN_MS));
-    lines.add(
-        new Recording.StepTaken(
-            BEGIN_MS + 50_000,
-            List.of(new Event.MembershipChanged("n2", List.of(), List.of("n1"), List.of(), true)),
-            List.of(
-                new Recording.Decided(
-                    2,
-                    List.of("n1 was lost"),
-                    List.of("  * Move vip"),
-                    new Element("transition_graph")))));
+    lines.add(lossOfN1());
     List<Incident> incidents = recorded(1);
     assertEquals("n1 was lost", incidents.get(0).summary());
     assertTrue(
@@ -111,6 +109,36 @@ class TimelineRecorderTest {
         "n1 was lost: 3 services were down for an unknown time of at most 30.9 s",
         resolved.account());
     assertEquals(List.of(resolved), incidents(timelineRecorder(), null).incidents());
+  }
+
+  /** Time that the recorder does not observe would count as possible downtime. */
+  @Test
+  void keepsRecordingWhileSuggestedFixIsComputed() throws Exception {
+    Semaphore started = new Semaphore(0);
+    Semaphore finished = new Semaphore(0);
+    analyzer =
+        new Analyzer() {
+          @Override
+          public <R> R run(Analysis<R> analysis) {
+            started.release();
+            finished.acquireUninterruptibly();
+            return analysis.run();
+          }
+        };
+    lines.add(segmentStart(BEGIN_MS));
+    try (TimelineRecorder recorder = timelineRecorder()) {
+      recorder.start();
+      polls.acquire(3); // The recorder has seen the idle cluster.
+      lines.add(lossOfN1());
+      started.acquire();
+      polls.drainPermits();
+      assertTrue(polls.tryAcquire(2, 20, TimeUnit.SECONDS), "the recorder has stopped polling");
+
+      finished.release();
+      while (notifications.stream().noneMatch(each -> each.startsWith("n1 was lost:"))) {
+        Thread.sleep(20);
+      }
+    }
   }
 
   @Test
@@ -162,6 +190,18 @@ class TimelineRecorderTest {
     restarted.resume();
     assertEquals(saved.runPeriods(), incidents(restarted, null).timeline().runPeriods());
     assertTrue(saved.runPeriods().stream().anyMatch(each -> each.service().equals("apache")));
+  }
+
+  private static Recording lossOfN1() {
+    return new Recording.StepTaken(
+        BEGIN_MS + 50_000,
+        List.of(new Event.MembershipChanged("n2", List.of(), List.of("n1"), List.of(), true)),
+        List.of(
+            new Recording.Decided(
+                2,
+                List.of("n1 was lost"),
+                List.of("  * Move vip"),
+                new Element("transition_graph"))));
   }
 
   private Recording segmentStart(long atMs) {
