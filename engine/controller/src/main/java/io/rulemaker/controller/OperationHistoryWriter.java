@@ -253,10 +253,10 @@ final class OperationHistoryWriter {
             request.meta().get("notify_operation"),
             ending(event.key(), event.result(), nowSeconds));
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
-    if (request.probes()) {
+    if (!request.recurring()) {
       cib.status().operations(state, request.resource()).stream()
           .filter(entry -> event.key().toString().equals(entry.get("transition-key")))
-          .forEach(entry -> RunningSince.probed(entry, event.result().endedMs() / 1000));
+          .forEach(entry -> RunningSince.backdate(entry, event.result().endedMs() / 1000));
     }
     cib.statusChanged();
   }

@@ -25,8 +25,8 @@ public final class RunningSince {
     return Integers.parse(entry.get(ATTRIBUTE, entry.get(CHANGED, ""))).orElse(0);
   }
 
-  /** Records when the probe of a history entry really ended, if it found the resource running. */
-  public static void probed(Element entry, long endedSeconds) {
+  /** Records when the operation of an entry really ended, if it left the resource running. */
+  public static void backdate(Element entry, long endedSeconds) {
     if (showsRunning(entry) && endedSeconds > 0 && endedSeconds < of(entry)) {
       entry.set(ATTRIBUTE, Long.toString(endedSeconds));
     }
