@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.analysis.survive.ServiceLocations;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -81,9 +82,12 @@ final class ServiceTruth implements Watcher {
     }
     recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    // A silent failure is not detected by a notification, or by a monitor that began before the
-    // failure.
-    boolean passed = request.recurring() && !request.isUnexpectedExitCode(result.exitCode());
+    // A silent failure is not detected by a notification, or by a monitor or probe that began
+    // before the failure.
+    boolean passed =
+        request.recurring()
+            ? !request.isUnexpectedExitCode(result.exitCode())
+            : request.probes() && isActive(result) && !isUp(request.resource(), node);
     boolean undetected =
         request.is(Task.NOTIFY) || (passed && state(request.resource(), node) == State.EITHER);
     if (!"stonith".equals(request.agent().standard()) && !undetected) {
@@ -116,11 +120,20 @@ final class ServiceTruth implements Watcher {
     };
   }
 
-  private void sample(String resource, String node) {
+  private static boolean isActive(OperationResult result) {
+    return result.exitCode() == ExitCode.OK || result.exitCode() == ExitCode.PROMOTED;
+  }
+
+  private boolean isUp(String resource, String node) {
     ActualState.Service service = cluster.actualState().service(node, resource);
-    boolean up = service != null && service.healthy();
+    return service != null && service.healthy();
+  }
+
+  private void sample(String resource, String node) {
+    boolean up = isUp(resource, node);
+    boolean promoted = up && cluster.actualState().service(node, resource).promoted();
     sample(resource, node, up);
-    sample(ServiceLocations.promoted(resource), node, up && service.promoted());
+    sample(ServiceLocations.promoted(resource), node, promoted);
   }
 
   private void sample(String service, String node, boolean up) {
