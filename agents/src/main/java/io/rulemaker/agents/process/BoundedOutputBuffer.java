@@ -39,9 +39,16 @@ final class BoundedOutputBuffer {
     return available > 0;
   }
 
-  /** Returns the text collected so far, with a note if it was truncated. */
+  /**
+   * Returns the text collected so far, with a note if it was truncated. A truncated line is
+   * omitted, because it could end in part of a secret, which would not be redacted.
+   */
   synchronized String text() {
     String text = retained.toString(StandardCharsets.UTF_8);
-    return truncated ? text + "\n[output truncated after " + limitBytes + " bytes]" : text;
+    if (!truncated) {
+      return text;
+    }
+    String completeLines = text.substring(0, text.lastIndexOf('\n') + 1);
+    return completeLines + "[output truncated after " + limitBytes + " bytes]";
   }
 }
