@@ -5,6 +5,7 @@ import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.UnknownPeriod;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,30 @@ final class ServiceStates {
     if (required.isEmpty() || !required.lastEntry().getValue().equals(services)) {
       required.put(atMs, services);
     }
+  }
+
+  /** Records that the service of an instance has been required ever since the instance last ran. */
+  void requireSinceLastRun(Instance instance) {
+    NavigableMap<Long, State> history = changes.getOrDefault(instance, new TreeMap<>());
+    Long endedMs = null;
+    for (Map.Entry<Long, State> change : history.descendingMap().entrySet()) {
+      if (change.getValue() == State.RUNNING) {
+        endedMs = history.higherKey(change.getKey());
+        break;
+      }
+    }
+    if (endedMs != null) {
+      long fromMs = Objects.requireNonNullElse(required.floorKey(endedMs), endedMs);
+      required
+          .tailMap(fromMs, true)
+          .replaceAll((atMs, services) -> with(services, instance.service()));
+    }
+  }
+
+  private static Set<String> with(Set<String> services, String added) {
+    Set<String> all = new HashSet<>(services);
+    all.add(added);
+    return all;
   }
 
   /** Returns the first time, not before the given one, at which a service is not required. */

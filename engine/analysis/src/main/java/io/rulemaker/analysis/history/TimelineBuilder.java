@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Builds a timeline from controller messages. The messages may have gaps, for example between two
@@ -60,6 +61,10 @@ public final class TimelineBuilder {
   private long fromMs = -1;
   private long toMs;
   private long term = -1;
+
+  /** The services that are not disabled, including the unmanaged ones. */
+  private Set<String> enabled = Set.of();
+
   private boolean quorate = true;
 
   /** The time up to which no message has been missed; -1 if the recording is not live. */
@@ -225,6 +230,7 @@ public final class TimelineBuilder {
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
     cluster.nodes.stream().filter(node -> node.remote).forEach(n -> services.addExecutor(n.name));
     states.require(atMs, ServiceLocations.wanted(cluster));
+    enabled = ServiceLocations.enabled(cluster);
   }
 
   /** Returns whether the cluster has quorum after the given events. */
@@ -341,6 +347,14 @@ public final class TimelineBuilder {
       return;
     }
     services.operation(request, seen, beganMs, endedMs);
+    if (failed && request.recurring()) {
+      // The failure of an unmanaged service is an outage too.
+      Stream.of(
+              Observation.serviceOf(request.resource(), request.node()),
+              Observation.promotedOf(request.resource(), request.node()))
+          .filter(instance -> enabled.contains(instance.service()))
+          .forEach(states::requireSinceLastRun);
+    }
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());
       String text = describeFailure(request, failure);

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Finds the nodes on which services run. Services are identified by their configured names. */
 public final class ServiceLocations {
@@ -55,6 +56,15 @@ public final class ServiceLocations {
    * @param cluster the cluster; only its configuration needs to have been read
    */
   public static Set<String> wanted(Cluster cluster) {
+    return enabled(cluster, Primitive::isManaged);
+  }
+
+  /** Like {@link #wanted}, but includes the unmanaged services. */
+  public static Set<String> enabled(Cluster cluster) {
+    return enabled(cluster, primitive -> true);
+  }
+
+  private static Set<String> enabled(Cluster cluster, Predicate<Primitive> selected) {
     Set<String> wanted = new TreeSet<>();
     if (cluster.options().stopAllResources) {
       return wanted;
@@ -62,7 +72,7 @@ public final class ServiceLocations {
     for (Primitive primitive : cluster.primitives()) {
       Role requested = primitive.config.requestedRole();
       boolean enabled = !primitive.seen.removed() && requested != Role.STOPPED;
-      if (isService(primitive) && primitive.isManaged() && enabled) {
+      if (isService(primitive) && selected.test(primitive) && enabled) {
         String name = InstanceIds.stripInstanceNumber(primitive.id);
         wanted.add(name);
         if (primitive.config.promotable() && requested == null) {

@@ -214,6 +214,18 @@ class IncidentTest {
   }
 
   @Test
+  void reportsOutageThatBeganWhileResourceWasUnmanaged() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    configured(10_000, STOPPED.replace("target-role", "is-managed").replace("Stopped", "false"));
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    configured(50_000, "");
+    operation(52_000, "start", "web", "s1", 0, 1_000);
+    assertEquals(
+        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 30_000, 22_000, 11_000)),
+        incidents().get(0).outages());
+  }
+
+  @Test
   void doesNotReportRequestedStopAsIncident() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     configured(10_000, STOPPED);
