@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 record Consequences(
     Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks, long fencingMs) {
 
-  /** Returns the forecast for a failure that no monitor detects, so the cluster does not react. */
-  FailureForecast undetected(FailureCase failure) {
+  /** Returns the forecast for a failure to which the cluster does not react. */
+  FailureForecast unhandled(FailureCase failure, String advice) {
     Map<Boolean, List<String>> gone =
         failure.failed().stream()
             .filter(services::containsKey)
@@ -40,7 +40,7 @@ record Consequences(
         List.of(),
         List.of(),
         null,
-        "add a monitor operation, because this failure is not detected");
+        advice);
   }
 
   /**

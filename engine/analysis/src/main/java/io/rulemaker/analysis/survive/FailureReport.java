@@ -263,12 +263,11 @@ public final class FailureReport {
    * with them.
    */
   private SimulatedFailure simulateAffectedParts(FailureCase failure) {
-    if (failure.nodes().isEmpty()
-        && failure.affectedNodes().isEmpty()
-        && serviceFailures.areUndetected(failure.failed())) {
+    Optional<String> advice = serviceFailures.adviceIfUnhandled(failure.failed());
+    if (failure.nodes().isEmpty() && failure.affectedNodes().isEmpty() && advice.isPresent()) {
       Set<String> affected = parts.partsAffectedBy(failure);
       return new SimulatedFailure(
-          failure, consequences.undetected(failure), affected, Set.of(), Set.of());
+          failure, consequences.unhandled(failure, advice.get()), affected, Set.of(), Set.of());
     }
     boolean quorate = votes.isQuorate(failure.nodes());
     Set<String> affected = new TreeSet<>(quorate ? parts.partsAffectedBy(failure) : parts.all());

@@ -4,13 +4,16 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.analysis.verify.RoleCheck;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.scheduler.config.OperationSettings;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,9 @@ final class ServiceFailures {
   private final Map<String, Primitive> running = new TreeMap<>();
 
   private final Map<String, String> unmonitored = new TreeMap<>();
+
+  /** The services whose monitor has {@code on-fail=ignore}. */
+  private final Set<String> ignored = new HashSet<>();
 
   /** The interval of each service's monitor in ms, which selects the operation's on-fail. */
   private final Map<String, String> intervals = new HashMap<>();
@@ -55,8 +61,17 @@ final class ServiceFailures {
             unmonitored.put(
                 name,
                 new RoleCheck(cluster, primitive).monitorArguments(isPromoted(primitive), 11));
+          } else if (services.containsKey(name) && ignoresFailure(primitive, intervals.get(name))) {
+            ignored.add(name);
           }
         });
+  }
+
+  private boolean ignoresFailure(Primitive primitive, String intervalMs) {
+    return OperationSettings.failureResponse(
+                cluster, primitive, "monitor", Long.parseLong(intervalMs))
+            .onFail()
+        == OnFail.IGNORE;
   }
 
   private static boolean isPromoted(Primitive primitive) {
@@ -91,22 +106,32 @@ final class ServiceFailures {
     return unmonitored;
   }
 
-  /** Returns whether {@code failed} is not empty and none of its services has a monitor. */
-  boolean areUndetected(Collection<String> failed) {
-    return !failed.isEmpty()
-        && failed.stream().allMatch(each -> unmonitored.containsKey(each.split(" ")[0]));
+  /** Returns advice if the cluster reacts to the failure of none of these services. */
+  Optional<String> adviceIfUnhandled(Collection<String> failed) {
+    List<String> names = failed.stream().map(each -> each.split(" ")[0]).toList();
+    if (names.isEmpty() || names.stream().anyMatch(this::isHandled)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        names.stream().anyMatch(unmonitored::containsKey)
+            ? "add a monitor operation, because this failure is not detected"
+            : "remove on-fail=ignore from the monitor, because this failure is not recovered");
+  }
+
+  private boolean isHandled(String service) {
+    return !unmonitored.containsKey(service) && !ignored.contains(service);
   }
 
   /**
-   * Returns the failure scenarios of all services. An unmonitored service gets only the "fails
-   * once" scenario, because the cluster never reacts to its failure.
+   * Returns the failure scenarios of all services. If the cluster never reacts to the failure of a
+   * service, the service gets only the "fails once" scenario.
    */
   List<FailureCase> all() {
     List<FailureCase> failures = new ArrayList<>();
     for (String name : services.keySet()) {
       if (!name.contains(" ")) {
         failures.add(singleFailure(name));
-        if (!unmonitored.containsKey(name)) {
+        if (isHandled(name)) {
           failures.add(permanentFailure(name));
           failures.add(hanging(name));
         }
