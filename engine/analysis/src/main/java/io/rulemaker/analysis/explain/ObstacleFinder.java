@@ -48,6 +48,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     if (part == null) {
       String number = resource instanceof Bundle ? "replicas" : "clone-max";
       if (obstacle.isEmpty()) {
+        addLocationBans(resource, node, obstacles);
         obstacles.add(
             "all instances that " + number + " of " + resource.id + " allows run on other nodes");
       }
@@ -71,6 +72,15 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
         if (obstacles.isEmpty() && start.reason() != null) {
           obstacles.add("its start is blocked: " + start.reason());
         }
+      }
+    }
+  }
+
+  /** Adds the location constraints that ban a clone or bundle as a whole from a node. */
+  private void addLocationBans(Resource resource, Node node, Set<String> obstacles) {
+    for (Reason reason : recording.of(resource)) {
+      if (reason instanceof Reason.Contribution c && c.node() == node) {
+        addBan(resource, node, c.score(), c.source(), obstacles);
       }
     }
   }
