@@ -25,6 +25,9 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   /** Shorter names, such as {@code role} or {@code version}, are likely to be custom options. */
   private static final int MIN_GUESSED_LENGTH = 9;
 
+  private static final List<String> NODE_ATTRIBUTES = List.of("standby", "maintenance");
+  private static final List<String> POWER_ACTIONS = List.of("off", "on", "reboot");
+
   /** A place for options, with the names that the cluster reads there. */
   private enum Place {
     META(OptionNames.META, "set it under 'meta' or in rsc_defaults"),
@@ -46,8 +49,14 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   /** A configured option, with the word that messages use for its kind. */
   private record Option(Element owner, String kind, String name, String value) {}
 
-  /** Checks the cluster properties and the defaults. */
+  /** Checks the cluster properties, the node attributes and the defaults. */
   void checkSections() {
+    if (guesses) {
+      Stream.ofNullable(cluster.document.configuration("nodes"))
+          .flatMap(nodes -> nodes.children("node").stream())
+          .flatMap(node -> options(node, "instance_attributes", "node attribute").stream())
+          .forEach(this::checkNodeAttribute);
+    }
     options(cluster.document.section("crm_config"), "cluster_property_set", "option")
         .forEach(this::checkProperty);
     options(cluster.document.configuration("rsc_defaults"), "meta_attributes", "default")
@@ -74,6 +83,20 @@ record OptionCheck(Cluster cluster, boolean guesses) {
     } else {
       checkSpelling(option, Place.CLUSTER);
     }
+  }
+
+  private void checkNodeAttribute(Option option) {
+    SpellingSuggester.suggest(option.name, NODE_ATTRIBUTES)
+        .or(() -> withoutSuffix(option.name))
+        .ifPresent(remedy -> warn(option, NO_EFFECT + " on the node's state", remedy));
+  }
+
+  /** Suggests {@code maintenance} for {@code maintenance-mode}, and likewise for standby. */
+  private static Optional<String> withoutSuffix(String name) {
+    return NODE_ATTRIBUTES.stream()
+        .filter(known -> name.matches(known + "[-_]mode"))
+        .map(known -> "did you mean " + known + "?")
+        .findFirst();
   }
 
   private void checkDefault(Option option, Place place, Place other, String otherSection) {
@@ -124,6 +147,10 @@ record OptionCheck(Cluster cluster, boolean guesses) {
           option,
           UNKNOWN,
           SpellingSuggester.suggest(name, OptionNames.FENCE_DEVICE).orElse("remove it"));
+    } else if (name.matches("pcmk_(reboot|off|on)_action") && resource.config.fenceDevice()) {
+      SpellingSuggester.suggest(option.value, POWER_ACTIONS)
+          .ifPresent(
+              remedy -> warn(option, "has the unknown value '" + option.value + "'", remedy));
     } else if (guesses && !(resource instanceof Primitive) && OptionNames.isMeta(name)) {
       // The members inherit all other parameters.
       warn(option, NO_EFFECT, "set it under 'meta'");
@@ -157,7 +184,11 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   private static Optional<String> guessRemedy(String name, Place actual) {
     for (Place home : Place.values()) {
       if (home.names.contains(name)) {
-        return Optional.of(home.remedy).filter(it -> name.matches(".*[-_].*|timeout|interval"));
+        return name.matches(".*[-_].*|timeout|interval")
+            ? Optional.of(home.remedy)
+            : Optional.of(name + "-mode")
+                .filter(actual.names::contains)
+                .map(known -> "did you mean " + known + "?");
       }
     }
     return Stream.concat(Stream.of(actual), Stream.of(Place.values()))
