@@ -142,7 +142,7 @@ final class JGroupsStack {
   }
 
   private static void prepare(BasicTCP transport, SocketFactory sockets) {
-    transport.setPortRange(0).setBundlerType("per-destination");
+    transport.setPortRange(0).setBundlerType(PruningBundler.class.getName());
     transport.enableSuspectEvents(true);
     transport.tcpNodelay(true);
     transport.setSockConnTimeout(CONNECT_TIMEOUT_MS);
