@@ -4,6 +4,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -31,10 +32,11 @@ final class MigrationHistory {
   /**
    * Returns the histories of remote nodes on which an interrupted migration may have left a
    * resource active, and on which it is not marked as active yet (ST-37a). Call this method after
-   * all nodes have been read.
+   * all nodes have been read. Without fencing, a disconnected node is not read and runs nothing.
    */
   List<ResourceHistory> unconfirmedArrivals() {
     return remoteTargets.stream()
+        .filter(target -> target.node.historyRead())
         .filter(target -> !target.resource.seen.activeOn.contains(target.node))
         .toList();
   }
@@ -99,8 +101,8 @@ final class MigrationHistory {
     if (target != null && target.online() && isUnknown(id, route.target)) {
       return;
     }
-    if (target != null && target.isRemoteNode() && !targetChanged && !isUnknown(id, route.target)) {
-      remoteTargets.add(new ResourceHistory(target, history.resource));
+    if (!targetChanged && !isUnknown(id, route.target)) {
+      addIfRemote(history.resource, target, departure);
     }
     if (activeThere) {
       Activation.activate(cluster, history.resource, target, false);
@@ -110,6 +112,17 @@ final class MigrationHistory {
       }
     } else if (!sourceChanged) {
       disallowMigration(history);
+    }
+  }
+
+  /** Remembers a remote target, unless a probe has determined the state there since. */
+  private void addIfRemote(Primitive resource, Node target, OperationEntry departure) {
+    if (target != null
+        && target.isRemoteNode()
+        && index.operations(resource.id, target.name).stream()
+            .filter(entry -> entry.probe() && !entry.pending())
+            .noneMatch(probe -> OperationOrder.newer(probe, departure))) {
+      remoteTargets.add(new ResourceHistory(target, resource));
     }
   }
 
@@ -141,6 +154,7 @@ final class MigrationHistory {
     if (!isUnknown(id, route.target)
         && !hasNewerState(id, route.target, arrival == null ? departure : arrival)) {
       Node target = cluster.nodes.named(route.target);
+      addIfRemote(history.resource, target, departure);
       if (target != null && target.online()) {
         Activation.activate(cluster, history.resource, target, false);
       }

@@ -66,6 +66,32 @@ class MigrationHistoryTest {
   }
 
   @Test
+  void failedMigrationToRemoteNodeMayBeActiveThere() {
+    addProbedRemoteNode();
+    departure(1).set("migrate_target", "x1");
+    assertEquals(List.of("n1", "x1"), names(read().seen.activeOn));
+  }
+
+  @Test
+  void laterProbeOnRemoteNodeSupersedesMigration() {
+    addProbedRemoteNode();
+    departure(0).set("migrate_target", "x1");
+    observed.record("n1", "a", "stop", 0, 0);
+    observed.history("x1", "a").children().get(0).detach();
+    observed.record("x1", "a", "monitor", 0, 5);
+    assertEquals(List.of(), read().seen.activeOn);
+  }
+
+  @Test
+  void withoutFencingDisconnectedRemoteTargetDoesNotBlockRecovery() {
+    observed.option("stonith-enabled", "false");
+    addProbedRemoteNode();
+    departure(0).set("migrate_target", "x1");
+    observed.record("n2", "x1", "stop", 0, 0);
+    assertEquals(List.of("n1"), names(read().seen.activeOn));
+  }
+
+  @Test
   void remoteNodeThatIsLostDuringMigrateFromIsFenced() {
     addProbedRemoteNode();
     observed.record("x1", "a", "migrate_from", 0, 193).set("op-status", "-1").set("call-id", "-1");
