@@ -28,6 +28,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,9 @@ public final class TimelineBuilder {
 
   /** The services that are not disabled, including the unmanaged ones. */
   private Set<String> enabled = Set.of();
+
+  /** The enabled services that have failed and have not been seen running since. */
+  private final Set<String> failedServices = new HashSet<>();
 
   private boolean quorate = true;
 
@@ -229,8 +233,11 @@ public final class TimelineBuilder {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
     cluster.nodes.stream().filter(node -> node.remote).forEach(n -> services.addExecutor(n.name));
-    states.require(atMs, ServiceLocations.wanted(cluster));
     enabled = ServiceLocations.enabled(cluster);
+    failedServices.retainAll(enabled);
+    Set<String> required = new HashSet<>(ServiceLocations.wanted(cluster));
+    required.addAll(failedServices);
+    states.require(atMs, required);
   }
 
   /** Returns whether the cluster has quorum after the given events. */
@@ -346,14 +353,12 @@ public final class TimelineBuilder {
     } else {
       return;
     }
+    List<Instance> running = runningInstances(request);
     services.operation(request, seen, beganMs, endedMs);
     if (failed && request.recurring()) {
-      // The failure of an unmanaged service is an outage too.
-      Stream.of(
-              Observation.serviceOf(request.resource(), request.node()),
-              Observation.promotedOf(request.resource(), request.node()))
-          .filter(instance -> enabled.contains(instance.service()))
-          .forEach(states::requireSinceLastRun);
+      running.stream().filter(each -> enabled.contains(each.service())).forEach(this::failed);
+    } else if (seen.service() == State.RUNNING) {
+      runningInstances(request).forEach(each -> failedServices.remove(each.service()));
     }
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());
@@ -361,6 +366,20 @@ public final class TimelineBuilder {
       extendTo(atMs);
       events.add(new TimelineEvent(atMs, Kind.FAILURE, service, text, lastLines(result.output())));
     }
+  }
+
+  private List<Instance> runningInstances(OperationRequest request) {
+    return Stream.of(
+            Observation.serviceOf(request.resource(), request.node()),
+            Observation.promotedOf(request.resource(), request.node()))
+        .filter(instance -> states.current(instance) == State.RUNNING)
+        .toList();
+  }
+
+  /** Records a failure, which is an outage even if the service is unmanaged. */
+  private void failed(Instance instance) {
+    failedServices.add(instance.service());
+    states.requireSinceLastRun(instance);
   }
 
   /** Returns the end of an agent's output, which usually names the cause of a failure. */

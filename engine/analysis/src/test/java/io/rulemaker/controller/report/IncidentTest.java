@@ -216,8 +216,10 @@ class IncidentTest {
   @Test
   void reportsOutageThatBeganWhileResourceWasUnmanaged() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
-    configured(10_000, STOPPED.replace("target-role", "is-managed").replace("Stopped", "false"));
+    String unmanaged = STOPPED.replace("target-role", "is-managed").replace("Stopped", "false");
+    configured(10_000, unmanaged);
     operation(40_000, "monitor", "web", "s1", 7, 0);
+    configured(45_000, unmanaged);
     configured(50_000, "");
     operation(52_000, "start", "web", "s1", 0, 1_000);
     assertEquals(
