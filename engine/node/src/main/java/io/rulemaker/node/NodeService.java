@@ -105,6 +105,9 @@ public final class NodeService {
   /** Starting the HTTPS server is slow, and must not delay the other timers. */
   private final NodeTimers httpsTimers = new NodeTimers(1);
 
+  /** Answers the client queries that read from disk, which must not delay heartbeats. */
+  private final NodeTimers queryTimers = new NodeTimers(1);
+
   private final HttpsSwitch https;
 
   private volatile FailureTimeout failureTimeout;
@@ -166,7 +169,7 @@ public final class NodeService {
     ClientRequestRouter requests =
         new ClientRequestRouter(
             loop,
-            timers,
+            queryTimers,
             store,
             timeline,
             network.reports,
@@ -290,6 +293,7 @@ public final class NodeService {
     useFailureTimeout(failureTimeout);
     disk.start();
     timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
+    queryTimers.after(0, ThreadPriority::setCompute);
     server.start();
     tools.start();
     sbd.start(timers);
@@ -428,7 +432,7 @@ public final class NodeService {
     List<AutoCloseable> components =
         new ArrayList<>(List.of(network.link, network.witness, network.keyTimers));
     components.addAll(
-        List.of(https, httpsTimers, server, tools, timeline, integrations, decisions));
+        List.of(https, httpsTimers, queryTimers, server, tools, timeline, integrations, decisions));
     components.addAll(List.of(loop, disk, timers, worker, sbd, storageProbe, alerts));
     if (exitCode == ExitCodes.OK) {
       components.add(restartGuard);
