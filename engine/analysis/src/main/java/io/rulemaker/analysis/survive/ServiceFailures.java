@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +31,7 @@ final class ServiceFailures {
 
   private final Map<String, String> unmonitored = new TreeMap<>();
 
-  /** The services whose monitor has {@code on-fail=ignore}. */
+  /** The services whose monitors all have {@code on-fail=ignore}. */
   private final Set<String> ignored = new HashSet<>();
 
   /** The interval of each service's monitor in ms, which selects the operation's on-fail. */
@@ -78,14 +79,17 @@ final class ServiceFailures {
     return primitive.role() == Role.PROMOTED;
   }
 
-  /** Returns the interval of the recurring monitor for the current role, if the history has one. */
-  private static Optional<String> monitorInterval(Primitive primitive, List<Element> history) {
+  /**
+   * Returns the interval of a recurring monitor for the current role, if the history has one.
+   * Prefers a monitor whose failure is not ignored.
+   */
+  private Optional<String> monitorInterval(Primitive primitive, List<Element> history) {
     return history.stream()
         .filter(each -> "monitor".equals(each.get("operation")))
         .filter(each -> !"0".equals(each.get("interval", "0")))
         .filter(each -> !isPromoted(primitive) || !"0".equals(each.get("rc-code")))
         .map(each -> each.get("interval"))
-        .findFirst();
+        .min(Comparator.comparing(interval -> ignoresFailure(primitive, interval)));
   }
 
   private static Map<String, List<Element>> histories(Element cib) {

@@ -26,7 +26,7 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   private static final int MIN_GUESSED_LENGTH = 9;
 
   private static final List<String> NODE_ATTRIBUTES = List.of("standby", "maintenance");
-  private static final List<String> POWER_ACTIONS = List.of("off", "on", "reboot");
+  private static final List<String> POWER_ACTIONS = List.of("off", "reboot");
 
   /** A place for options, with the names that the cluster reads there. */
   private enum Place {
@@ -88,7 +88,13 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   private void checkNodeAttribute(Option option) {
     SpellingSuggester.suggest(option.name, NODE_ATTRIBUTES)
         .or(() -> withoutSuffix(option.name))
+        .filter(remedy -> !isUsedInRule(option.name))
         .ifPresent(remedy -> warn(option, NO_EFFECT + " on the node's state", remedy));
+  }
+
+  private boolean isUsedInRule(String attribute) {
+    return cluster.cib.descendants("expression").stream()
+        .anyMatch(expression -> attribute.equals(expression.get("attribute")));
   }
 
   /** Suggests {@code maintenance} for {@code maintenance-mode}, and likewise for standby. */
@@ -147,7 +153,7 @@ record OptionCheck(Cluster cluster, boolean guesses) {
           option,
           UNKNOWN,
           SpellingSuggester.suggest(name, OptionNames.FENCE_DEVICE).orElse("remove it"));
-    } else if (name.matches("pcmk_(reboot|off|on)_action") && resource.config.fenceDevice()) {
+    } else if (name.matches("pcmk_(reboot|off)_action") && !option.value.equals("on")) {
       SpellingSuggester.suggest(option.value, POWER_ACTIONS)
           .ifPresent(
               remedy -> warn(option, "has the unknown value '" + option.value + "'", remedy));
