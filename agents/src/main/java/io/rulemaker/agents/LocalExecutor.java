@@ -11,9 +11,11 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,6 +35,9 @@ public final class LocalExecutor {
 
   /** The term of operations that this executor initiates itself; higher than any leader's term. */
   private static final long LOCAL_TERM = Long.MAX_VALUE;
+
+  /** The resources that {@link #probeStartedResources} reported, until they are stopped. */
+  private final Set<String> reportedActive = new HashSet<>();
 
   private final Executor agents;
   private final StartedResources started;
@@ -175,11 +180,19 @@ public final class LocalExecutor {
 
   /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation action, OperationResult result) {
-    if (action.term() == LOCAL_TERM && StartedResources.isAbsent(result)) {
-      return; // The leader already assumes that the resource is stopped.
+    String resource = action.request().resource();
+    boolean local = action.term() == LOCAL_TERM;
+    if (local && StartedResources.isAbsent(result)) {
+      if (!reportedActive.remove(resource)) {
+        return; // The leader already assumes that the resource is stopped.
+      }
+    } else if (local) {
+      reportedActive.add(resource);
+    } else if (action.request().is(Task.STOP)) {
+      reportedActive.remove(resource);
     }
     TransitionKey key =
-        action.term() == LOCAL_TERM && StartedResources.isActive(result)
+        local && StartedResources.isActive(result)
             ? new TransitionKey(0, 0, result.exitCode(), action.key().controller())
             : action.key();
     outbox.add(
