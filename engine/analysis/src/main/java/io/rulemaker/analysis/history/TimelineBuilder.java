@@ -63,6 +63,9 @@ public final class TimelineBuilder {
   private long toMs;
   private long term = -1;
 
+  /** When the last leader took its first step. The members that joined it were running then. */
+  private long electedMs = -1;
+
   /** The services that are not disabled, including the unmanaged ones. */
   private Set<String> enabled = Set.of();
 
@@ -179,6 +182,8 @@ public final class TimelineBuilder {
     quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     if (isAfterFirstStep(beginning)) {
       gapMs = -1; // The leader has not changed, so its CIB shows every loss during the gap.
+    } else {
+      electedMs = atMs;
     }
   }
 
@@ -220,7 +225,7 @@ public final class TimelineBuilder {
    * report is late if the leader itself was lost, paused or busy since the last confirmation.
    */
   private long earliestFailureMs(long atMs) {
-    long watchedMs = atMs <= resumedMs + detectionMs ? pausedMs : confirmedMs;
+    long watchedMs = Math.max(electedMs, atMs <= resumedMs + detectionMs ? pausedMs : confirmedMs);
     long lateMs = confirmedMs < 0 ? atMs : watchedMs - Math.max(0, detectionMs - POLL_INTERVAL_MS);
     return gapMs >= 0 ? gapMs : Math.min(atMs - detectionMs, lateMs);
   }
