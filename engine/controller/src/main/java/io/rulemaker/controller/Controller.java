@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.Decided;
 import io.rulemaker.controller.Effect.LetLeave;
@@ -37,6 +38,8 @@ import java.util.stream.Collectors;
 public final class Controller {
   private static final String UNEXECUTED_ACTIONS_CAUSE =
       "actions were left unexecuted because of a dependency cycle";
+  private static final String UNEXECUTED_MIGRATION_CAUSE =
+      "a dependency cycle prevents a live migration";
 
   private final Decider decider;
   private final WorkingCib cib;
@@ -60,6 +63,9 @@ public final class Controller {
 
   /** Whether this transition only retries actions that a dependency cycle left unexecuted. */
   private boolean isRetryForUnexecutedActions;
+
+  /** Whether this transition is the last retry, which stops and starts instead of migrating. */
+  private boolean isRetryWithoutMigration;
 
   /**
    * The identity of a controller.
@@ -334,7 +340,9 @@ public final class Controller {
     decisionDue = false;
     pendingDecision = new PendingDecision(step.nowMs(), List.copyOf(causes));
     causes.clear();
-    Decision result = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
+    boolean migrates = !pendingDecision.causes().equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
+    Element input = migrates ? cib.element() : MigrationCycles.withoutMigration(cib.element());
+    Decision result = decider.decide(new ClusterSnapshot(input, step.nowSeconds()));
     if (result != null) {
       executeDecision(TransitionPlan.of(result), step);
     }
@@ -342,7 +350,9 @@ public final class Controller {
 
   private void executeDecision(TransitionPlan result, Step step) {
     List<String> reasons = pendingDecision.causes();
-    isRetryForUnexecutedActions = reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
+    isRetryWithoutMigration = reasons.equals(List.of(UNEXECUTED_MIGRATION_CAUSE));
+    isRetryForUnexecutedActions =
+        isRetryWithoutMigration || reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
     pendingDecision = null;
     timer.decided();
     followUp.decided(reasons, history.count());
@@ -383,7 +393,8 @@ public final class Controller {
   /**
    * Requests one more decision if actions never ran because of a dependency cycle or a missing
    * prerequisite. The retry may succeed because the other actions changed the cluster state. If the
-   * retry also leaves actions unexecuted, logs them. Pseudo-actions are not counted.
+   * retry leaves a live migration unexecuted, a last one avoids migrations. Logs the actions that
+   * remain after that. Pseudo-actions are not counted.
    */
   private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {
@@ -391,6 +402,10 @@ public final class Controller {
     }
     if (!isRetryForUnexecutedActions) {
       requestDecision(UNEXECUTED_ACTIONS_CAUSE);
+      return;
+    }
+    if (!isRetryWithoutMigration && actions.stream().anyMatch(each -> each.is(Task.MIGRATE_TO))) {
+      requestDecision(UNEXECUTED_MIGRATION_CAUSE);
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));

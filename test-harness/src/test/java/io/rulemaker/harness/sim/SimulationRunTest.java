@@ -30,6 +30,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void resourceIsRestartedIfDependencyCyclePreventsItsMigration() {
+    assertClean(LongStream.of(932130), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void executorThatIsLostDuringLiveMigrationCausesNoSplitBrain() {
     assertClean(LongStream.of(912412), seed -> SimulationRun.run(seed, null));
   }
