@@ -3,7 +3,7 @@ package io.rulemaker.node.channel;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.node.decision.DecisionTask.Outcome;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.node.worker.Worker;
 import io.rulemaker.node.worker.WorkerKind;
 import io.rulemaker.node.worker.WorkerLimits;

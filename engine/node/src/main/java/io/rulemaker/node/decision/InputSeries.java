@@ -2,7 +2,7 @@ package io.rulemaker.node.decision;
 
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.MemberOutput;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

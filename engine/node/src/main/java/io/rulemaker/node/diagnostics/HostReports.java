@@ -11,7 +11,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.ForwardIds;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

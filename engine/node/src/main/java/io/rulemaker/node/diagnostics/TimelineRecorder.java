@@ -18,7 +18,7 @@ import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.VersionedJson;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
-import io.rulemaker.node.runtime.HostCommand;
+import io.rulemaker.node.host.HostCommand;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;

@@ -3,7 +3,7 @@ package io.rulemaker.node.tools;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.LocalSockets;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.controller.port.TaskTimer;
-import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.node.host.ThreadPriority;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -1,4 +1,4 @@
-package io.rulemaker.node.runtime;
+package io.rulemaker.node.host;
 
 import io.rulemaker.common.DaemonThread;
 import java.io.IOException;

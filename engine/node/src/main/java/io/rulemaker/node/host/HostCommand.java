@@ -1,4 +1,4 @@
-package io.rulemaker.node.runtime;
+package io.rulemaker.node.host;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
