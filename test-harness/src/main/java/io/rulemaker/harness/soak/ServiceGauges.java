@@ -33,9 +33,10 @@ final class ServiceGauges {
     addProcess("service", SERVICE);
     addProcess("worker", WORKER);
     // Incident reports are limited to 100, which a test of a few hours does not reach.
+    // Count bytes, because the number of blocks doubles when many files outgrow their first block.
     add(
         new Gauge("data without incidents, KiB", 10, 0),
-        "du -sk --exclude=incidents /var/lib/rulemaker | cut -f1");
+        "du -sk --apparent-size --exclude=incidents /var/lib/rulemaker | cut -f1");
     add(
         new Gauge("KiB per incident file", 50, 16),
         "cd /var/lib/rulemaker/incidents; echo $(($(du -sk | cut -f1) / $(ls | wc -l)))");
