@@ -82,16 +82,14 @@ final class ServiceTruth implements Watcher {
     }
     recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    // A silent failure is not detected by a notification or cancellation, or by a monitor or probe
-    // that began before the failure.
+    // A silent failure is not detected by a notification, or by a monitor or probe that began
+    // before the failure.
     boolean passed =
         request.recurring()
             ? !request.isUnexpectedExitCode(result.exitCode())
             : request.probes() && isActive(result) && !isUp(request.resource(), node);
     boolean undetected =
-        request.is(Task.NOTIFY)
-            || request.is(Task.CANCEL)
-            || (passed && state(request.resource(), node) == State.EITHER);
+        request.is(Task.NOTIFY) || (passed && state(request.resource(), node) == State.EITHER);
     if (!"stonith".equals(request.agent().standard()) && !undetected) {
       sample(request.resource(), node);
     }
