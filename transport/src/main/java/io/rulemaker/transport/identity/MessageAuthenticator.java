@@ -40,13 +40,6 @@ public final class MessageAuthenticator {
    */
   public record Secret(ByteBuffer header, SecretKeySpec key) {}
 
-  /** An implementation of ECDSA with SHA-256. */
-  @FunctionalInterface
-  public interface Verifier {
-    /** Returns whether a DER-encoded signature is valid; false if it or the key is malformed. */
-    boolean verify(PublicNodeKey key, byte[] content, byte[] signature);
-  }
-
   public MessageAuthenticator(NodeIdentity identity) {
     this.identity = identity;
   }
@@ -148,11 +141,6 @@ public final class MessageAuthenticator {
 
   /** Returns the body of a signed message; empty unless the peer has signed it for this purpose. */
   public Optional<byte[]> verify(String peer, String purpose, byte[] signed) {
-    return verify(peer, purpose, signed, MessageAuthenticator::verifyWithJdk);
-  }
-
-  /** Like {@link #verify(String, String, byte[])}, but with another implementation of ECDSA. */
-  public Optional<byte[]> verify(String peer, String purpose, byte[] signed, Verifier verifier) {
     ByteBuffer in = ByteBuffer.wrap(signed);
     try {
       PublicNodeKey sender = readHeader(peer, in).orElse(null);
@@ -161,14 +149,14 @@ public final class MessageAuthenticator {
       }
       byte[] proof = readWithLength(in);
       byte[] body = rest(in);
-      boolean valid = verifier.verify(sender, signedContent(peer, purpose, body), proof);
+      boolean valid = isValidSignature(sender, signedContent(peer, purpose, body), proof);
       return valid ? Optional.of(body) : Optional.empty();
     } catch (BufferUnderflowException e) {
       return Optional.empty();
     }
   }
 
-  private static boolean verifyWithJdk(PublicNodeKey key, byte[] content, byte[] proof) {
+  private static boolean isValidSignature(PublicNodeKey key, byte[] content, byte[] proof) {
     try {
       Signature signature = Signature.getInstance(SIGNATURE);
       signature.initVerify(key.decode());
@@ -194,7 +182,11 @@ public final class MessageAuthenticator {
         id, withLength(NodeKey.encode(own.chain().stream().limit(certificates).toList())));
   }
 
-  private Optional<PublicNodeKey> readHeader(String peer, ByteBuffer in) {
+  /**
+   * Consumes the header of a proof, and returns the peer's key that it names; empty unless that key
+   * is usable. This does not authenticate the message.
+   */
+  public Optional<PublicNodeKey> readHeader(String peer, ByteBuffer in) {
     try {
       long id = in.getLong();
       byte[] renewals = readWithLength(in);

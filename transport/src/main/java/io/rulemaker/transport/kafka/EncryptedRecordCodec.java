@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.rulemaker.transport.MemberChannel.Arrival;
+import io.rulemaker.transport.identity.Bytes;
+import io.rulemaker.transport.identity.PublicNodeKey;
+import io.rulemaker.transport.kafka.HeartbeatChain.Link;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import io.rulemaker.transport.kafka.RecordCipher.Label;
 import java.io.IOException;
@@ -31,15 +34,16 @@ final class EncryptedRecordCodec {
   private static final String MESSAGE = "message";
   private static final String ACTION = "order";
   private static final String KEYS = "keys-of";
-  private static final String FORMAT = "3";
+  private static final String FORMAT = "4";
+  private static final ObjectMapper JSON =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   private final KafkaSettings settings;
   private final String instance;
   private final byte[] node;
   private final byte[] instanceBytes;
   private final RecordCipher cipher;
-  private final ObjectMapper json =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private final HeartbeatChain chain = new HeartbeatChain();
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
 
   /**
@@ -51,6 +55,10 @@ final class EncryptedRecordCodec {
   /** The offset at which reading began, by topic. */
   private final Map<String, Long> startOffsets = new HashMap<>();
 
+  /** The latest heartbeat of each member. */
+  private final Map<String, Link> heartbeats = new HashMap<>();
+
+  private long heartbeatsWritten;
   private volatile int partitions = 1;
 
   EncryptedRecordCodec(KafkaSettings settings, String instance, RecordCipher cipher) {
@@ -80,9 +88,10 @@ final class EncryptedRecordCodec {
   }
 
   /** Creates a heartbeat record for the presence topic. */
-  ProducerRecord<byte[], byte[]> presence(Presence presence) {
-    Label label = nextLabel(PRESENCE, "", "");
-    return record(settings.presenceTopic(), 0, label, cipher.sign(label, bytes(presence)));
+  synchronized ProducerRecord<byte[], byte[]> presence(Presence presence) {
+    Label label = new Label(PRESENCE, settings.node(), instance, "", "", ++heartbeatsWritten);
+    byte[] body = Bytes.concat(bytes(presence), chain.nextToken(presence));
+    return record(settings.presenceTopic(), 0, label, cipher.sign(label, body));
   }
 
   /** Creates a heartbeat record for the executors' topic. */
@@ -94,7 +103,7 @@ final class EncryptedRecordCodec {
 
   private byte[] bytes(Presence presence) {
     try {
-      return json.writeValueAsBytes(presence);
+      return JSON.writeValueAsBytes(presence);
     } catch (IOException e) {
       throw new IllegalStateException("cannot serialize record: " + presence, e);
     }
@@ -167,7 +176,7 @@ final class EncryptedRecordCodec {
       return Optional.empty();
     }
     return switch (label.kind()) {
-      case PRESENCE -> cipher.verify(label, value);
+      case PRESENCE -> cipher.verify(label, value).map(HeartbeatChain::withoutToken);
       case EXECUTOR_PRESENCE -> cipher.verifyTag(label, value);
       default -> cipher.decrypt(label, value);
     };
@@ -179,20 +188,30 @@ final class EncryptedRecordCodec {
 
   /** Returns the heartbeat in a record of the presence topic, if a member wrote it. */
   Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record) {
-    return presence(record, label(record, PRESENCE));
+    setStartOffset(record.topic(), record.offset());
+    Label label = label(record, PRESENCE);
+    PublicNodeKey key = cipher.claimedKey(label, record.value()).orElse(null);
+    byte[] token = key == null ? null : HeartbeatChain.tokenOf(record.value());
+    Optional<Presence> presence =
+        Optional.ofNullable(heartbeats.get(label.from()))
+            .filter(previous -> previous.isFollowedBy(key, label, token) && isNew(label))
+            .map(Link::presence)
+            .or(() -> presence(record, label));
+    presence.ifPresent(state -> heartbeats.put(label.from(), new Link(key, label, token, state)));
+    return presence;
   }
 
   /** Returns the heartbeat in a record of the executors' topic, if a cluster node wrote it. */
   Optional<Presence> executorPresence(ConsumerRecord<byte[], byte[]> record) {
+    setStartOffset(record.topic(), record.offset());
     return presence(record, label(record, EXECUTOR_PRESENCE));
   }
 
   private Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record, Label label) {
-    setStartOffset(record.topic(), record.offset());
     try {
       Optional<byte[]> body = open(record, label);
       if (body.isPresent()) {
-        Presence presence = json.readValue(body.get(), Presence.class);
+        Presence presence = JSON.readValue(body.get(), Presence.class);
         if (presence != null && label.from().equals(presence.node()) && isFresh(presence)) {
           return Optional.of(presence);
         }
@@ -261,12 +280,17 @@ final class EncryptedRecordCodec {
           record.topic());
       return Optional.empty();
     }
+    return isNew(label) ? body : Optional.empty();
+  }
+
+  /** Records the number of an authentic record. Returns false for a duplicate or a replay. */
+  private boolean isNew(Label label) {
     List<String> sender = List.of(label.kind(), label.from(), label.fromInstance());
     if (label.number() <= highestNumbers.getOrDefault(sender, 0L)) {
-      return Optional.empty(); // A duplicate or replay of a record that was already read.
+      return false;
     }
     highestNumbers.put(sender, label.number());
-    return body;
+    return true;
   }
 
   private static Label label(ConsumerRecord<byte[], byte[]> record, String kind) {

@@ -24,7 +24,12 @@ final class PresenceTracker {
    *     the presence topic, or to the executors' topic for an executor that has joined.
    */
   record Presence(
-      String node, String instance, long rank, boolean leaving, boolean executor, long after) {}
+      String node, String instance, long rank, boolean leaving, boolean executor, long after) {
+    /** Returns whether another heartbeat differs only in {@link #after}. */
+    boolean isSameStateAs(Presence other) {
+      return other.equals(new Presence(node, instance, rank, leaving, executor, other.after));
+    }
+  }
 
   private record Seen(String instance, long rank, long atMs) {}
 

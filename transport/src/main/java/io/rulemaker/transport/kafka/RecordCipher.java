@@ -7,6 +7,7 @@ import io.rulemaker.transport.identity.Bytes;
 import io.rulemaker.transport.identity.EnrolledKey;
 import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -34,7 +35,6 @@ final class RecordCipher {
 
   private final NodeIdentity identity;
   private final MessageAuthenticator authenticator;
-  private final HeartbeatVerifier verifier = new HeartbeatVerifier();
   private final String cluster;
   private final AtomicLong lastNumber = new AtomicLong();
 
@@ -57,6 +57,10 @@ final class RecordCipher {
           "\n", cluster, kind, from, fromInstance, to, toInstance, String.valueOf(number));
     }
 
+    Label withNumber(long other) {
+      return new Label(kind, from, fromInstance, to, toInstance, other);
+    }
+
     boolean isWellFormed() {
       return (kind + from + fromInstance + to + toInstance).indexOf('\n') < 0;
     }
@@ -76,7 +80,6 @@ final class RecordCipher {
     authenticator.deriveMemberSecrets();
     Label label = new Label("warm-up", identity.node(), "", identity.node(), "", 0);
     encrypt(label, new byte[1]).ifPresent(value -> decrypt(label, value));
-    authenticator.verify(label.from(), label.text(cluster), sign(label, new byte[1]), verifier);
   }
 
   /** Returns the sequence number for the next record that this node writes. */
@@ -139,7 +142,14 @@ final class RecordCipher {
    */
   Optional<byte[]> verify(Label label, byte[] value) {
     return identity.isMember(label.from())
-        ? authenticator.verify(label.from(), label.text(cluster), value, verifier)
+        ? authenticator.verify(label.from(), label.text(cluster), value)
+        : Optional.empty();
+  }
+
+  /** Returns the usable key of a member that a heartbeat names, without verifying the heartbeat. */
+  Optional<PublicNodeKey> claimedKey(Label label, byte[] value) {
+    return value != null && identity.isMember(label.from())
+        ? authenticator.readHeader(label.from(), ByteBuffer.wrap(value))
         : Optional.empty();
   }
 

@@ -9,6 +9,8 @@ import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.identity.Bytes;
+import io.rulemaker.transport.identity.KeyExchange;
+import io.rulemaker.transport.identity.MessageAuthenticator;
 import io.rulemaker.transport.identity.NodeIdentity;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.io.IOException;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EncryptedRecordCodecTest {
   private static final byte[] ACTION = "an action".getBytes(StandardCharsets.UTF_8);
 
+  private static final Presence PRESENT = new Presence("a", "a1", 3, false, false, 20);
   private static final TestKeys KEYS = TestKeys.temporary();
 
   private final EncryptedRecordCodec a = records("a", "a1", KEYS.identity("a"));
@@ -203,6 +206,67 @@ class EncryptedRecordCodecTest {
   }
 
   @Test
+  void acceptsNextTokenOfChainInsteadOfSignature() {
+    assertTrue(b.presence(read(a.presence(PRESENT))).isPresent());
+    for (int i = 0; i < 3; i++) {
+      assertEquals(Optional.of(PRESENT), b.presence(withBrokenSignature(a.presence(PRESENT))));
+    }
+  }
+
+  @Test
+  void requiresSignatureAfterStateChangeOrMissedHeartbeat() {
+    b.presence(read(a.presence(PRESENT)));
+    ProducerRecord<byte[], byte[]> leave = a.presence(new Presence("a", "a1", 3, true, false, 20));
+    assertEquals(Optional.empty(), b.presence(withBrokenSignature(leave)));
+    assertTrue(b.presence(read(leave)).orElseThrow().leaving());
+
+    b.presence(read(a.presence(PRESENT)));
+    a.presence(PRESENT);
+    ProducerRecord<byte[], byte[]> afterGap = a.presence(PRESENT);
+    assertEquals(Optional.empty(), b.presence(withBrokenSignature(afterGap)));
+    assertEquals(Optional.of(PRESENT), b.presence(read(afterGap)));
+  }
+
+  @Test
+  void replayedOrRenumberedHeartbeatsDoNotKeepFailedMemberAlive() {
+    List<ProducerRecord<byte[], byte[]>> beats =
+        List.of(a.presence(PRESENT), a.presence(PRESENT), a.presence(PRESENT));
+    beats.forEach(beat -> assertTrue(b.presence(read(beat)).isPresent()));
+
+    for (ProducerRecord<byte[], byte[]> beat : beats) {
+      assertEquals(Optional.empty(), b.presence(read(beat)));
+      beat.headers().remove("number").add("number", new byte[] {'4'});
+      assertEquals(Optional.empty(), b.presence(read(beat)));
+    }
+  }
+
+  /** Changes the last byte of the signed JSON, which is followed by the token. */
+  private static ConsumerRecord<byte[], byte[]> withBrokenSignature(
+      ProducerRecord<byte[], byte[]> heartbeat) {
+    byte[] value = heartbeat.value().clone();
+    value[HeartbeatChain.withoutToken(value).length - 1] ^= 1;
+    return read(heartbeat, value, heartbeat.headers());
+  }
+
+  @Test
+  void revocationEndsChain(@TempDir Path directory) throws IOException {
+    TestKeys keys = new TestKeys(directory);
+    NodeIdentity identity = keys.identity("b");
+    EncryptedRecordCodec reader = records("b", "b1", identity);
+    EncryptedRecordCodec writer = records("a", "a1", keys.identity("a"));
+    assertTrue(reader.presence(read(writer.presence(PRESENT))).isPresent());
+
+    keys.remove("c", "a");
+    exchange(identity).receive("c", exchange(keys.identity("c")).announcement());
+
+    assertEquals(Optional.empty(), reader.presence(read(writer.presence(PRESENT))));
+  }
+
+  private static KeyExchange exchange(NodeIdentity identity) {
+    return new KeyExchange(identity, new MessageAuthenticator(identity));
+  }
+
+  @Test
   void readsAndWritesGoldenRecords(@TempDir Path directory) throws Exception {
     EncryptedRecordCodec writer = records("a", "a1", TestKeys.golden("a", directory));
     Presence presence = new Presence("a", "a1", -1, false, true, 20);
@@ -222,8 +286,10 @@ class EncryptedRecordCodecTest {
     assertEquals(Optional.of("a"), EncryptedRecordCodec.announcer(read(written.get(3))));
 
     // A signature is random, so a member's golden heartbeat can only be read.
-    byte[] signed = new GoldenFile("kafka-heartbeat.hex").bytes();
+    GoldenFile golden = new GoldenFile("kafka-heartbeat.hex");
     ProducerRecord<byte[], byte[]> beat = writer.presence(presence);
+    golden.rewriteIfRequested(HexFormat.of().formatHex(beat.value()) + "\n");
+    byte[] signed = golden.bytes();
     assertEquals(Optional.of(presence), reader.presence(read(beat, signed, beat.headers())));
   }
 
@@ -238,7 +304,7 @@ class EncryptedRecordCodecTest {
   @Test
   void ignoresUnsupportedFormatAndGarbage() {
     ProducerRecord<byte[], byte[]> keys = a.announcement(ACTION);
-    keys.headers().remove("format").add("format", new byte[] {'4'});
+    keys.headers().remove("format").add("format", new byte[] {'5'});
     assertEquals(Optional.empty(), EncryptedRecordCodec.announcer(read(keys)));
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION).orElseThrow();
     message.headers().remove("format").add("format", new byte[] {'1'});
