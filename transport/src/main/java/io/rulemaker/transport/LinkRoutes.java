@@ -3,6 +3,8 @@ package io.rulemaker.transport;
 import io.rulemaker.controller.port.ClusterLink.Listener;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.transport.MemberChannel.Arrival;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +37,11 @@ final class LinkRoutes extends RouteBuilder {
   private final AtomicLong sent = new AtomicLong();
   private final Set<String> newerSenders = ConcurrentHashMap.newKeySet();
 
+  /** The leader sends each status update to every follower in turn, but encodes it only once. */
+  private volatile WeakReference<Encoded> lastSent = new WeakReference<>(null);
+
+  private record Encoded(Message message, byte[] bytes) {}
+
   LinkRoutes(String node, MemberEndpoint members, Listener listener) {
     this.node = node;
     this.members = members;
@@ -54,7 +61,13 @@ final class LinkRoutes extends RouteBuilder {
 
   private void marshal(Exchange exchange) {
     Message message = (Message) exchange.getMessage().getBody();
-    exchange.getMessage().setBody(wire.write(new Envelope(node, sent.incrementAndGet(), message)));
+    Encoded encoded = lastSent.get();
+    if (encoded == null || encoded.message() != message) {
+      byte[] json = wire.write(new Envelope(node, sent.incrementAndGet(), message));
+      encoded = new Encoded(message, Compression.compress(json));
+      lastSent = new WeakReference<>(encoded);
+    }
+    exchange.getMessage().setBody(encoded.bytes());
   }
 
   private void deliverToListener(Exchange exchange) {
@@ -74,7 +87,7 @@ final class LinkRoutes extends RouteBuilder {
 
   private void read(String sender, byte[] body) {
     try {
-      Optional<Envelope> envelope = wire.read(body);
+      Optional<Envelope> envelope = wire.read(Compression.decompress(body));
       if (envelope.isPresent()) {
         listener.received(sender, envelope.get().message());
       } else if (newerSenders.add(sender)) {
@@ -83,7 +96,7 @@ final class LinkRoutes extends RouteBuilder {
                 + " Upgrade this node too",
             sender);
       }
-    } catch (WireFormat.WireException e) {
+    } catch (WireFormat.WireException | IOException e) {
       LOG.error("Dropped an unreadable message from member '{}': {}", sender, e.getMessage());
     }
   }

@@ -21,7 +21,6 @@ import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
@@ -96,6 +95,9 @@ public final class WireFormat {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
+  /** An envelope as it is written. */
+  private record Versioned(int schema, String sender, long number, Message body) {}
+
   /** Returns a builder for a mapper that can read and write all message types. */
   public static JsonMapper.Builder mapperBuilder() {
     SimpleModule documents = new SimpleModule("documents");
@@ -149,13 +151,9 @@ public final class WireFormat {
   }
 
   public byte[] write(Envelope envelope) {
-    ObjectNode root = JSON.createObjectNode();
-    root.put("schema", SCHEMA);
-    root.put("sender", envelope.sender());
-    root.put("number", envelope.number());
-    root.set("body", JSON.valueToTree(envelope.message()));
     try {
-      return JSON.writeValueAsBytes(root);
+      return JSON.writeValueAsBytes(
+          new Versioned(SCHEMA, envelope.sender(), envelope.number(), envelope.message()));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot serialize message: " + envelope, e);
     }

@@ -1,0 +1,64 @@
+package io.rulemaker.transport;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * Compresses large messages between nodes with gzip. The status of a large cluster has megabytes of
+ * repetitive XML, and heartbeats wait while it is authenticated, encrypted and transmitted.
+ */
+final class Compression {
+  /**
+   * Smaller messages are not compressed. Their compressed length could reveal a secret to an
+   * attacker who can make a node send many of them with chosen content.
+   */
+  static final int MIN_BYTES = 256 << 10;
+
+  /** The limit for a decompressed message, so that a small one cannot exhaust the memory. */
+  static final int MAX_BYTES = 64 << 20;
+
+  /** The first byte of gzip data, with which JSON never begins. */
+  private static final byte MAGIC = 0x1f;
+
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  private Compression() {}
+
+  /** Returns a message compressed, or unchanged if its size is outside the limits. */
+  static byte[] compress(byte[] json) {
+    if (json.length < MIN_BYTES || json.length > MAX_BYTES) {
+      return json;
+    }
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(compressed, BUFFER_BYTES)) {
+      out.write(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot compress a message in memory", e);
+    }
+    return compressed.toByteArray();
+  }
+
+  /**
+   * Reverses {@link #compress}.
+   *
+   * @throws IOException if the message is corrupt or exceeds {@link #MAX_BYTES}
+   */
+  static byte[] decompress(byte[] message) throws IOException {
+    if (message.length == 0 || message[0] != MAGIC) {
+      return message;
+    }
+    try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(message), BUFFER_BYTES)) {
+      byte[] json = in.readNBytes(MAX_BYTES);
+      if (in.read() >= 0) {
+        throw new IOException("it exceeds " + (MAX_BYTES >> 20) + " MiB when decompressed");
+      }
+      return json;
+    }
+  }
+}

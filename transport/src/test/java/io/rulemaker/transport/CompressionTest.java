@@ -1,0 +1,46 @@
+package io.rulemaker.transport;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+
+/** Tests the size limits for compressed messages. */
+class CompressionTest {
+  @Test
+  void compressesOnlyLargeMessages() throws IOException {
+    byte[] small = new byte[Compression.MIN_BYTES - 1];
+    assertSame(small, Compression.decompress(Compression.compress(small)));
+
+    byte[] large = new byte[Compression.MIN_BYTES];
+    byte[] compressed = Compression.compress(large);
+    assertTrue(compressed.length < large.length / 10);
+    assertArrayEquals(large, Compression.decompress(compressed));
+  }
+
+  @Test
+  void rejectsTruncatedMessage() {
+    byte[] compressed = Compression.compress(new byte[Compression.MIN_BYTES]);
+    byte[] truncated = Arrays.copyOf(compressed, compressed.length / 2);
+    assertThrows(IOException.class, () -> Compression.decompress(truncated));
+  }
+
+  @Test
+  void rejectsDecompressionBomb() throws IOException {
+    ByteArrayOutputStream bomb = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(bomb)) {
+      out.write(new byte[Compression.MAX_BYTES + 1]);
+    }
+    IOException e =
+        assertThrows(IOException.class, () -> Compression.decompress(bomb.toByteArray()));
+    assertEquals("it exceeds 64 MiB when decompressed", e.getMessage());
+  }
+}
