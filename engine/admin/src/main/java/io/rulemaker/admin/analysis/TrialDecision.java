@@ -1,6 +1,7 @@
 package io.rulemaker.admin.analysis;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -10,6 +11,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.stream.Stream;
 
 /**
  * Validates and schedules a proposed configuration with the built-in policies before it is sent to
@@ -22,17 +24,60 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
  */
 public record TrialDecision(Element cib, Element configuration, Command.OnBehalfOf requester)
     implements Analysis<Reply> {
+  /** By how many characters a change to parameters can enlarge the CIB without a trial. */
+  private static final int MAX_UNTESTED_GROWTH = 4_096;
 
   /**
-   * Returns whether the change affects anything besides the policies. A change to the policies
-   * alone skips the trial, so that a failing policy can always be removed.
+   * Returns whether the change needs a trial. A change to the policies alone skips it, so that a
+   * failing policy can always be removed. So does a small change to resource parameters or node
+   * attributes, which adds little to the cost of scheduling.
    */
   public boolean isNeeded() {
     Element current = cib.child("configuration");
-    return current == null
-        || !ConfiguredPolicies.isPlain(configuration)
-        || !ConfiguredPolicies.without(current)
-            .contentEquals(ConfiguredPolicies.without(configuration));
+    if (current == null || !ConfiguredPolicies.isPlain(configuration)) {
+      return true;
+    }
+    Element before = ConfiguredPolicies.without(current);
+    Element after = ConfiguredPolicies.without(configuration);
+    if (before.contentEquals(after)) {
+      return false;
+    } else if (requester != null || hasSharedValues(after)) {
+      return true;
+    }
+    long growth = removeParameters(after) - removeParameters(before);
+    return growth > MAX_UNTESTED_GROWTH || !before.contentEquals(after);
+  }
+
+  /** Returns whether a reference could make a parameter an option such as {@code clone-max}. */
+  private static boolean hasSharedValues(Element configuration) {
+    return Stream.of("nvpair", "instance_attributes", "meta_attributes")
+        .flatMap(tag -> configuration.descendants(tag).stream())
+        .anyMatch(element -> element.has("id-ref"));
+  }
+
+  /**
+   * Removes the attributes of nodes and the parameters of primitives that are not cloned, unless
+   * they have rules. Returns their length as XML.
+   */
+  private static long removeParameters(Element configuration) {
+    long length = 0;
+    for (Element set : configuration.descendants("instance_attributes")) {
+      boolean plain = set.children().stream().allMatch(TrialDecision::isValue);
+      if (plain && (set.parent().is("node") || isSinglePrimitive(set.parent()))) {
+        length += CibWriter.write(set).length();
+        set.detach();
+      }
+    }
+    return length;
+  }
+
+  private static boolean isSinglePrimitive(Element owner) {
+    return owner.is("primitive")
+        && (owner.parent().is("group") ? owner.parent() : owner).parent().is("resources");
+  }
+
+  private static boolean isValue(Element pair) {
+    return pair.is("nvpair") && pair.children().isEmpty();
   }
 
   @Override
