@@ -13,6 +13,14 @@ public final class ConvergenceWaiter {
   private static final long IDLE_POLL_INTERVAL_MS = 100;
   private static final long POLL_INTERVAL_MS = 250;
 
+  /**
+   * The pause after a query, as a multiple of its duration. Querying a large cluster is expensive
+   * for the member, and must not slow down the actions that the client is waiting for.
+   */
+  private static final int PAUSE_FACTOR = 4;
+
+  private static final long MAX_PAUSE_MS = 3_000;
+
   private ConvergenceWaiter() {}
 
   /**
@@ -23,6 +31,7 @@ public final class ConvergenceWaiter {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
     boolean wasIdle = false;
     while (true) {
+      long queriedNanos = System.nanoTime();
       Reply.State state = connection.state();
       boolean idle =
           state.leader() != null
@@ -38,20 +47,27 @@ public final class ConvergenceWaiter {
             "Timed out after %s s: the cluster still has pending actions. See 'rulemaker status'.",
             timeoutSeconds);
       }
-      pause(IDLE_POLL_INTERVAL_MS);
+      pause(idle ? IDLE_POLL_INTERVAL_MS : pauseMs(IDLE_POLL_INTERVAL_MS, queriedNanos));
     }
   }
 
   /** Polls a condition, and returns true if it is met before the timeout. */
   public static boolean poll(int timeoutSeconds, BooleanSupplier condition) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > deadline) {
+    while (true) {
+      long queriedNanos = System.nanoTime();
+      if (condition.getAsBoolean()) {
+        return true;
+      } else if (System.nanoTime() > deadline) {
         return false;
       }
-      pause(POLL_INTERVAL_MS);
+      pause(pauseMs(POLL_INTERVAL_MS, queriedNanos));
     }
-    return true;
+  }
+
+  private static long pauseMs(long minimumMs, long queriedNanos) {
+    long queryMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - queriedNanos);
+    return Math.max(minimumMs, Math.min(MAX_PAUSE_MS, PAUSE_FACTOR * queryMs));
   }
 
   private static void pause(long ms) {
