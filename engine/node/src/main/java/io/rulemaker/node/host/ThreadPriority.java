@@ -26,7 +26,7 @@ public final class ThreadPriority {
   private ThreadPriority() {}
 
   /**
-   * Gives real-time priority to all threads except the JIT compilers. New threads inherit it. Call
+   * Gives real-time priority to all threads except the JIT compiler. New threads inherit it. Call
    * this method before starting any {@link #computeThread}.
    */
   public static void raise() {
