@@ -38,7 +38,7 @@ class ExecutorAccessTest {
             new Command.ConfirmDown("b"),
             new Command.RemoveMember("b"),
             new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of()))),
-            new Command.GetRecording(0, 0),
+            new Command.GetRecording(0, 0, false),
             new Command.Dampen(foreign, 0),
             new Command.SubmitEvent(foreign),
             new Command.SubmitEvent(new Event.ShutdownRequested("b")),

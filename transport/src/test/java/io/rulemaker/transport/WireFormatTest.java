@@ -117,7 +117,7 @@ class WireFormatTest {
         new Command.GetDiagnostics("web1", 5, 7, 0),
         new Reply.Chunk("YQ==", true),
         new Command.OnBehalfOf("alice", List.of("ops"), new Command.ConfirmDown("web1")),
-        new Command.GetRecording(129, 7),
+        new Command.GetRecording(129, 7, true),
         new Command.GetVersions("0.7"),
         new Command.GetIncidents("2026-11-21T12:00:00Z"),
         INCIDENTS,

@@ -86,7 +86,8 @@ public final class HistoryQueries {
    */
   public Reply.Recorded recording(long term, long after) {
     caller.requireOperator();
-    return connection.ask(new Command.GetRecording(term, after), Reply.Recorded.class);
+    return connection.ask(
+        new Command.GetRecording(term, after, /* fencingOnly= */ false), Reply.Recorded.class);
   }
 
   /**

@@ -328,8 +328,10 @@ public sealed interface Command extends Message {
    *
    * @param term the term from the previous response; initially 0
    * @param after the number of the last line in the previous response; initially 0
+   * @param fencingOnly whether to reduce each transition graph to its fencing actions. That is
+   *     enough for a timeline, but not for a replay.
    */
-  record GetRecording(long term, long after) implements Command {
+  record GetRecording(long term, long after, boolean fencingOnly) implements Command {
     public GetRecording {
       Require.nonNegative(term, "term");
       Require.nonNegative(after, "after");

@@ -87,7 +87,7 @@ final class DowntimeChecker {
     long request = ++requests;
     askedMs = cluster.time().nowMs();
     service.ask(
-        new Command.GetRecording(position.term(), position.last()),
+        new Command.GetRecording(position.term(), position.last(), /* fencingOnly= */ true),
         reply -> {
           if (request == requests) {
             askedMs = -1;

@@ -192,7 +192,7 @@ public final class InputFuzzer {
     String resource = rng.percent(50) ? null : "r1";
     return switch (rng.between(0, 10)) {
       case 0 -> new Command.Query();
-      case 1 -> new Command.GetRecording(rng.between(0, 5), rng.between(0, 5));
+      case 1 -> new Command.GetRecording(rng.between(0, 5), rng.between(0, 5), false);
       case 2 -> new Command.SubmitEvent(new Event.TicketChanged("t", true, null));
       case 3 -> new Command.SubmitEvent(new Event.HistoryCleared(resource, null, true));
       case 4 -> new Command.Dampen(change("n1", name), 1_000);

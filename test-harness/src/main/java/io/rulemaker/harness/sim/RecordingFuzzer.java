@@ -53,7 +53,7 @@ record RecordingFuzzer(
     cluster
         .leader()
         .service()
-        .ask(new Command.GetRecording(epoch, after), reply -> answer[0] = reply);
+        .ask(new Command.GetRecording(epoch, after, false), reply -> answer[0] = reply);
     cluster.pass(1_000);
     if (answer[0] instanceof Reply.Recorded page) {
       return page;

@@ -137,7 +137,7 @@ class RecordedSimulationTest {
         random
             .pick(serving)
             .service()
-            .ask(new Command.GetRecording(term, last), reply -> answered(question, reply));
+            .ask(new Command.GetRecording(term, last, false), reply -> answered(question, reply));
       }
       cluster.time().after(PAUSE_MS, this::ask);
     }

@@ -105,7 +105,7 @@ public final class CommandHandler {
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
     } else if (command instanceof Command.GetRecording record) {
-      client.accept(control.recorder().page(record.term(), record.after(), loop.isSettled()));
+      client.accept(control.recorder().page(record, loop.isSettled()));
     } else {
       client.accept(invalid("the leader does not support the command '" + command + "'"));
     }

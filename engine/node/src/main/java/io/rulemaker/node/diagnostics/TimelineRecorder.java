@@ -45,6 +45,10 @@ import org.slf4j.LoggerFactory;
 public final class TimelineRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
   private static final long POLL_INTERVAL_MS = TimelineBuilder.POLL_INTERVAL_MS;
+
+  /** The pause during a transition, without which the leader would get a request for each step. */
+  private static final long BUSY_POLL_INTERVAL_MS = 200;
+
   private static final long MIN_CHECKPOINT_INTERVAL_MS = 5_000;
   private static final long MAX_CHECKPOINT_INTERVAL_MS = 60_000;
 
@@ -199,7 +203,9 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private void poll() throws InterruptedException {
     try {
-      if (!(member.await(new Command.GetRecording(term, lastStep), RESPONSE_TIMEOUT_MS)
+      if (!(member.await(
+              new Command.GetRecording(term, lastStep, /* fencingOnly= */ true),
+              RESPONSE_TIMEOUT_MS)
           instanceof Reply.Recorded page)) {
         Thread.sleep(POLL_INTERVAL_MS);
         return;
@@ -230,6 +236,8 @@ public final class TimelineRecorder implements AutoCloseable {
           reportIncidents();
         }
         Thread.sleep(POLL_INTERVAL_MS);
+      } else if (page.completeMs() > 0) {
+        Thread.sleep(BUSY_POLL_INTERVAL_MS);
       }
     } catch (IOException | RuntimeException e) {
       LOG.error("Cannot record the cluster timeline; retrying in {} ms", POLL_INTERVAL_MS, e);

@@ -99,7 +99,7 @@ class LocalServerTest {
     try (LiveClient client = LiveClient.connect(socket)) {
       assertEquals(
           new Reply.Done(System.getProperty("user.name")),
-          client.ask(new Command.GetRecording(0, 0)));
+          client.ask(new Command.GetRecording(0, 0, false)));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.membership.leader.control;
 
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effects;
@@ -8,11 +10,14 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.scheduler.transition.GraphXml;
+import io.rulemaker.scheduler.transition.TransitionGraph;
+import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,7 +42,7 @@ public final class StreamRecorder {
 
   private final long term;
   private final Deque<Line> lines = new ArrayDeque<>();
-  private final List<Recording.Decided> decisions = new ArrayList<>();
+  private final List<MadeDecision> decisions = new ArrayList<>();
   private List<Event> events = List.of();
   private long startedMs;
   private long last;
@@ -46,7 +51,34 @@ public final class StreamRecorder {
   private boolean segmentRequested;
   private SegmentBegun pendingCheckpoint;
 
-  private record Line(long number, long atMs, Recording what) {}
+  /** A line of the recording. A step's decisions are not in {@code what}, but in the list. */
+  private record Line(long number, long atMs, Recording what, List<MadeDecision> decisions) {
+    Recording toRecording(boolean fencingOnly) {
+      return what instanceof StepTaken step
+          ? new StepTaken(
+              step.atMs(),
+              step.events(),
+              decisions.stream().map(each -> each.toRecording(fencingOnly)).toList())
+          : what;
+    }
+  }
+
+  /** A decision whose graph is converted to XML only on request, because it can be large. */
+  private record MadeDecision(Effect.Decided effect, TransitionGraph graph) {
+    Recording.Decided toRecording(boolean fencingOnly) {
+      Element xml = GraphXml.write(fencingOnly ? fencings() : graph);
+      return new Recording.Decided(effect.transition(), effect.causes(), effect.summary(), xml);
+    }
+
+    private TransitionGraph fencings() {
+      return new TransitionGraph(
+          graph.options(),
+          graph.synapses().stream()
+              .filter(synapse -> synapse.action().is(Task.STONITH))
+              .map(synapse -> new Synapse(synapse.priority(), synapse.action(), List.of()))
+              .toList());
+    }
+  }
 
   StreamRecorder(MemberContext member, Controller controller, long term) {
     this.self = member.self();
@@ -102,12 +134,7 @@ public final class StreamRecorder {
   void decided(TransitionPlan decision, Effects effects) {
     Effect.Decided effect = effects.of(Effect.Decided.class).get(0);
     if (isRecording()) {
-      decisions.add(
-          new Recording.Decided(
-              effect.transition(),
-              effect.causes(),
-              effect.summary(),
-              GraphXml.write(decision.graph())));
+      decisions.add(new MadeDecision(effect, decision.graph()));
     }
     stepped();
   }
@@ -127,39 +154,34 @@ public final class StreamRecorder {
     }
     if (checkpoint != null) {
       // The checkpoint already includes the changes that this step made before the decision.
-      addSegmentStart(checkpoint.withDecisionCauses(decisions.get(0).causes()));
-      add(new StepTaken(startedMs, List.of(), decisions));
+      addSegmentStart(checkpoint.withDecisionCauses(decisions.get(0).effect().causes()));
+      add(new StepTaken(startedMs, List.of(), List.of()), decisions);
     } else if (segmentStart > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
-      add(new StepTaken(startedMs, events, decisions));
+      add(new StepTaken(startedMs, events, List.of()), decisions);
     }
   }
 
   private void addSegmentStart(SegmentBegun checkpoint) {
     segmentRequested = false;
-    add(checkpoint);
+    add(checkpoint, List.of());
     segmentStart = last;
   }
 
-  private void add(Recording what) {
-    lines.add(new Line(++last, self.wallMs(), what));
+  private void add(Recording what, List<MadeDecision> made) {
+    lines.add(new Line(++last, self.wallMs(), what, List.copyOf(made)));
     while (lines.size() > MAX_LINES || lines.peek().atMs() < self.wallMs() - RETENTION_MS) {
       lines.remove();
     }
   }
 
-  /**
-   * Returns the lines recorded since a client's previous request.
-   *
-   * @param ofTerm the term from the previous response; 0 if there was none
-   * @param after the number of the last line in that response
-   */
-  public Reply.Recorded page(long ofTerm, long after, boolean settled) {
+  /** Returns the lines recorded since a client's previous request. */
+  public Reply.Recorded page(Command.GetRecording request, boolean settled) {
     if (!isRecording()) {
       lines.clear();
     }
     polledMs = self.nowMs();
-    long from = after;
-    if (ofTerm != term || after > last || after < last - lines.size()) {
+    long from = request.after();
+    if (request.term() != term || from > last || from < last - lines.size()) {
       if (!isRetained(segmentStart)) {
         requestNewSegment();
       }
@@ -168,7 +190,7 @@ public final class StreamRecorder {
       }
       from = segmentStart - 1;
     }
-    return page(from, settled);
+    return page(from, request.fencingOnly(), settled);
   }
 
   private boolean isRetained(long number) {
@@ -184,7 +206,7 @@ public final class StreamRecorder {
     }
   }
 
-  private Reply.Recorded page(long after, boolean settled) {
+  private Reply.Recorded page(long after, boolean fencingOnly, boolean settled) {
     List<Recording> page = new ArrayList<>();
     long to = after;
     int decisionCount = 0;
@@ -192,10 +214,10 @@ public final class StreamRecorder {
       if (line.number() > after
           && page.size() < MAX_PAGE_LINES
           && decisionCount < MAX_PAGE_DECISIONS) {
-        page.add(line.what());
+        page.add(line.toRecording(fencingOnly));
         to = line.number();
         decisionCount +=
-            line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
+            line.what() instanceof StepTaken ? line.decisions().size() : MAX_PAGE_DECISIONS;
       }
     }
     boolean complete = to == last && segmentStart > 0;
