@@ -28,6 +28,9 @@ final class ScaleRun {
   /** The wait is short, because many monitors keep the hosts from ever becoming idle. */
   private static final int IDLE_WAIT_SECONDS = 8;
 
+  /** Idle figures must not include one-time work, such as the analysis of a new configuration. */
+  private static final int SETTLING_SECONDS = 60;
+
   /**
    * Both stacks run the same number of agents at a time. Pacemaker must not throttle itself because
    * of the load average, which here includes the load of all other hosts.
@@ -90,6 +93,7 @@ final class ScaleRun {
   }
 
   private void idle() throws LabException {
+    HostUsage.awaitIdle(lab, SETTLING_SECONDS);
     HostUsage usage = HostUsage.measure(lab, MONITOR_INTERVAL_MS);
     values.put(Metric.IDLE_CPU_PPM, usage.cpuPpm() / hosts.size());
     values.put(Metric.IDLE_MEMORY_KIB, usage.memoryKib() / hosts.size());
