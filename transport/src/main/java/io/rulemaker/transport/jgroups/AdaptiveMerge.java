@@ -1,6 +1,7 @@
 package io.rulemaker.transport.jgroups;
 
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jgroups.Address;
@@ -10,33 +11,38 @@ import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.PingData;
 
 /**
  * A merge protocol that checks for other views frequently but waits a long time for responses. The
  * standard protocol waits only a tenth of the check interval, which is too short for a busy host,
  * so a member that was excluded while frozen would keep its outdated view.
  *
- * <p>A member that sees all expected members announces itself rarely, since each announcement costs
- * half a dozen messages and as many responses. A member whose view is incomplete announces itself
- * frequently. When the other members see its differing view, they also announce themselves
- * frequently.
+ * <p>Members announce themselves rarely, since each announcement costs four messages per node. Only
+ * a coordinator announces itself frequently, while its view is new, incomplete or differs from
+ * another. A member that receives a different view replies with its own to the sender only, so that
+ * a view change cannot flood a large cluster.
  */
 final class AdaptiveMerge extends MERGE3 {
   private static final int WAITS_PER_CHECK_INTERVAL = 10;
 
   /**
-   * How long this member keeps announcing itself frequently after its view changes or it sees a
+   * How long a coordinator keeps announcing itself frequently after its view changes or it sees a
    * different view.
    */
   private static final long FAST_ANNOUNCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The interval between announcements while all expected members are in the view. */
+  /** The interval between announcements at all other times. */
   private static final long QUIET_PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The nodes that have received this member's view in the current interval. */
+  private final Set<Address> informed = ConcurrentHashMap.newKeySet();
 
   private final int intervalMs;
   private volatile Set<String> expected;
   private volatile Set<String> seen = Set.of();
   private volatile boolean complete;
+  private volatile boolean coordinator;
   private volatile long fastAnnounceUntilNs = System.nanoTime();
   private long lastAnnounceNs = System.nanoTime() - QUIET_PERIOD_NS;
 
@@ -68,6 +74,7 @@ final class AdaptiveMerge extends MERGE3 {
       View view = event.getArg();
       seen = view.getMembers().stream().map(NodeAddress::name).collect(Collectors.toSet());
       complete = seen.containsAll(expected);
+      coordinator = view.getCoord().equals(local_addr);
       startFastAnnouncing();
     }
     return super.down(event);
@@ -77,18 +84,25 @@ final class AdaptiveMerge extends MERGE3 {
   protected void addInfo(Address sender, ViewId id, String name, PhysicalAddress where) {
     View own = view;
     if (own != null && !own.getViewId().equals(id)) {
-      boolean wasQuiet = !isFastAnnouncing();
+      sendInfoMessage(new PingData(sender, true, name, where));
       startFastAnnouncing();
-      if (wasQuiet) {
-        // Announce immediately: a member in another partition is waiting to merge.
-        timer.execute(new Announcer(), false);
-      }
     }
     super.addInfo(sender, id, name, where);
   }
 
+  /**
+   * Sends this member's view to a discovered node, unless the node has just received it. Every
+   * discovery response lists all nodes, so n nodes would otherwise send n³ messages per interval.
+   */
+  @Override
+  protected void sendInfoMessage(PingData node) {
+    if (node != null && informed.add(node.getAddress())) {
+      super.sendInfoMessage(node);
+    }
+  }
+
   private boolean isFastAnnouncing() {
-    return !complete || System.nanoTime() - fastAnnounceUntilNs < 0;
+    return coordinator && (!complete || System.nanoTime() - fastAnnounceUntilNs < 0);
   }
 
   private void startFastAnnouncing() {
@@ -113,6 +127,7 @@ final class AdaptiveMerge extends MERGE3 {
   private final class Announcer extends InfoSender {
     @Override
     public void run() {
+      informed.clear();
       long nowNs = System.nanoTime();
       if (isFastAnnouncing() || nowNs - lastAnnounceNs >= QUIET_PERIOD_NS) {
         lastAnnounceNs = nowNs;

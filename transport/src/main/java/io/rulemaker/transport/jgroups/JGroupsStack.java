@@ -35,6 +35,12 @@ final class JGroupsStack {
   private static final int MAX_FRAME_BYTES = 1 << 20;
   private static final int JOIN_TIMEOUT_MS = 500;
 
+  /**
+   * How long a discovery request collects responses. Each response is added to every open request,
+   * so the default of one minute makes frequent searches expensive in a large cluster.
+   */
+  private static final int DISCOVERY_EXPIRY_MS = 2 * JOIN_TIMEOUT_MS;
+
   /** The interval between searches for other partitions while a member is missing, in ms. */
   private static final int MERGE_INTERVAL_MS = 1_000;
 
@@ -114,6 +120,7 @@ final class JGroupsStack {
     return new TCPPING()
         .<TCPPING>setInitialHosts(peers)
         .<TCPPING>setPortRange(0)
+        .<TCPPING>discoveryRspExpiryTime(DISCOVERY_EXPIRY_MS)
         .<TCPPING>returnEntireCache(true)
         .<TCPPING>sendCacheOnJoin(true);
   }

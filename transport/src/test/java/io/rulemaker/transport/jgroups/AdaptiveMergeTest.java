@@ -12,11 +12,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
+import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
+import org.jgroups.ViewId;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCPPING;
@@ -29,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests merge announcements with two configured members and an executor that is not in their
- * configuration.
+ * Tests merge announcements. Unless a test specifies otherwise, there are two configured members
+ * and an executor that is not in their configuration.
  */
 class AdaptiveMergeTest {
   private static final int LOSS_DETECTION_MS = 1_000;
@@ -128,6 +132,37 @@ class AdaptiveMergeTest {
     await("the merge", this::haveCommonView);
   }
 
+  @Test
+  void missingMemberAndOutdatedViewCostLinearNumberOfMessages() throws Exception {
+    int running = 7;
+    start(running, running + 1);
+    await("a common view", () -> sizes().stream().allMatch(size -> size == running));
+    Thread.sleep(SETTLE_MS);
+
+    long begin = System.currentTimeMillis();
+    int before = probes.get();
+    receiveOutdatedAnnouncement();
+    Thread.sleep(WATCH_MS);
+    int sent = probes.get() - before;
+
+    // The coordinator announces itself at most every 250 ms, and the others every 10 s.
+    long elapsedMs = System.currentTimeMillis() - begin;
+    long announcements = 1 + elapsedMs / 250 + (1 + elapsedMs / 10_000) * running;
+    long limit = announcements * 4 * running;
+    assertTrue(sent > 0 && sent <= limit, () -> sent + " messages; expected 1 to " + limit);
+  }
+
+  /** Delivers an announcement from before the last view change to every node. */
+  private void receiveOutdatedAnnouncement() {
+    JChannel sender = nodes.get(1);
+    ViewId outdated = new ViewId(sender.getView().getCoord(), 0);
+    PhysicalAddress where = sender.getProtocolStack().getTransport().localPhysicalAddress();
+    for (JChannel node : nodes) {
+      protocol(node.getAddress(), AdaptiveMerge.class)
+          .addInfo(sender.getAddress(), outdated, sender.getName(), where);
+    }
+  }
+
   private boolean haveCommonView() {
     View first = nodes.get(0).getView();
     return first.size() == 3 && nodes.stream().map(JChannel::getView).allMatch(first::equals);
@@ -140,17 +175,22 @@ class AdaptiveMergeTest {
   }
 
   private void start() throws Exception {
+    start(3, 2);
+  }
+
+  /** Starts nodes, of which the first {@code configured} are members and the rest executors. */
+  private void start(int running, int configured) throws Exception {
     NodeIdentity key = new TestKeys(dir).identity("a");
     List<InetSocketAddress> addresses = new ArrayList<>();
-    for (List<String> text : Loopback.free(3, 1)) {
+    for (List<String> text : Loopback.free(Math.max(running, configured), 1)) {
       addresses.addAll(Addresses.parse("address", text));
     }
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < running; i++) {
       JChannel channel =
           JGroupsStack.channel(
               JGroupsStack.transport(addresses.get(i), new LinkFailures()),
-              addresses.subList(0, 2),
-              Set.of("n0", "n1"),
+              addresses.subList(0, configured),
+              IntStream.range(0, configured).mapToObj(n -> "n" + n).collect(Collectors.toSet()),
               new TlsSockets(key, Set.of()),
               LOSS_DETECTION_MS);
       String name = "n" + i;
