@@ -16,6 +16,11 @@ import java.util.List;
 public record WebCluster(Lab lab, ClusterStack stack, String address) implements AutoCloseable {
   private static final long POLL_MS = 100;
 
+  /** The hosts of a larger cluster start one by one, because they share this machine's cores. */
+  private static final int MAX_SIMULTANEOUS_STARTS = 8;
+
+  private static final long START_INTERVAL_MS = 12_000;
+
   /** Returns hosts {@code web1} to {@code webN}, with addresses in 192.168.1.0/24. */
   public static List<LabHost> hosts(int count) {
     List<LabHost> hosts = new ArrayList<>();
@@ -38,12 +43,14 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
    * @param number the last octet of the virtual address, which is in the hosts' network
    */
   public static WebCluster start(LabPlan plan, ClusterStack stack, int number) throws LabException {
+    long pauseMs = plan.members().size() > MAX_SIMULTANEOUS_STARTS ? START_INTERVAL_MS : 0;
     WebCluster cluster = bare(plan, stack, number);
     try {
       stack.install(cluster.lab);
       for (LabHost host : plan.hosts()) {
         cluster.lab.run(host.name(), "lab-service", "enable");
         cluster.lab.run(host.name(), "lab-service", "start");
+        Lab.pause(pauseMs);
       }
       // Wait only for members: executors cannot connect until fencing is configured.
       long limitMs = 60_000L * plan.members().size();
