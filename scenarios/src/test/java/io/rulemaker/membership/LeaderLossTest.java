@@ -42,6 +42,23 @@ class LeaderLossTest {
         performed(cluster).toString());
   }
 
+  @Test
+  void newLeaderDoesNotResendUnchangedHistories() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    cluster.statuses.clear();
+    cluster.initialStatuses.clear();
+
+    cluster.machine("a").powerOff();
+    cluster.settle();
+
+    assertEquals(List.of(), cluster.statuses);
+    assertEquals(1, cluster.initialStatuses.size());
+    assertTrue(cluster.initialStatuses.get(0).unchangedNodes().containsAll(List.of("b", "c")));
+    assertEquals(
+        ScriptedCluster.text(cluster.machine("b").state().cib()),
+        ScriptedCluster.text(cluster.machine("c").state().cib()));
+  }
+
   /**
    * Member c still follows the failed leader, so it rejects the candidate at first. The candidate
    * must wait for c instead of leading without quorum and stopping resources.

@@ -66,6 +66,8 @@ final class ScriptedCluster implements Watcher {
   /** The full status messages received, each with the name of its receiver. */
   final List<Map.Entry<String, MemberMessage.FullStatus>> statuses = new ArrayList<>();
 
+  final List<MemberMessage.InitialStatus> initialStatuses = new ArrayList<>();
+
   /** The decision inputs to be saved, in decision order. */
   final List<MemberOutput.SaveInput> savedInputs = new ArrayList<>();
 
@@ -393,6 +395,10 @@ final class ScriptedCluster implements Watcher {
     if (input instanceof MemberInput.MessageReceived received
         && received.message() instanceof MemberMessage.FullStatus full) {
       statuses.add(Map.entry(node, full));
+    }
+    if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.InitialStatus first) {
+      initialStatuses.add(first);
     }
   }
 

@@ -277,6 +277,7 @@ class WireFormatTest {
             List.of(new Recording.Decided(3, List.of("why"), List.of("Stop web"), configuration))),
         new Reply.Recorded("web1", 129, 7, List.of(SEGMENT_OF.apply(cib)), true, 9),
         new MemberMessage.FullStatus(status(cib)),
+        new MemberMessage.InitialStatus(status(cib), 65, 12, List.of("web2")),
         new MemberMessage.StatusUpdate(
             129,
             8,
@@ -307,6 +308,7 @@ class WireFormatTest {
             cib,
             65,
             65,
+            12,
             status(cib),
             5,
             List.of(

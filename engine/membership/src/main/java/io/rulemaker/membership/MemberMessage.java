@@ -67,6 +67,7 @@ public sealed interface MemberMessage extends Message {
    * @param newerCib its CIB if that is newer than the candidate's; null otherwise
    * @param cibTerm the term in which that CIB was written
    * @param statusTerm the term of its copy of the status; 0 if it has just started and has none
+   * @param statusNumber the number of the last update in that copy
    * @param status its copy of the status if the candidate may lack it; null otherwise
    * @param acknowledged the number of its last report known to be acknowledged by a leader
    * @param reports the unacknowledged reports of its executor and fencer, oldest first
@@ -83,6 +84,7 @@ public sealed interface MemberMessage extends Message {
       Element newerCib,
       long cibTerm,
       long statusTerm,
+      long statusNumber,
       StatusSnapshot status,
       long acknowledged,
       List<Report> reports,
@@ -244,6 +246,23 @@ public sealed interface MemberMessage extends Message {
   record FullStatus(StatusSnapshot status) implements MemberMessage {
     public FullStatus {
       Require.present(status, "status");
+    }
+  }
+
+  /**
+   * The first status of a term, for a follower that voted with the same copy as the new leader.
+   *
+   * @param status the status, without the histories of the unchanged nodes
+   * @param baseTerm the term of the common copy
+   * @param baseNumber the number of the last update in that copy
+   * @param unchangedNodes the nodes whose histories the follower takes from that copy
+   */
+  record InitialStatus(
+      StatusSnapshot status, long baseTerm, long baseNumber, List<String> unchangedNodes)
+      implements MemberMessage {
+    public InitialStatus {
+      Require.present(status, "status");
+      unchangedNodes = Require.all(unchangedNodes, "unchangedNodes");
     }
   }
 

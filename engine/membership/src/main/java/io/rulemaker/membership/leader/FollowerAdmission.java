@@ -75,8 +75,13 @@ public final class FollowerAdmission {
       return;
     }
     if (vote.instance().equals(term.followers().instance(node))) {
-      sendStatus(node);
-      return; // The node is an existing follower that had lost contact with this leader.
+      // The node is a follower already. If its status is from this term, it had lost contact with
+      // this leader. Otherwise it has answered a repeated vote request, and the status is on its
+      // way.
+      if (vote.statusTerm() == term.number() && vote.statusNumber() < replica.number()) {
+        sendStatus(node);
+      }
+      return;
     }
     if (!term.followers().has(node) && fencings.isQuarantined(node)) {
       // The node votes again after each heartbeat, so it is admitted once the quarantine ends.

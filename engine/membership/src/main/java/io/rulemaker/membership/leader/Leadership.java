@@ -22,6 +22,7 @@ import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.membership.status.InitialStatuses;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -104,12 +105,18 @@ public record Leadership(
   }
 
   private void sendInitialStatus(Takeover start) {
+    StatusSnapshot base = member().replica().copy();
     StatusSnapshot status =
         context.control().startPublishing(start.before(), replication.isSettled());
     Followers followers = term().followers();
     followers.names().forEach(followers::markIntroduced);
     context.promises().collectFromNewFollowers();
-    member().out().sendAll(followers.others(), new MemberMessage.FullStatus(status));
+    MemberMessage abridged = InitialStatuses.abridge(status, base);
+    for (String node : followers.others()) {
+      VoteResponse vote = start.votes().get(node);
+      boolean hasBase = vote.statusTerm() == base.term() && vote.statusNumber() == base.number();
+      member().out().send(node, hasBase ? abridged : new MemberMessage.FullStatus(status));
+    }
     member().localReports().acknowledged(member().replica().acknowledgements());
   }
 

@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.CheckPolicies;
 import io.rulemaker.membership.MemberMessage.CheckPoliciesResponse;
+import io.rulemaker.membership.MemberMessage.InitialStatus;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
@@ -19,6 +20,7 @@ import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.Watchdogs;
 import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.status.InitialStatuses;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.scheduler.config.FailureTimeout;
@@ -43,6 +45,9 @@ final class LeaderMessageHandler {
 
   /** The newest configuration received from a leader; null before the first. */
   private MemberMessage.Replicate newestReplicate;
+
+  /** The term whose full status was requested and has not arrived yet; 0 if there is none. */
+  private long resyncTerm;
 
   LeaderMessageHandler(MemberContext member) {
     this.self = member.self();
@@ -127,6 +132,8 @@ final class LeaderMessageHandler {
     long term = following.term();
     if (message instanceof MemberMessage.FullStatus full && full.status().term() == term) {
       replaceStatus(full.status());
+    } else if (message instanceof InitialStatus first && first.status().term() == term) {
+      InitialStatuses.restore(first, replica.copy()).ifPresent(this::replaceStatus);
     } else if (message instanceof MemberMessage.StatusUpdate update && update.term() == term) {
       updateStatus(sender, update);
     } else if (message instanceof MemberMessage.Replicate copy && copy.term() == term) {
@@ -202,6 +209,7 @@ final class LeaderMessageHandler {
   private void replaceStatus(MemberMessage.StatusSnapshot status) {
     if (status.term() != replica.term() || status.number() >= replica.number()) {
       replica.replace(status);
+      resyncTerm = 0;
       localReports.acknowledged(replica.acknowledgements());
     }
   }
@@ -211,7 +219,15 @@ final class LeaderMessageHandler {
       replica.apply(update);
       localReports.acknowledged(update.acknowledgements());
     } else if (update.term() != replica.term() || update.number() > replica.number() + 1) {
-      out.send(leader, new MemberMessage.Resync(update.term()));
+      requestStatus(leader, update.term());
+    }
+  }
+
+  /** Requests the full status once. If it does not arrive, {@link ReplicaLagMonitor} asks again. */
+  private void requestStatus(String leader, long term) {
+    if (resyncTerm != term) {
+      resyncTerm = term;
+      out.send(leader, new MemberMessage.Resync(term));
     }
   }
 }

@@ -170,6 +170,7 @@ final class VoteRequestHandler {
         newer ? disk.durable().cib() : null,
         disk.durable().writtenIn(),
         replica.term(),
+        replica.number(),
         statusKnown ? null : replica.copy(),
         localReports.acknowledged(),
         localReports.unacknowledged(),
