@@ -15,6 +15,9 @@ record ScaleBenchmark(ScaleCase size, Contender contender) implements Benchmark 
   /** The failure timeout of both stacks, which is Corosync's default for two nodes. */
   private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(3);
 
+  /** The failure timeout for more than three nodes, which is about Corosync's default for 16. */
+  private static final Duration LARGE_FAILURE_TIMEOUT = Duration.ofSeconds(12);
+
   /** The approximate size of a resource's configuration, or of its history on one node. */
   private static final int CIB_ENTRY_BYTES = 1024;
 
@@ -28,7 +31,8 @@ record ScaleBenchmark(ScaleCase size, Contender contender) implements Benchmark 
     List<Run> runs = new ArrayList<>();
     LabPlan plan = settings.plan(LabPlan.numbered(size.nodes()));
     while (runs.size() < settings.runs() && runs.stream().allMatch(run -> run.timedOut() == null)) {
-      ClusterStack stack = stack().failureTimeout(FAILURE_TIMEOUT);
+      ClusterStack stack =
+          stack().failureTimeout(size.nodes() > 3 ? LARGE_FAILURE_TIMEOUT : FAILURE_TIMEOUT);
       try (WebCluster cluster = WebCluster.start(plan, stack, AddressService.ADDRESS_NUMBER)) {
         Run run = new ScaleRun(cluster, size.resources()).measure();
         runs.add(run);
