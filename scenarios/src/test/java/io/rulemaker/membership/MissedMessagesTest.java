@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.membership.MemberInput.MessageReceived;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -71,12 +73,13 @@ class MissedMessagesTest {
       ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
     ConfigurationVersion version = ConfigurationVersion.of(leader.disk());
     long term = leader.state().term();
-    List<String> rest = List.of("a", "b");
-    other.step(
-        new MemberInput.MessageReceived(
-            "a",
-            new MemberMessage.Heartbeat(
-                term, cluster.nowMs(), rest, true, true, version, 0, List.of(), 1_000, false)));
+    other.step(new MessageReceived("a", heartbeat(cluster, term, version, "a", "b")));
+  }
+
+  private static MemberMessage.Heartbeat heartbeat(
+      ScriptedCluster cluster, long term, ConfigurationVersion version, String... followers) {
+    return new MemberMessage.Heartbeat(
+        term, cluster.nowMs(), List.of(followers), true, true, version, 0, List.of(), 1_000, false);
   }
 
   /** Without the rejection, the leader would wait for the result until the operation times out. */
@@ -86,12 +89,60 @@ class MissedMessagesTest {
     ScriptedCluster.Machine leader = cluster.machine("a");
     ScriptedCluster.Machine other = cluster.machine("c");
     drop(cluster, leader, other);
+    cluster.performed.clear();
     leader.step(new MemberInput.LocalEvent(new Event.HistoryCleared("db", "c", false)));
     cluster.run(20);
     assertFalse(leader.state().settled(), "a probe is in progress");
     cluster.run(4 * ScriptedCluster.LEASE_MS);
     assertTrue(leader.state().settled(), cluster.describe());
     assertTrue(other.state().settled(), cluster.describe());
+    assertEquals(List.of("c"), cluster.performed.stream().map(PerformOperation::node).toList());
+  }
+
+  /**
+   * The next leader would take this node's history from the earlier term, in which the action is
+   * not recorded as pending.
+   */
+  @Test
+  void performsNoActionWithoutStatusOfCurrentTerm() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine other = cluster.machine("c");
+    PerformOperation earlier = cluster.performed.get(0);
+    ConfigurationVersion version = ConfigurationVersion.of(other.disk());
+    long term = other.state().term() + 64;
+    cluster.partition(List.of("a"), List.of("c"));
+    other.step(new MessageReceived("a", new MemberMessage.VoteRequest(term, version, 0, 0)));
+    cluster.run(5);
+    other.step(new MessageReceived("a", heartbeat(cluster, term, version, "a", "b", "c")));
+    cluster.performed.clear();
+
+    other.step(
+        new MessageReceived(
+            "a", new PerformOperation(earlier.key(), term, "c", earlier.request())));
+
+    assertEquals(List.of(), cluster.performed);
+  }
+
+  @Test
+  void requestsStatusOnceForManyUpdatesAfterGap() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.Machine other = cluster.machine("c");
+    drop(cluster, leader, other);
+    leader.step(new MemberInput.LocalEvent(new Event.AttributeChanged("a", "rack", "5")));
+    cluster.run(5);
+    ConfigurationVersion version = ConfigurationVersion.of(leader.disk());
+    long term = leader.state().term();
+    other.step(new MessageReceived("a", heartbeat(cluster, term, version, "a", "b", "c")));
+    cluster.statuses.clear();
+
+    for (String name : List.of("row", "room", "site")) {
+      leader.step(new MemberInput.LocalEvent(new Event.AttributeChanged("a", name, "5")));
+    }
+    cluster.settle();
+
+    assertEquals(1, cluster.statuses.size());
+    assertTrue(knowsRack(other));
   }
 
   @Test

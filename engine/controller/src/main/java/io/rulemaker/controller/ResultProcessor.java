@@ -53,10 +53,13 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRejected(result)) {
-      // The node is leaving or follows a newer leader, so a retry would be rejected too. Wait for
-      // the event that reports the change.
       OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
       controller.transition().fail(action.id());
+      // Any other rejection means that the node is leaving or follows a newer leader. A retry would
+      // be rejected too, so wait for the event that reports the change.
+      if (result.equals(OperationResult.missed())) {
+        controller.requestDecision(DecisionCauses.of(request, result));
+      }
       return;
     }
     controller.records().recordResult(action, event, step.nowSeconds());

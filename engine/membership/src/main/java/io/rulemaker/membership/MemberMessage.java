@@ -250,7 +250,7 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * The first status of a term, for a follower that voted with the same copy as the new leader.
+   * The first status of a term, for a follower whose previous copy the new leader also has.
    *
    * @param status the status, without the histories of the unchanged nodes
    * @param baseTerm the term of the common copy

@@ -49,6 +49,15 @@ public record OperationResult(
     return failed(ExitCode.UNKNOWN, ExecutionStatus.INVALID, why);
   }
 
+  /**
+   * Creates the result of an action that a member rejected because it had lost contact with the
+   * leader. The member reports this once it follows the leader again.
+   */
+  public static OperationResult missed() {
+    return failed(
+        ExitCode.ERROR, ExecutionStatus.INVALID, "this node had lost contact with the leader");
+  }
+
   /** Returns whether the action was never delivered to a node. */
   public boolean wasUndelivered() {
     return status == ExecutionStatus.INVALID && exitCode == ExitCode.UNKNOWN;

@@ -105,17 +105,14 @@ public record Leadership(
   }
 
   private void sendInitialStatus(Takeover start) {
-    StatusSnapshot base = member().replica().copy();
+    StatusSnapshot own = member().replica().copy();
     StatusSnapshot status =
         context.control().startPublishing(start.before(), replication.isSettled());
     Followers followers = term().followers();
     followers.names().forEach(followers::markIntroduced);
     context.promises().collectFromNewFollowers();
-    MemberMessage abridged = InitialStatuses.abridge(status, base);
     for (String node : followers.others()) {
-      VoteResponse vote = start.votes().get(node);
-      boolean hasBase = vote.statusTerm() == base.term() && vote.statusNumber() == base.number();
-      member().out().send(node, hasBase ? abridged : new MemberMessage.FullStatus(status));
+      member().out().send(node, InitialStatuses.forVoter(status, start.votes().get(node), own));
     }
     member().localReports().acknowledged(member().replica().acknowledgements());
   }

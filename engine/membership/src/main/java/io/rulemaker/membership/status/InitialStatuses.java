@@ -1,9 +1,11 @@
 package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,8 +19,20 @@ import java.util.stream.IntStream;
 public final class InitialStatuses {
   private InitialStatuses() {}
 
+  /**
+   * Returns the message for a voter, which is the full status if the voter's copy is unknown.
+   *
+   * @param own the leader's copy at the time of the election
+   */
+  public static MemberMessage forVoter(
+      StatusSnapshot status, VoteResponse vote, StatusSnapshot own) {
+    StatusSnapshot base = vote.status() == null ? own : vote.status();
+    boolean known = vote.statusTerm() == base.term() && vote.statusNumber() == base.number();
+    return known ? abridge(status, base) : new MemberMessage.FullStatus(status);
+  }
+
   /** Omits the histories of each node for which {@code base} has the same histories. */
-  public static InitialStatus abridge(StatusSnapshot status, StatusSnapshot base) {
+  private static InitialStatus abridge(StatusSnapshot status, StatusSnapshot base) {
     List<NodeSnapshot> nodes = new ArrayList<>();
     List<String> unchanged = new ArrayList<>();
     for (NodeSnapshot node : status.nodes()) {

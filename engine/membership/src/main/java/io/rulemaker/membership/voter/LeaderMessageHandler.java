@@ -1,7 +1,5 @@
 package io.rulemaker.membership.voter;
 
-import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
@@ -141,9 +139,7 @@ final class LeaderMessageHandler {
     } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
       checkPolicies(sender, request);
     } else if (message instanceof Effect.PerformOperation action && action.term() == term) {
-      if (!departing) {
-        localActions.perform(action);
-      }
+      perform(action);
     } else if (message instanceof Effect.FenceNode action && action.term() == term) {
       localActions.fence(action, null);
     } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
@@ -159,18 +155,25 @@ final class LeaderMessageHandler {
   }
 
   /**
-   * Rejects an action that arrives while this member is not a follower, if the action belongs to
-   * the term that this member voted in. Otherwise the leader would wait until the action times out.
-   * The rejection is sent as soon as this member follows that leader again.
+   * Performs an action only if this member has the status of its term. The next leader would
+   * otherwise take this node's history from an earlier term, in which the action is not pending.
+   */
+  private void perform(Effect.PerformOperation action) {
+    if (replica.term() != action.term()) {
+      rejectAction(action);
+    } else if (!departing) {
+      localActions.perform(action);
+    }
+  }
+
+  /**
+   * Rejects an action, if it belongs to the term that this member voted in. Otherwise the leader
+   * would wait until the action times out. The rejection is sent after the next heartbeat that
+   * lists this member as a follower.
    */
   private void rejectAction(Message message) {
     if (message instanceof Effect.PerformOperation action && action.term() == disk.promised()) {
-      OperationResult result =
-          OperationResult.failed(
-              ExitCode.ERROR,
-              ExecutionStatus.INVALID,
-              "this node had lost contact with the leader");
-      localReports.add(action.finished(result), null, self.nowMs());
+      localReports.add(action.finished(OperationResult.missed()), null, self.nowMs());
     }
   }
 
