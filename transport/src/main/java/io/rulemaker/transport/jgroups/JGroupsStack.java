@@ -13,7 +13,6 @@ import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.NAKACK4;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST4;
-import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.SocketFactory;
@@ -24,7 +23,7 @@ import org.jgroups.util.SocketFactory;
  * <p>A process that dies closes its connections, and the transport suspects it immediately. A
  * silent member (frozen, powered off or isolated) is suspected after 70% of the failure timeout. A
  * suspected member is pinged once more, and is considered failed if it does not respond within 10%
- * to 20% of that timeout.
+ * of that timeout.
  */
 final class JGroupsStack {
   /**
@@ -82,7 +81,7 @@ final class JGroupsStack {
                 discovery(peers),
                 new AdaptiveMerge(MERGE_INTERVAL_MS, MERGE_RESPONSE_TIMEOUT_MS, members),
                 new AdjustableFailureDetector(silenceMs),
-                new VERIFY_SUSPECT2(),
+                new SuspectVerifier(),
                 new NAKACK4().logDiscardMessages(false),
                 new UNICAST4().capacity(MAX_IN_FLIGHT_MESSAGES),
                 new GMS()
@@ -103,7 +102,7 @@ final class JGroupsStack {
     ProtocolStack stack = channel.getProtocolStack();
     AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);
     detector.setSilence(silenceMs(lossDetectionMs));
-    VERIFY_SUSPECT2 verification = stack.findProtocol(VERIFY_SUSPECT2.class);
+    SuspectVerifier verification = stack.findProtocol(SuspectVerifier.class);
     verification.setTimeout(lossDetectionMs / 10);
     GMS membership = stack.findProtocol(GMS.class);
     membership.setLeaveTimeout(lossDetectionMs).setViewAckCollectionTimeout(lossDetectionMs / 4);

@@ -3,12 +3,8 @@ package io.rulemaker.transport.jgroups;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.transport.Loopback;
-import io.rulemaker.transport.TestKeys;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.EmptyMessage;
 import org.jgroups.JChannel;
@@ -21,16 +17,7 @@ class PruningBundlerTest {
 
   @Test
   void stopsSenderThreadsOfNodesThatAreNotInView() throws Exception {
-    List<InetSocketAddress> addresses = Addresses.parse("address", Loopback.free(1, 1).get(0));
-    try (JChannel channel =
-        JGroupsStack.channel(
-            JGroupsStack.transport(addresses.get(0), new LinkFailures()),
-            addresses,
-            Set.of("n0"),
-            new TlsSockets(new TestKeys(dir).identity("a"), Set.of()),
-            1_000)) {
-      channel.addAddressGenerator(() -> NodeAddress.of("n0", List.of()));
-      channel.connect("pruning");
+    try (JChannel channel = SingleChannel.connect(dir, "pruning", 1_000)) {
       var bundler = (PerDestinationBundler) channel.getProtocolStack().getTransport().getBundler();
       bundler.removeDelay(10);
       bundler.send(new EmptyMessage(null));
