@@ -2,7 +2,7 @@ package io.rulemaker.cib;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Iterator;
+import java.util.stream.Stream;
 
 /**
  * Serializes elements as XML, with two-space indentation, attributes in their original order, and
@@ -19,17 +19,29 @@ public final class CibWriter {
 
   /** Returns the element as XML text, with a trailing newline and no XML declaration. */
   public static String write(Element element) {
-    return write(element, element.children().iterator());
+    return text(out -> write(element, out));
   }
 
   /**
-   * Returns an element as XML text, with the given children instead of its own. The children can be
-   * created on demand, so that a large document is never in memory as a tree.
+   * Returns an element as consecutive parts of XML text, with the given children instead of its
+   * own. The children can be created on demand, so that a large document is never in memory.
    */
-  public static String write(Element element, Iterator<Element> children) {
+  public static Stream<String> parts(Element element, Stream<Element> children) {
+    return Stream.concat(
+        Stream.concat(
+            Stream.of(text(out -> openTag(element, out)), ">\n"),
+            children.map(child -> text(out -> write(child, 1, out)))),
+        Stream.of("</" + element.name() + ">\n"));
+  }
+
+  private interface Content {
+    void appendTo(Appendable out) throws IOException;
+  }
+
+  private static String text(Content content) {
     StringBuilder out = new StringBuilder();
     try {
-      write(element, children, 0, out);
+      content.appendTo(out);
     } catch (IOException e) {
       throw new UncheckedIOException("Unexpected I/O error while writing to memory", e);
     }
@@ -38,34 +50,37 @@ public final class CibWriter {
 
   /** Writes the element as XML text, with a trailing newline and no XML declaration. */
   public static void write(Element element, Appendable out) throws IOException {
-    write(element, element.children().iterator(), 0, out);
+    write(element, 0, out);
   }
 
-  private static void write(Element element, Iterator<Element> children, int level, Appendable out)
-      throws IOException {
+  private static void write(Element element, int level, Appendable out) throws IOException {
     String indentation = "  ".repeat(Math.min(level, MAX_INDENTED_LEVELS));
     out.append(indentation);
     if (element.isComment()) {
       out.append("<!--").append(element.get("text")).append("-->\n");
       return;
     }
+    openTag(element, out);
+    if (element.children().isEmpty()) {
+      out.append("/>\n");
+      return;
+    }
+    out.append(">\n");
+    for (Element child : element.children()) {
+      write(child, level + 1, out);
+    }
+    out.append(indentation);
+    out.append("</").append(element.name()).append(">\n");
+  }
+
+  /** Writes a start tag without its closing bracket. */
+  private static void openTag(Element element, Appendable out) throws IOException {
     out.append('<').append(element.name());
     for (int i = 0; i < element.attributeCount(); i++) {
       out.append(' ').append(element.attributeName(i)).append("=\"");
       escape(element.attributeValue(i), out);
       out.append('"');
     }
-    if (!children.hasNext()) {
-      out.append("/>\n");
-      return;
-    }
-    out.append(">\n");
-    while (children.hasNext()) {
-      Element child = children.next();
-      write(child, child.children().iterator(), level + 1, out);
-    }
-    out.append(indentation);
-    out.append("</").append(element.name()).append(">\n");
   }
 
   private static void escape(String value, Appendable out) throws IOException {

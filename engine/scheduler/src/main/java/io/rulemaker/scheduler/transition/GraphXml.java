@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +30,15 @@ public final class GraphXml {
 
   /** Returns the graph as XML text. For a large graph, this needs far less memory than a tree. */
   public static String text(TransitionGraph graph) {
-    return CibWriter.write(write(graph.options()), synapses(graph).iterator());
+    return parts(graph).collect(Collectors.joining());
+  }
+
+  /** Returns {@link #text} in consecutive parts, which are created as they are consumed. */
+  public static Stream<String> parts(TransitionGraph graph) {
+    Element root = write(graph.options());
+    return graph.synapses().isEmpty()
+        ? Stream.of(CibWriter.write(root))
+        : CibWriter.parts(root, synapses(graph));
   }
 
   private static Stream<Element> synapses(TransitionGraph graph) {

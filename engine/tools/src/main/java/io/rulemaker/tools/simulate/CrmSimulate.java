@@ -30,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -153,7 +154,10 @@ public final class CrmSimulate extends Tool {
     long now = Cibs.nowSeconds();
     SavedCib saved = new SavedCib(cib, now);
     OutputFiles outputs =
-        new OutputFiles(files, shown.verbose.length > 0, (path, text) -> write(path, text, saved));
+        new OutputFiles(
+            files,
+            shown.verbose.length > 0,
+            (path, parts) -> write(path, parts.collect(Collectors.joining()), saved));
     Times times = output.times();
     SimulationListener report =
         output.isXml()

@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.graph.DotWriter;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /**
  * Writes the output files requested for a simulation.
@@ -19,7 +20,7 @@ public record OutputFiles(SimulateOptions.Files wanted, boolean verbose, Writer 
     implements SimulationListener {
   /** Writes a file with the caller's privileges. */
   public interface Writer {
-    void write(Path file, String text) throws IOException;
+    void write(Path file, Stream<String> parts) throws IOException;
   }
 
   @Override
@@ -30,10 +31,10 @@ public record OutputFiles(SimulateOptions.Files wanted, boolean verbose, Writer 
   @Override
   public void decided(Decision decision) {
     if (wanted.graph != null) {
-      write(wanted.graph, GraphXml.text(decision.graph()));
+      write(wanted.graph, GraphXml.parts(decision.graph()));
     }
     if (wanted.dot != null) {
-      write(wanted.dot, DotWriter.write(decision.cluster(), wanted.allActions, verbose));
+      write(wanted.dot, Stream.of(DotWriter.write(decision.cluster(), wanted.allActions, verbose)));
     }
   }
 
@@ -45,13 +46,13 @@ public record OutputFiles(SimulateOptions.Files wanted, boolean verbose, Writer 
 
   private void write(Path file, Element content) {
     if (file != null) {
-      write(file, CibWriter.write(content));
+      write(file, Stream.of(CibWriter.write(content)));
     }
   }
 
-  private void write(Path file, String text) {
+  private void write(Path file, Stream<String> parts) {
     try {
-      writer.write(file, text);
+      writer.write(file, parts);
     } catch (IOException e) {
       throw AdminException.cannotWrite(file, e);
     }
