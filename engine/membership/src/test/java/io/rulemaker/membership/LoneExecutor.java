@@ -69,7 +69,16 @@ final class LoneExecutor {
   /** Delivers a view and heartbeats from the leader in the given term. */
   void acceptLeader(long term) {
     step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("a", "x"))));
-    MemberMessage.Heartbeat heartbeat =
+    receiveHeartbeat(term);
+    receiveHeartbeat(term);
+  }
+
+  void advance(long ms) {
+    nowMs += ms;
+  }
+
+  void receiveHeartbeat(long term) {
+    receive(
         new MemberMessage.Heartbeat(
             term,
             0,
@@ -80,9 +89,7 @@ final class LoneExecutor {
             0,
             List.of(),
             1_000,
-            false);
-    receive(heartbeat);
-    receive(heartbeat);
+            false));
   }
 
   String instance() {

@@ -61,6 +61,7 @@ public final class ExecutorNode implements Participant {
   private List<String> view = List.of();
   private String leader;
   private boolean registered;
+  private long registrationDueMs = Long.MIN_VALUE;
   private boolean promiseFailed;
   private boolean dismissed;
   private String noQuorumPolicy = "stop";
@@ -185,6 +186,7 @@ public final class ExecutorNode implements Participant {
 
   private void handleViewChange(List<String> members) {
     view = members;
+    registrationDueMs = Long.MIN_VALUE; // The bus drops messages to nodes outside its view.
     if (leader != null && !members.contains(leader)) {
       handleLeaderLoss();
     }
@@ -192,6 +194,7 @@ public final class ExecutorNode implements Participant {
 
   private void handleLeaderLoss() {
     leader = null;
+    registrationDueMs = Long.MIN_VALUE;
     registered = false;
     requests.handleLeaderLoss();
   }
@@ -308,7 +311,10 @@ public final class ExecutorNode implements Participant {
         disk.promise(heartbeat.term(), this::handlePromiseStored);
       }
     } else if (!registered) {
-      registerExecutor();
+      // A backlog of heartbeats must not multiply the requests to a leader that is already slow.
+      if (nowMs >= registrationDueMs) {
+        registerExecutor();
+      }
     } else {
       reports.dueForResend(nowMs, heartbeat.leaseMs() / 2).forEach(each -> out.send(sender, each));
     }
@@ -339,6 +345,7 @@ public final class ExecutorNode implements Participant {
       // The leader's regular probes do not cover resources deleted from the configuration.
       out.add(new MemberOutput.ProbeStarted(instance));
     }
+    registrationDueMs = nowMs + lease.timeout().ms() / 2;
     out.send(leader, registration(disk.promised()));
   }
 
