@@ -78,17 +78,15 @@ public final class NodeRegistry {
     names.addAll(previouslyLostNodes);
     names.removeIf(leaveRequests::has);
     names.addAll(registered.names());
-    for (String name : committed.activeNodes()) {
-      if (!view.isMember(name) && !executorsDown.contains(name) && isConfigured(name)) {
+    Set<String> active = committed.activeNodes();
+    for (Element node :
+        control.cib().getOrCreateChild("configuration").childrenOf("nodes", "node")) {
+      String name = node.get("uname", "");
+      if (active.contains(name) && !view.isMember(name) && !executorsDown.contains(name)) {
         names.add(name);
       }
     }
     return names;
-  }
-
-  private boolean isConfigured(String executor) {
-    Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
-    return nodes.children("node").stream().anyMatch(node -> executor.equals(node.get("uname")));
   }
 
   /** Returns whether all members that are not followers are known to be down. */

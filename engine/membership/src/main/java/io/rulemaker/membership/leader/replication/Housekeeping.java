@@ -18,7 +18,9 @@ import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.LocalTime;
 import java.time.ZoneId;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Maintains the configuration entries that the leader writes itself (L-4): the nodes, and the
@@ -82,7 +84,7 @@ public final class Housekeeping {
       // after a leader change.
       property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
     }
-    registered.names().forEach(executor -> addExecutor(configuration, executor));
+    addExecutors(configuration);
   }
 
   /**
@@ -162,15 +164,20 @@ public final class Housekeeping {
             .anyMatch(node -> resource.id().equals(node.get("uname")));
   }
 
-  /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */
-  private static void addExecutor(Element configuration, String name) {
-    boolean[] taken = new boolean[1];
-    Element resources = configuration.getOrCreateChild("resources");
-    resources.walk(element -> taken[0] |= name.equals(element.id()));
+  /** Adds the registered executors whose names are not in use. */
+  private void addExecutors(Element configuration) {
+    Set<String> missing = new LinkedHashSet<>(registered.names());
     Element nodes = configuration.getOrCreateChild("nodes");
-    if (taken[0] || hasNode(nodes, name)) {
-      return;
+    nodes.children("node").forEach(node -> missing.remove(node.get("uname")));
+    if (!missing.isEmpty()) {
+      Element resources = configuration.getOrCreateChild("resources");
+      resources.walk(element -> missing.remove(element.id()));
+      missing.forEach(name -> addExecutor(nodes, resources, name));
     }
+  }
+
+  /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */
+  private static void addExecutor(Element nodes, Element resources, String name) {
     nodes.add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
     Element connection = resources.add(new Element("primitive").set("id", name));
     connection.set("class", "ocf").set("provider", "pacemaker").set("type", "remote");
