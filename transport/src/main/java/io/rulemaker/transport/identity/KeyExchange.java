@@ -3,6 +3,7 @@ package io.rulemaker.transport.identity;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -77,10 +78,15 @@ public final class KeyExchange implements AutoCloseable {
           onRemoved.run();
           return;
         }
-      } while (!closed.await(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS));
+      } while (!closed.await(pollIntervalMs(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Executors poll less often, because no joining node waits for their announcements. */
+  private long pollIntervalMs() {
+    return identity.isMember(identity.node()) ? POLL_INTERVAL_MS : 4 * POLL_INTERVAL_MS;
   }
 
   /** Maintains the key files, and returns an announcement if one is due. */
@@ -131,6 +137,11 @@ public final class KeyExchange implements AutoCloseable {
 
   /** Learns the sender's renewals and, if it is a member, the entries of its list. */
   public void receive(String sender, byte[] announcement) {
+    if (!identity.isMember(sender)) {
+      // An executor announces only its renewals, and those certificates have their own signatures.
+      authenticator.readHeader(sender, ByteBuffer.wrap(announcement));
+      return;
+    }
     if (Arrays.equals(announcement, received.get(sender))) {
       return;
     }

@@ -31,7 +31,7 @@ public final class MessageAuthenticator {
   private static final int MAX_CACHED_SECRETS = 4_096;
 
   private final NodeIdentity identity;
-  private final LRUMap<List<Object>, byte[]> secrets = new LRUMap<>(16, MAX_CACHED_SECRETS);
+  private final LRUMap<List<Object>, SecretPair> secrets = new LRUMap<>(16, MAX_CACHED_SECRETS);
 
   /**
    * The secret for messages to one node.
@@ -48,8 +48,7 @@ public final class MessageAuthenticator {
   public void deriveMemberSecrets() {
     for (EnrolledKey peer : identity.list().entries().values()) {
       if (peer.isMember() && peer.isValid()) {
-        derive(identity.key(), peer.key(), identity.node(), peer.node());
-        derive(identity.key(), peer.key(), peer.node(), identity.node());
+        derive(identity.key(), peer.key());
       }
     }
   }
@@ -65,8 +64,7 @@ public final class MessageAuthenticator {
             entry -> {
               byte[] receiver = ByteBuffer.allocate(Long.BYTES).putLong(entry.key().id()).array();
               ByteBuffer header = ByteBuffer.wrap(concat(header(own, renewals()), receiver));
-              return derive(own, entry.key(), identity.node(), peer)
-                  .map(key -> new Secret(header, key));
+              return derive(own, entry.key()).map(pair -> new Secret(header, pair.outbound()));
             });
   }
 
@@ -75,10 +73,8 @@ public final class MessageAuthenticator {
     // Match the receiver first, because reading the header can verify several certificates.
     ByteBuffer header = message.duplicate();
     return readReceiver(message)
-        .flatMap(
-            own ->
-                readHeader(peer, header)
-                    .flatMap(sender -> derive(own, sender, peer, identity.node())));
+        .flatMap(own -> readHeader(peer, header).flatMap(sender -> derive(own, sender)))
+        .map(SecretPair::inbound);
   }
 
   /**
@@ -200,22 +196,33 @@ public final class MessageAuthenticator {
     }
   }
 
-  private Optional<SecretKeySpec> derive(NodeKey own, PublicNodeKey other, String from, String to) {
-    List<Object> name = List.of(own.publicKey(), other, from);
-    byte[] secret = secrets.get(name);
-    if (secret == null) {
+  /** The secrets for the messages to and from one peer. */
+  private record SecretPair(SecretKeySpec outbound, SecretKeySpec inbound) {}
+
+  private Optional<SecretPair> derive(NodeKey own, PublicNodeKey other) {
+    List<Object> name = List.of(own.publicKey(), other);
+    SecretPair pair = secrets.get(name);
+    if (pair == null) {
       try {
         KeyAgreement agreement = KeyAgreement.getInstance("ECDH");
         agreement.init(own.privateKey());
         agreement.doPhase(other.decode(), /* lastPhase= */ true);
         // HKDF (RFC 5869) with one block of output.
         byte[] extracted = Hmac.sha256(utf8(identity.cluster()), agreement.generateSecret());
-        secret = Hmac.sha256(extracted, utf8(from + "\n" + to), new byte[] {1});
-        secrets.put(name, secret);
+        pair =
+            new SecretPair(
+                expand(extracted, identity.node(), other.node()),
+                expand(extracted, other.node(), identity.node()));
+        secrets.put(name, pair);
       } catch (GeneralSecurityException e) {
         return Optional.empty(); // The peer's key is not a point on the curve.
       }
     }
-    return Optional.of(new SecretKeySpec(secret, "HmacSHA256"));
+    return Optional.of(pair);
+  }
+
+  private static SecretKeySpec expand(byte[] extracted, String from, String to) {
+    byte[] secret = Hmac.sha256(extracted, utf8(from + "\n" + to), new byte[] {1});
+    return new SecretKeySpec(secret, "HmacSHA256");
   }
 }

@@ -203,10 +203,13 @@ public final class NodeIdentity {
     List<Object> version = Arrays.asList(file.fileKey(), file.lastModifiedTime(), file.size());
     if (!version.equals(storedVersion) || !list.equals(stored)) {
       // Read first, so that a revocation in the file takes effect even if the disk is full.
-      merge(files.readList().stream());
+      KeyList read = files.readList();
+      merge(read.stream());
       find(node, key.publicKey().id(), key.chain());
       KeyList current = list;
-      files.update(onDisk -> onDisk.merge(current.stream()));
+      if (!current.equals(read)) {
+        files.update(onDisk -> onDisk.merge(current.stream()));
+      }
       stored = current;
       storedVersion = version;
     }

@@ -255,4 +255,16 @@ class KeyExchangeTest {
     b.admit(c);
     assertTrue(b.accepts(c) && c.accepts(b));
   }
+
+  @Test
+  void learnsRenewalFromAnnouncementOfExecutor() throws IOException {
+    Node x = new Node("x");
+    x.renew();
+    endOverlap();
+    assertFalse(a.accepts(x));
+
+    x.announceTo(a);
+
+    assertTrue(a.accepts(x));
+  }
 }
