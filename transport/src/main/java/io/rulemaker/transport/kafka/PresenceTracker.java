@@ -67,9 +67,13 @@ final class PresenceTracker {
     }
     long rank = presence.rank() < 0 ? offset : presence.rank();
     // Ignore heartbeats that would restore an old rank: one that was in flight while its sender
-    // rejoined, or one from a paused node that has already timed out and must rejoin.
+    // rejoined, or one from a paused member that has already timed out and must rejoin. An executor
+    // has no seniority to lose, and would never rejoin if it missed a change of the timeout.
     boolean late =
-        before != null && before.rank() == rank && atMs - before.atMs() >= lossDetectionMs;
+        !presence.executor()
+            && before != null
+            && before.rank() == rank
+            && atMs - before.atMs() >= lossDetectionMs;
     if (!late && (before == null || before.rank() <= rank)) {
       seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
     }

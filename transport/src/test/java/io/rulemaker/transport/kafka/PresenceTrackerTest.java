@@ -109,4 +109,19 @@ class PresenceTrackerTest {
     presenceTracker.recordPresence(new Presence("a", "a1", 1, true, false, 0), 3, 0);
     assertEquals(List.of(), presenceTracker.members());
   }
+
+  @Test
+  void readmitsExecutorThatDidNotNoticeItsTimeout() {
+    PresenceTracker executors = new PresenceTracker(1_000);
+    Presence heartbeat = new Presence("x", "x#1", 7, false, true, 0);
+    executors.recordPresence(heartbeat, 8, 10_000);
+    for (long atMs = 10_250; atMs <= 11_500; atMs += 250) {
+      executors.tick(atMs);
+    }
+    assertEquals(List.of(), executors.members());
+
+    executors.recordPresence(heartbeat, 20, 11_600);
+
+    assertEquals(List.of("x"), executors.members());
+  }
 }
