@@ -72,8 +72,6 @@ public final class KafkaChannel implements MemberChannel {
     RecordCipher cipher = new RecordCipher(identity, settings.cluster());
     cipher.warmUp();
     records = new EncryptedRecordCodec(settings, instance, cipher);
-    // The first signature check is slow. After joining, it would delay this node's heartbeats.
-    keys.receive(settings.node(), keys.announcement());
     try {
       connect();
     } catch (RetriableBrokerException e) {
@@ -166,15 +164,13 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   private void read() {
-    var arrived = clients.poll();
-    for (ConsumerRecord<byte[], byte[]> record : arrived) {
+    for (ConsumerRecord<byte[], byte[]> record : clients.poll()) {
       read(record);
       // A slow batch must not delay heartbeats. Rejoining waits until the whole batch is read.
       if (clients.presence().isPresent()) {
         clients.presence().heartbeatIfDue(System.nanoTime());
       }
     }
-    clients.afterPoll(arrived);
   }
 
   private void read(ConsumerRecord<byte[], byte[]> record) {
