@@ -51,6 +51,14 @@ public final class ConnectionAgent implements Executor {
     return isFor(request.agent()) && starts(request);
   }
 
+  /**
+   * Returns whether an operation may affect a service, so that a deposed leader must not run it.
+   * Probes change nothing, and a connection exists only in the memory of this process.
+   */
+  public static boolean hasSideEffects(OperationRequest request) {
+    return !request.probes() && !isFor(request.agent());
+  }
+
   private static boolean starts(OperationRequest request) {
     return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
   }

@@ -134,7 +134,11 @@ public final class LocalWorker implements AutoCloseable {
    */
   public boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Perform perform) {
-      whenConfirmed(output, () -> perform(perform.action()));
+      if (ConnectionAgent.hasSideEffects(perform.action().request())) {
+        whenConfirmed(output, () -> perform(perform.action()));
+      } else {
+        perform(perform.action());
+      }
     } else if (output instanceof MemberOutput.Fence fence) {
       whenConfirmed(output, () -> fence(fence));
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
