@@ -45,6 +45,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -306,7 +307,7 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.AdvanceTerm advance) {
         executor.advanceTerm(advance.term());
       } else if (output instanceof MemberOutput.Perform perform) {
-        if (leads) {
+        if (leads && ConnectionAgent.hasSideEffects(perform.action().request())) {
           channel.confirm(() -> executor.perform(perform.action()));
         } else {
           executor.perform(perform.action());
@@ -343,12 +344,16 @@ final class BenchNetwork implements AutoCloseable {
 
     private void setTimer(String timer, long delayMs) {
       cancel(timer);
+      AtomicReference<ScheduledFuture<?>> pending = new AtomicReference<>();
       Runnable fire =
           () -> {
-            timers.remove(timer);
-            step(new MemberInput.TimerFired(timer));
+            // The timer may have been replaced while this task was queued.
+            if (timers.remove(timer, pending.get())) {
+              step(new MemberInput.TimerFired(timer));
+            }
           };
-      timers.put(timer, after(delayMs, fire));
+      pending.set(after(delayMs, fire));
+      timers.put(timer, pending.get());
     }
 
     private void cancel(String timer) {

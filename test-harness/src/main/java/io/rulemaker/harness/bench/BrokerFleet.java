@@ -2,6 +2,7 @@ package io.rulemaker.harness.bench;
 
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.fixtures.BrokerSettings;
 import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.harness.lab.cluster.ClusterKeys;
 import io.rulemaker.transport.MemberChannel;
@@ -37,7 +38,9 @@ final class BrokerFleet implements ExecutorFleet {
     this.lost = lost;
     this.directory = Files.createTempDirectory("rulemaker-bench-broker");
     new ClusterKeys(keys()).create(List.of(ExecutorBench.LEADER), ExecutorFleet.names(0, count));
-    this.broker = new LocalBroker(directory, classPath);
+    this.broker =
+        new LocalBroker(directory, classPath, BenchProcess.OWN_SESSION, BrokerSettings.alone());
+    broker.awaitStart();
     this.network = new BenchNetwork(name -> channel(name, broker.address(), keys(), false));
   }
 
