@@ -12,8 +12,8 @@ interface AddressService extends AutoCloseable {
   /** The last octet of the virtual address. */
   int ADDRESS_NUMBER = 26;
 
-  /** The longest wait for the hosts to become idle. */
-  int IDLE_WAIT_SECONDS = 30;
+  /** The longest wait for the hosts to become idle. With frequent heartbeats, they never do. */
+  int IDLE_WAIT_SECONDS = 8;
 
   Lab lab();
 
