@@ -164,13 +164,15 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   private void read() {
-    for (ConsumerRecord<byte[], byte[]> record : clients.poll()) {
+    var arrived = clients.poll();
+    for (ConsumerRecord<byte[], byte[]> record : arrived) {
       read(record);
       // A slow batch must not delay heartbeats. Rejoining waits until the whole batch is read.
       if (clients.presence().isPresent()) {
         clients.presence().heartbeatIfDue(System.nanoTime());
       }
     }
+    clients.afterPoll(arrived);
   }
 
   private void read(ConsumerRecord<byte[], byte[]> record) {

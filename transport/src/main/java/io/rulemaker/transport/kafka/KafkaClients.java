@@ -74,17 +74,15 @@ final class KafkaClients {
       throws LinkException, RetriableBrokerException {
     consumer = consumer(settings);
     records.setPartitions(partitions(settings));
+    polling =
+        new PresencePolling(consumer, presence, () -> 2 * currentSettings.get().heartbeatMs());
     List<TopicPartition> read = new ArrayList<>();
     read.add(presence);
     int own = records.partition(settings.node());
     read.add(new TopicPartition(settings.messagesTopic(), own));
     read.add(new TopicPartition(settings.actionsTopic(), own));
-    if (settings.executor()) {
-      polling = new PresencePolling(consumer, presence, () -> 3 * heartbeatMs() / 2);
-    } else {
-      TopicPartition executors = new TopicPartition(settings.executorsTopic(), 0);
-      read.add(executors);
-      polling = new PresencePolling(consumer, executors, () -> heartbeatMs() / 2);
+    if (!settings.executor()) {
+      read.add(new TopicPartition(settings.executorsTopic(), 0));
     }
     consumer.assign(read);
     consumer.seekToEnd(read);
@@ -105,16 +103,16 @@ final class KafkaClients {
     return sender;
   }
 
-  /** Waits for records until the next heartbeat is due. */
+  /** Waits up to half a heartbeat interval for records. */
   ConsumerRecords<byte[], byte[]> poll() {
-    ConsumerRecords<byte[], byte[]> arrived =
-        consumer.poll(presencePublisher.untilNextHeartbeat(System.nanoTime()));
-    polling.afterPoll(arrived, System.nanoTime());
-    return arrived;
+    return consumer.poll(Duration.ofMillis(currentSettings.get().heartbeatMs() / 2));
   }
 
-  private int heartbeatMs() {
-    return currentSettings.get().heartbeatMs();
+  /** Lets an executor limit how often it fetches presence records. */
+  void afterPoll(ConsumerRecords<byte[], byte[]> arrived) {
+    if (currentSettings.get().executor()) {
+      polling.afterPoll(arrived, System.nanoTime());
+    }
   }
 
   /** Closes all clients, and makes the next connection validate the topics. */
@@ -180,10 +178,6 @@ final class KafkaClients {
     properties.put("isolation.level", "read_committed");
     properties.put("enable.auto.commit", "false");
     properties.put("auto.offset.reset", "latest");
-    if (settings.executor()) {
-      // Outlast the interval of the leader's heartbeats, so that no fetch returns empty.
-      properties.putIfAbsent("fetch.max.wait.ms", String.valueOf(3 * settings.heartbeatMs() / 2));
-    }
     // Auto-created topics would get the brokers' default settings.
     properties.put("allow.auto.create.topics", "false");
     properties.put("default.api.timeout.ms", String.valueOf(BROKER_CONNECT_TIMEOUT_MS));

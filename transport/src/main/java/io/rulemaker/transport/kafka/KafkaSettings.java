@@ -109,7 +109,7 @@ public record KafkaSettings(
    * nodes may still use the old timeout.
    */
   int heartbeatMs() {
-    return Math.min(lossDetectionMs, DEFAULT_FAILURE_TIMEOUT_MS) / (executor ? 3 : 8);
+    return Math.min(lossDetectionMs, DEFAULT_FAILURE_TIMEOUT_MS) / (executor ? 4 : 8);
   }
 
   /** Returns these settings with another failure timeout, in ms. */

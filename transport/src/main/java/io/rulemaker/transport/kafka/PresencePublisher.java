@@ -115,14 +115,6 @@ final class PresencePublisher implements AutoCloseable {
     }
   }
 
-  /** Returns the time after which {@link #heartbeatIfDue} must be called again. */
-  Duration untilNextHeartbeat(long now) {
-    long remainingMs =
-        settings.heartbeatMs() - TimeUnit.NANOSECONDS.toMillis(now - lastHeartbeatNs);
-    // A heartbeat is overdue while this node waits for the brokers to confirm its join record.
-    return Duration.ofMillis(remainingMs > 0 ? remainingMs : settings.heartbeatMs() / 8);
-  }
-
   private void write(long ownRank, boolean leaving) {
     long after = settings.executor() && ownRank >= 0 ? lastWrittenOffset : readOffset;
     Presence presence =
