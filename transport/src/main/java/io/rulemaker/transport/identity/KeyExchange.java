@@ -84,7 +84,7 @@ public final class KeyExchange implements AutoCloseable {
     }
   }
 
-  /** Executors poll less often, because no joining node waits for their announcements. */
+  /** Executors poll less often, because there may be hundreds and elections do not need them. */
   private long pollIntervalMs() {
     return identity.isMember(identity.node()) ? POLL_INTERVAL_MS : 4 * POLL_INTERVAL_MS;
   }

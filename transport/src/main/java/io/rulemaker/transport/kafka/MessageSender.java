@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * Sends messages in order on a dedicated thread. The leader writes in Kafka transactions under a
  * single cluster-wide transactional id: when a member takes over the id, the brokers reject further
  * writes by its previous holder. A paused leader that has not yet noticed its replacement therefore
- * cannot send messages to any node. Its local actions are blocked too, because they wait for a
- * transaction to commit.
+ * cannot send messages to any node. Local actions that can affect a service are blocked too,
+ * because they wait for a transaction to commit.
  *
  * <p>The leader writes to a separate topic, because consumers cannot read a partition past the
  * start of an open transaction. If all messages shared one topic and a leader or broker failed

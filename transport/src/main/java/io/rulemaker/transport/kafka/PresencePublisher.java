@@ -172,7 +172,7 @@ final class PresencePublisher implements AutoCloseable {
     if (joins) {
       rank = metadata.hasOffset() ? metadata.offset() : -1;
     } else if (metadata.timestamp() - lastAckBrokerMs >= settings.lossDetectionMs()) {
-      rank = -1; // The members ignore this heartbeat because it arrived too late.
+      rank = -1; // The members have considered this executor lost in the meantime.
     }
     lastAckBrokerMs = metadata.timestamp();
   }
