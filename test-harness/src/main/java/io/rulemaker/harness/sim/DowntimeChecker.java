@@ -77,9 +77,9 @@ final class DowntimeChecker {
     askedMs = -1;
     Timeline before = builder.build();
     if (before.fromMs() >= 0) {
-      long completeMs = builder.completeMs();
+      long resumableMs = builder.resumableMs();
       builder = new TimelineBuilder(service.failureTimeoutMs());
-      builder.resume(before.within(before.fromMs(), completeMs));
+      builder.resume(before.within(before.fromMs(), resumableMs));
     }
   }
 
