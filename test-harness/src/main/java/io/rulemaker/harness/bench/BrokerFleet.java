@@ -14,7 +14,11 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 
 /**
  * Runs executors in two child processes and the leader in this process, all connected to a real
@@ -22,6 +26,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;
+  private static final int PARTITIONS = 128;
   private static final int LEASE_MS = KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
 
   private final int count;
@@ -40,8 +45,26 @@ final class BrokerFleet implements ExecutorFleet {
     new ClusterKeys(keys()).create(List.of(ExecutorBench.LEADER), ExecutorFleet.names(0, count));
     this.broker =
         new LocalBroker(directory, classPath, BenchProcess.OWN_SESSION, BrokerSettings.alone());
+    // In its own session, the broker does not receive the signal that interrupts the benchmark.
+    Runtime.getRuntime().addShutdownHook(new Thread(broker::close));
     broker.awaitStart();
+    createTopics();
     this.network = new BenchNetwork(name -> channel(name, broker.address(), keys(), false));
+  }
+
+  /** Creates the topics with extra partitions, as docs/reference/kafka.md recommends. */
+  private void createTopics() throws IOException, InterruptedException {
+    Map<String, String> settings =
+        Map.of("message.timestamp.type", "LogAppendTime", "max.message.bytes", "67108864");
+    List<NewTopic> topics =
+        Stream.of("rulemaker.bench.messages", "rulemaker.bench.orders")
+            .map(name -> new NewTopic(name, PARTITIONS, (short) 1).configs(settings))
+            .toList();
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
+      admin.createTopics(topics).all().get();
+    } catch (ExecutionException e) {
+      throw new IOException("cannot create the topics: " + e.getCause().getMessage(), e);
+    }
   }
 
   static MemberChannel channel(String name, String broker, Path keys, boolean executor) {
