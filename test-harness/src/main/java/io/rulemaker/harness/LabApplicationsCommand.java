@@ -13,7 +13,6 @@ import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
-final class LabApplicationsCommand extends HarnessCommand implements Callable<Integer> {
+final class LabApplicationsCommand extends TemporaryLabCommand {
 
   @Parameters(
       arity = "0..*",
@@ -67,7 +66,7 @@ final class LabApplicationsCommand extends HarnessCommand implements Callable<In
   }
 
   @Override
-  public Integer call() throws CommandFailure {
+  int execute() throws CommandFailure {
     requireLab(peer);
     Lab.removeAbandoned();
     ApplicationCatalog catalog = ApplicationCatalog.read(directory);

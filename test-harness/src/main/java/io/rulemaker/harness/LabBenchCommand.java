@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Parameters;
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
-final class LabBenchCommand extends HarnessCommand implements Callable<Integer> {
+final class LabBenchCommand extends TemporaryLabCommand {
 
   enum BenchmarkKind {
     LOAD,
@@ -163,8 +162,13 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
   }
 
   @Override
-  public Integer call() throws CommandFailure {
-    checks.onlyIf(benchmarks.contains(BenchmarkKind.SAFETY), "to the safety benchmark", "--fault");
+  int execute() throws CommandFailure {
+    boolean safety = benchmarks.contains(BenchmarkKind.SAFETY);
+    boolean load = benchmarks.contains(BenchmarkKind.LOAD);
+    boolean tools = benchmarks.contains(BenchmarkKind.TOOLS);
+    checks.onlyIf(safety, "to the safety benchmark", "--fault", "--seed", "--evidence");
+    checks.onlyIf(load, "to the load benchmark", "--seconds", "--busy");
+    checks.onlyIf(safety || tools, "to the safety and tools benchmarks", "--runs");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
     if (failureTimeoutMs != null && !FailureTimeout.isValid(failureTimeoutMs)) {
       throw new CommandFailure(
@@ -173,7 +177,6 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
               .formatted(failureTimeoutMs, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
     }
     List<SafetyFault> faults = faults();
-    boolean tools = benchmarks.contains(BenchmarkKind.TOOLS);
     checks.onlyIf(!tools, "to benchmarks other than tools", "--stack", "--failure-timeout");
     requireLab(tools || stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);

@@ -7,7 +7,6 @@ import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.compare.Comparison;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Option;
       "64:invalid option or argument",
       "69:this machine cannot run a lab, or a peer is not installed"
     })
-final class LabCompareCommand extends HarnessCommand implements Callable<Integer> {
+final class LabCompareCommand extends TemporaryLabCommand {
   @Option(
       names = "--only",
       split = ",",
@@ -64,7 +63,7 @@ final class LabCompareCommand extends HarnessCommand implements Callable<Integer
   }
 
   @Override
-  public Integer call() throws CommandFailure {
+  int execute() throws CommandFailure {
     Comparison comparison = Comparison.select(only);
     checks.onlyIf(!list, "without --list", "--runs", "--no-save", "--show-logs");
     checks.onlyIf(comparison.hasFailovers(), "to the failover benchmarks", "--show-logs");

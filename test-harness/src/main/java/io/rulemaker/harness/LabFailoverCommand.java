@@ -13,7 +13,6 @@ import io.rulemaker.harness.lab.failover.Fault;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "69:this machine cannot run guest kernels",
       "105:the packages have not been built"
     })
-final class LabFailoverCommand extends HarnessCommand implements Callable<Integer> {
+final class LabFailoverCommand extends TemporaryLabCommand {
 
   @Parameters(
       arity = "0..*",
@@ -80,7 +79,7 @@ final class LabFailoverCommand extends HarnessCommand implements Callable<Intege
   }
 
   @Override
-  public Integer call() throws CommandFailure {
+  int execute() throws CommandFailure {
     if (runs < 1) {
       throw new CommandFailure(
           ExitCodes.USAGE, "Invalid --runs '" + runs + "': expected 1 or more.");

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,7 +30,7 @@ import picocli.CommandLine.Option;
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
-final class LabSoakCommand extends HarnessCommand implements Callable<Integer> {
+final class LabSoakCommand extends TemporaryLabCommand {
   @Option(
       names = "--duration",
       paramLabel = "DURATION",
@@ -61,7 +60,7 @@ final class LabSoakCommand extends HarnessCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CommandFailure {
+  int execute() throws CommandFailure {
     long durationMs = Arguments.durationMs("--duration", duration);
     requireLab(false);
     Lab.removeAbandoned();

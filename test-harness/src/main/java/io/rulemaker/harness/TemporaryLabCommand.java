@@ -1,0 +1,35 @@
+package io.rulemaker.harness;
+
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.common.command.CommandFailure;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that creates and removes its own labs, and therefore rejects {@code --lab}. */
+abstract class TemporaryLabCommand extends HarnessCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  TemporaryLabCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  public final Integer call() throws CommandFailure {
+    CommandLine command = spec.commandLine();
+    if (namesLab(command) || namesLab(command.getParent())) {
+      throw new ParameterException(
+          command, "--lab does not apply, because this command creates its own lab");
+    }
+    return execute();
+  }
+
+  private static boolean namesLab(CommandLine command) {
+    return command.getParseResult().hasMatchedOption("--lab");
+  }
+
+  /** Runs the command and returns its exit code. */
+  abstract int execute() throws CommandFailure;
+}
