@@ -366,7 +366,8 @@ class ForecastAccuracyTest {
     private long powerOffMs(Timeline timeline, RunPeriod period) {
       return timeline.actions().stream()
           .filter(act -> act.task().equals("fence") && act.node().equals(period.node()))
-          .filter(act -> act.fromMs() >= period.fromMs() && act.toMs() == period.toMs())
+          .filter(act -> period.fromMs() <= act.fromMs() && act.fromMs() <= period.toMs())
+          .filter(act -> period.toMs() <= act.toMs())
           .mapToLong(ExecutedAction::fromMs)
           .findFirst()
           .orElse(period.toMs());
