@@ -77,9 +77,9 @@ final class DowntimeChecker {
     askedMs = -1;
     Timeline before = builder.build();
     if (before.fromMs() >= 0) {
-      long resumableMs = builder.resumableMs();
+      long completeMs = builder.completeMs();
       builder = new TimelineBuilder(service.failureTimeoutMs());
-      builder.resume(before.within(before.fromMs(), resumableMs));
+      builder.resume(before.within(before.fromMs(), completeMs));
     }
   }
 

@@ -134,14 +134,6 @@ public final class TimelineBuilder {
     return confirmedMs < 0 ? toMs : confirmedMs;
   }
 
-  /**
-   * Returns the time up to which the timeline can be saved for {@link #resume}. This excludes a
-   * pause of the leader until the leader has had time to report what happened during it.
-   */
-  public long resumableMs() {
-    return confirmedMs <= resumedMs + detectionMs ? pausedMs : completeMs();
-  }
-
   /** Adds the next line of a recording and returns the resulting timeline events. */
   public List<TimelineEvent> take(Recording line) {
     int before = events.size();

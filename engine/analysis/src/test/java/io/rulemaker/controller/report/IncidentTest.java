@@ -339,16 +339,6 @@ class IncidentTest {
   }
 
   @Test
-  void savedTimelineExcludesPauseUntilLeaderHasCaughtUp() {
-    builder.confirm(BEGIN_MS + 2_000, true);
-    builder.confirm(BEGIN_MS + 30_000, true);
-    assertEquals(BEGIN_MS + 2_000, builder.resumableMs());
-
-    builder.confirm(BEGIN_MS + 31_500, true);
-    assertEquals(BEGIN_MS + 31_500, builder.resumableMs());
-  }
-
-  @Test
   void serviceOnExecutorIsUnknownOnlyWhileQuorumIsLost() {
     builder.take(BEGIN_MS, new Event.RemoteJoined("x1"));
     operation(1_000, "start", "web", "x1", 0, 10);

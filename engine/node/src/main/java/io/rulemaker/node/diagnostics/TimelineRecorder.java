@@ -193,7 +193,7 @@ public final class TimelineRecorder implements AutoCloseable {
     Timeline all;
     long toMs;
     synchronized (timeline) {
-      toMs = timeline.resumableMs();
+      toMs = timeline.completeMs();
       all = timeline.build().until(toMs);
     }
     long fromMs =
