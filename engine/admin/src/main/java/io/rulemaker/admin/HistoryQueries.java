@@ -65,8 +65,8 @@ public final class HistoryQueries {
   }
 
   /**
-   * Returns an incident and its timeline. If the ID is null, returns all incidents and the timeline
-   * of the last day.
+   * Returns an incident and its timeline. If the ID is null, returns all incidents and the recent
+   * timeline.
    */
   public Incidents incidents(String id) {
     Reply reply = connection.ask(new Command.GetIncidents(id));

@@ -38,9 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the steps of the leader's controller: keeps the timeline of the last day in memory and a
- * report of each incident on disk. Every member keeps its own copy, so losing a member loses no
- * history.
+ * Records the steps of the leader's controller: keeps the recent timeline in memory and a report of
+ * each incident on disk. Every member keeps its own copy, so losing a member loses no history.
  */
 public final class TimelineRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
@@ -63,6 +62,10 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
   private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
   private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
+
+  /** The number of events in memory, except while an incident report needs older ones. */
+  static final int MAX_EVENTS = 1_000;
+
   private static final int MAX_INCIDENTS = 100;
   private static final String ID_PATTERN = "[0-9TZ:.-]{1,40}";
 
@@ -188,7 +191,10 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  /** Saves the part of the timeline that later incident reports may need. */
+  /**
+   * Saves the part of the timeline that later incident reports may need, and limits the size of the
+   * rest.
+   */
   private void checkpoint() throws IOException {
     Timeline all;
     long toMs;
@@ -196,9 +202,32 @@ public final class TimelineRecorder implements AutoCloseable {
       toMs = timeline.completeMs();
       all = timeline.build().until(toMs);
     }
-    long fromMs =
-        unreportedIncidents(all).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min);
-    write(directory.resolve(CHECKPOINT), all.within(fromMs - Incident.QUIET_MS, toMs));
+    long neededMs =
+        unreportedIncidents(all).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min)
+            - Incident.QUIET_MS;
+    forgetExcessEvents(all, neededMs);
+    write(directory.resolve(CHECKPOINT), all.within(neededMs, toMs));
+  }
+
+  /**
+   * Discards the oldest part of a timeline that has too many events, but nothing after {@code
+   * neededMs}. No incident is split, because its remainder would look like a new one.
+   */
+  private void forgetExcessEvents(Timeline all, long neededMs) {
+    int excess = all.events().size() - MAX_EVENTS;
+    if (excess <= 0) {
+      return;
+    }
+    long cutoffMs = Math.min(neededMs, all.events().get(excess).atMs());
+    List<Incident> incidents = IncidentFinder.in(all);
+    for (int i = incidents.size() - 1; i >= 0; i--) {
+      if (incidents.get(i).toMs() >= cutoffMs) {
+        cutoffMs = Math.min(cutoffMs, incidents.get(i).fromMs());
+      }
+    }
+    synchronized (timeline) {
+      timeline.forget(cutoffMs);
+    }
   }
 
   private void poll() throws InterruptedException {

@@ -126,8 +126,8 @@ record HttpsApi(
   }
 
   /**
-   * Returns the timeline of the incident named in the path, or of the last day if the path names no
-   * incident.
+   * Returns the timeline of the incident named in the path, or the recent timeline if the path
+   * names no incident.
    */
   private JsonNode timeline(Exchange http) {
     String restricted = http.user().role() == VIEWER ? null : http.user().name();

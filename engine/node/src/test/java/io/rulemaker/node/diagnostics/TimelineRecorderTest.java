@@ -36,10 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class TimelineRecorderTest {
   private static final long BEGIN_MS = 1_795_000_000_000L;
+  private static final int FLOOD = 2 * TimelineRecorder.MAX_EVENTS;
 
   @TempDir Path directory;
 
-  private long completeMs;
+  private volatile long completeMs;
   private final FakeCluster cluster = new FakeCluster();
   private final Deque<Recording> lines = new ConcurrentLinkedDeque<>();
   private final Semaphore polls = new Semaphore(0);
@@ -190,6 +191,40 @@ class TimelineRecorderTest {
     restarted.resume();
     assertEquals(saved.runPeriods(), incidents(restarted, null).timeline().runPeriods());
     assertTrue(saved.runPeriods().stream().anyMatch(each -> each.service().equals("apache")));
+  }
+
+  @Test
+  void keepsOnlyTheLatestEventsInMemory() throws Exception {
+    List<TimelineEvent> events = eventsAfterFlood(List.of());
+    assertEquals(TimelineRecorder.MAX_EVENTS, events.size());
+    assertEquals(BEGIN_MS + 60_000 + FLOOD - 1, events.get(events.size() - 1).atMs());
+  }
+
+  @Test
+  void keepsOlderEventsWhileTheirIncidentIsOngoing() throws Exception {
+    List<TimelineEvent> events = eventsAfterFlood(List.of(lossOfN1()));
+    assertEquals("n1 was lost", events.get(0).text());
+    assertEquals(2 + FLOOD, events.size());
+  }
+
+  /** Returns the events in memory after the given steps and a flood of harmless events. */
+  private List<TimelineEvent> eventsAfterFlood(List<Recording> steps) throws InterruptedException {
+    lines.add(segmentStart(BEGIN_MS));
+    lines.addAll(steps);
+    Event join = new Event.MembershipChanged("n2", List.of("n9"), List.of(), List.of(), true);
+    for (int i = 0; i < FLOOD; i++) {
+      lines.add(new Recording.StepTaken(BEGIN_MS + 60_000 + i, List.of(join), List.of()));
+    }
+    int pages = lines.size();
+    try (TimelineRecorder recorder = timelineRecorder()) {
+      recorder.start();
+      polls.acquire(pages + 1);
+      completeMs = BEGIN_MS + 100_000;
+      while (!Files.exists(directory.resolve("incidents/timeline.checkpoint"))) {
+        Thread.sleep(20);
+      }
+      return incidents(recorder, null).timeline().events();
+    }
   }
 
   private static Recording lossOfN1() {

@@ -1,4 +1,4 @@
-// The timeline of the last day, and the incident reports.
+// The recent timeline, and the incident reports.
 import {Component, h} from './preact.module.js';
 import {path} from './links.js';
 import {get} from './server.js';
