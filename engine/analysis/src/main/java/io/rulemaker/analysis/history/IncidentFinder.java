@@ -15,9 +15,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +35,9 @@ public final class IncidentFinder {
 
   private final Timeline timeline;
   private final Map<String, List<UnknownPeriod>> unknown;
+
+  /** For each service, the end of each period of unknown state by its start. None overlap. */
+  private final Map<String, NavigableMap<Long, Long>> mergedUnknown = new HashMap<>();
 
   /** The outages that belong to no incident yet. */
   private final List<Outage> outages;
@@ -207,17 +213,28 @@ public final class IncidentFinder {
 
   /** Returns for how long, within a period, it is unknown whether a service ran, in ms. */
   private long unknownMs(String service, long fromMs, long toMs) {
+    if (toMs <= fromMs) {
+      return 0;
+    }
+    NavigableMap<Long, Long> periods = mergedUnknown.computeIfAbsent(service, this::mergeUnknown);
+    long firstMs = Objects.requireNonNullElse(periods.floorKey(fromMs), fromMs);
+    return periods.subMap(firstMs, toMs).entrySet().stream()
+        .mapToLong(each -> Math.min(each.getValue(), toMs) - Math.max(each.getKey(), fromMs))
+        .filter(overlapMs -> overlapMs > 0)
+        .sum();
+  }
+
+  private NavigableMap<Long, Long> mergeUnknown(String service) {
     List<UnknownPeriod> periods = new ArrayList<>(unknown.getOrDefault("", List.of()));
     periods.addAll(unknown.getOrDefault(service, List.of()));
     periods.sort(Comparator.comparingLong(UnknownPeriod::fromMs));
-    long totalMs = 0;
-    long countedMs = fromMs;
+    NavigableMap<Long, Long> merged = new TreeMap<>();
     for (UnknownPeriod period : periods) {
-      long untilMs = Math.min(period.toMs(), toMs);
-      totalMs += Math.max(0, untilMs - Math.max(period.fromMs(), countedMs));
-      countedMs = Math.max(countedMs, untilMs);
+      Map.Entry<Long, Long> last = merged.lastEntry();
+      boolean overlaps = last != null && period.fromMs() <= last.getValue();
+      merged.merge(overlaps ? last.getKey() : period.fromMs(), period.toMs(), Math::max);
     }
-    return totalMs;
+    return merged;
   }
 
   private Incident incident(Draft draft) {
