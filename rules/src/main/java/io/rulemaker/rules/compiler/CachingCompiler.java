@@ -18,7 +18,7 @@ abstract class CachingCompiler implements PolicyCompiler {
   abstract void store(String text, PolicyArtifact artifact);
 
   @Override
-  public final List<PolicyArtifact> compile(List<String> texts) {
+  public List<PolicyArtifact> compile(List<String> texts) {
     Map<String, PolicyArtifact> artifacts = new HashMap<>();
     texts.forEach(text -> find(text).ifPresent(artifact -> artifacts.put(text, artifact)));
     List<String> missing =

@@ -1,17 +1,32 @@
 package io.rulemaker.rules.compiler;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** Keeps the most recently used artifacts in memory. */
+/**
+ * Keeps the most recently used artifacts in memory. Its capacity follows the number of policy
+ * files, so that all of them fit, but their earlier versions do not accumulate.
+ */
 final class MemoryCache extends CachingCompiler {
-  private static final int MAX_ENTRIES = 256;
+  /** The number of policy sets that can be in use at a time: the active and the shadow one. */
+  private static final int SETS = 2;
+
+  private static final int SPARE_ENTRIES = 16;
 
   private final Map<String, PolicyArtifact> artifacts = new LinkedHashMap<>(16, 0.75f, true);
+  private final AtomicInteger largestSet = new AtomicInteger();
 
   MemoryCache(PolicyCompiler compiler) {
     super(compiler);
+  }
+
+  @Override
+  public List<PolicyArtifact> compile(List<String> texts) {
+    largestSet.accumulateAndGet(texts.size(), Math::max);
+    return super.compile(texts);
   }
 
   @Override
@@ -22,7 +37,7 @@ final class MemoryCache extends CachingCompiler {
   @Override
   synchronized void store(String text, PolicyArtifact artifact) {
     artifacts.put(text, artifact);
-    if (artifacts.size() > MAX_ENTRIES) {
+    if (artifacts.size() > SETS * largestSet.get() + SPARE_ENTRIES) {
       artifacts.remove(artifacts.keySet().iterator().next());
     }
   }
