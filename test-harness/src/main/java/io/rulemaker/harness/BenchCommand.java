@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.OptionChecks;
+import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Parameters;
           + " decision after a monitor failure. The largest clusters need a larger heap:"
           + " RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
-    exitCodeList = {"0:success", "64:invalid option or argument"})
+    exitCodeList = {"0:success", "1:a measured process failed", "64:invalid option or argument"})
 final class BenchCommand extends HarnessCommand implements Callable<Integer> {
   private enum Measurement {
     PROCESSES,
@@ -91,7 +92,14 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
         new SchedulerBench(
             List.of(launcher(), "simulate"), console.out(), runs, Duration.ofSeconds(limitSeconds));
     if (only != Measurement.WARM) {
-      bench.processes(sizes, Files.createTempDirectory("rulemaker-bench"));
+      Path directory = Files.createTempDirectory("rulemaker-bench");
+      try {
+        bench.processes(sizes, directory);
+      } catch (IOException e) {
+        throw new CommandFailure(ExitCodes.PROBLEM_FOUND, e.getMessage(), e);
+      } finally {
+        PrivateFiles.delete(directory);
+      }
     }
     if (only != Measurement.PROCESSES) {
       bench.warm(sizes, PolicySet.builtIn());

@@ -11,12 +11,16 @@ import java.util.concurrent.TimeUnit;
  * @param wallSeconds the time from start to exit
  * @param cpuSeconds user and system time, as last sampled while the process ran
  * @param peakMegabytes the high-water mark of resident memory
- * @param exit the exit status, or -1 if the process was killed at the time limit
+ * @param timedOut whether the process was killed at the time limit
  */
-record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int exit) {
+record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, boolean timedOut) {
   private static final int POLL_MS = 5;
 
-  /** Runs a command until it exits or reaches the time limit. */
+  /**
+   * Runs a command until it exits or reaches the time limit.
+   *
+   * @throws IOException if the command fails, because its time would be meaningless
+   */
   static ProcessRun of(List<String> command, Duration limit)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
@@ -37,7 +41,10 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
       }
     }
     double wall = (System.nanoTime() - start) / 1e9;
-    return new ProcessRun(
-        wall, cpu.toMillis() / 1e3, peak / 1024, stopped ? -1 : process.exitValue());
+    if (!stopped && process.exitValue() != 0) {
+      throw new IOException(
+          "'%s' exited with code %d".formatted(String.join(" ", command), process.exitValue()));
+    }
+    return new ProcessRun(wall, cpu.toMillis() / 1e3, peak / 1024, stopped);
   }
 }

@@ -131,7 +131,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
     for (int i = 0; i < runs; i++) {
       results.add(ProcessRun.of(commandLine, limit));
     }
-    boolean stopped = results.stream().anyMatch(run -> run.exit() == -1);
+    boolean stopped = results.stream().anyMatch(ProcessRun::timedOut);
     out.printf(
         Locale.ROOT,
         "%-18s %-14s %9.2f %9.2f %9.0f%s%n",
