@@ -4,11 +4,15 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** A command that creates and removes its own labs, and therefore rejects {@code --lab}. */
+@Command(modelTransformer = TemporaryLabCommand.HideLabOption.class)
 abstract class TemporaryLabCommand extends HarnessCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
@@ -32,4 +36,13 @@ abstract class TemporaryLabCommand extends HarnessCommand implements Callable<In
 
   /** Runs the command and returns its exit code. */
   abstract int execute() throws CommandFailure;
+
+  /** Omits the inherited option from the help. It is still parsed, to explain its rejection. */
+  static final class HideLabOption implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      OptionSpec lab = command.findOption("--lab");
+      return command.remove(lab).addOption(OptionSpec.builder(lab).hidden(true).build());
+    }
+  }
 }
