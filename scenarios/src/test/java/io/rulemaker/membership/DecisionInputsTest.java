@@ -23,15 +23,8 @@ class DecisionInputsTest {
    */
   private static ScriptedCluster changed(String option, String value) {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.Machine a = cluster.machine("a");
-    Element configuration = a.state().cib().child("configuration").copy();
-    configuration
-        .child("crm_config")
-        .child("cluster_property_set")
-        .add(new Element("nvpair").set("id", "o9").set("name", option))
-        .set("value", value);
     cluster.savedInputs.clear();
-    a.answer(new Command.ChangeConfiguration(null, configuration, "an option", "the test"));
+    cluster.setProperty(option, value);
     cluster.settle();
     return cluster;
   }

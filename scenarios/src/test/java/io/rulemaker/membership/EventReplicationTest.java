@@ -27,6 +27,22 @@ class EventReplicationTest {
     assertEquals(history("a"), history("c"));
   }
 
+  @Test
+  void trimsTheHistoryOnAllMembersToTheConfiguredLimit() {
+    cluster.partition(List.of("c"), List.of("a", "b"));
+    cluster.run(10 * ScriptedCluster.LEASE_MS);
+    cluster.heal();
+    cluster.run(10 * ScriptedCluster.LEASE_MS);
+    cluster.settle();
+    assertEquals(List.of("a", "b", "c", "c"), nodes("b", Type.NODE_JOINED));
+
+    cluster.setProperty("event-history-max", "0");
+    cluster.settle();
+    assertEquals(List.of("a", "b", "c"), nodes("a", Type.NODE_JOINED));
+    assertEquals(history("a"), history("b"));
+    assertEquals(history("a"), history("c"));
+  }
+
   private List<RecordedEvent> history(String member) {
     return RecordedEvent.in(cluster.machine(member).state().cib());
   }

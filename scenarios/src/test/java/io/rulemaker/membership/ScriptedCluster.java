@@ -273,6 +273,18 @@ final class ScriptedCluster implements Watcher {
     return machines.get(name);
   }
 
+  /** Adds a cluster property through member {@code a}. */
+  void setProperty(String name, String value) {
+    Machine a = machine("a");
+    Element configuration = a.state().cib().child("configuration").copy();
+    configuration
+        .child("crm_config")
+        .child("cluster_property_set")
+        .add(new Element("nvpair").set("id", "o9").set("name", name))
+        .set("value", value);
+    a.answer(new Command.ChangeConfiguration(null, configuration, "an option", "the test"));
+  }
+
   void startAll() {
     machines.values().forEach(Machine::start);
   }

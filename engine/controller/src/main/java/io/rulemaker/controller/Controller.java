@@ -376,7 +376,10 @@ public final class Controller {
       handleUnexecutedActions(transition.deadlockedActions(), step);
     }
     if (ended.outcome() == TransitionRun.Outcome.COMPLETE) {
-      history.transitionCompleted(decision.resourceNames(), node -> decision.node(node) != null);
+      history.transitionCompleted(
+          decision.resourceNames(),
+          node -> decision.node(node) != null,
+          settings.options().eventHistoryMax);
       if (!decisionDue && followUp.isDue(decision, transition.actions(), history.count())) {
         requestDecision(FollowUp.CAUSE);
       }

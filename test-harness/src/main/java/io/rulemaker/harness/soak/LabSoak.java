@@ -51,12 +51,13 @@ public final class LabSoak {
 
   /**
    * Keeps the web server, and thus its faults, away from the survivor. The series of scheduler
-   * inputs are shortened so that they wrap around during the warm-up.
+   * inputs and the event history are shortened so that they fill during the warm-up.
    */
   private static final String SETUP =
       """
       location web-not-on-survivor web -inf: %s
       property pe-input-series-max=50 pe-warn-series-max=5 pe-error-series-max=5
+      property event-history-max=20
       """;
 
   private static final String RESOURCES =

@@ -69,6 +69,7 @@ public final class OptionNames {
           "election-timeout",
           "enable-acl",
           "enable-startup-probes",
+          "event-history-max",
           "fence-reaction",
           "fence-remote-without-quorum",
           "fencing-action",

@@ -2,6 +2,7 @@ package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
 import java.util.ArrayDeque;
@@ -24,12 +25,6 @@ import java.util.function.Predicate;
  * of events therefore does not evict the entries of another type, resource or node.
  */
 final class EventHistory {
-  /**
-   * The maximum number of entries of one type, not counting the latest entry of each resource or
-   * node.
-   */
-  static final int MAX_EARLIER_ENTRIES = 1_000;
-
   private static final Comparator<Deque<RecordedEvent>> EVICTION_PRIORITY =
       Comparator.<Deque<RecordedEvent>>comparingInt(Deque::size)
           .thenComparingLong(entries -> -entries.getFirst().timeMs());
@@ -76,14 +71,25 @@ final class EventHistory {
     RecordedEvent entry = given.at(Math.max(given.timeMs(), earliestMs));
     Element section = RecordedEvent.sectionOf(cib.child("status"));
     elements.put(entry.timeMs(), section.add(entry.toElement()));
-    Map<String, Deque<RecordedEvent>> ofType = subjects(entry.type());
-    Deque<RecordedEvent> own = ofType.computeIfAbsent(entry.subject(), s -> new ArrayDeque<>(2));
+    Deque<RecordedEvent> own =
+        subjects(entry.type()).computeIfAbsent(entry.subject(), s -> new ArrayDeque<>(2));
     own.add(entry);
-    int earlier = sizes.merge(entry.type(), 1, Integer::sum) - ofType.size();
-    if (earlier > MAX_EARLIER_ENTRIES) {
-      removeOldest(Collections.max(ofType.values(), EVICTION_PRIORITY));
-    } else if (!entry.type().isVisible() && own.size() > 1) {
+    sizes.merge(entry.type(), 1, Integer::sum);
+    if (!entry.type().isVisible() && own.size() > 1) {
       removeOldest(own);
+    }
+    evict(entry.type(), Options.MAX_EARLIER_EVENTS);
+  }
+
+  /** Limits the entries of each type, not counting the latest entry of each resource or node. */
+  void trim(int maxEarlierEntries) {
+    sizes.keySet().forEach(type -> evict(type, maxEarlierEntries));
+  }
+
+  private void evict(Type type, int maxEarlierEntries) {
+    Map<String, Deque<RecordedEvent>> ofType = subjects(type);
+    while (sizes.get(type) - ofType.size() > maxEarlierEntries) {
+      removeOldest(Collections.max(ofType.values(), EVICTION_PRIORITY));
     }
   }
 

@@ -227,8 +227,10 @@ public final class EventRecorder {
    *
    * @param resources the ids of all resources, including clone instances
    * @param isNode tests whether a node exists
+   * @param maxEarlierEvents the value of the cluster option {@code event-history-max}
    */
-  public void transitionCompleted(Set<String> resources, Predicate<String> isNode) {
+  public void transitionCompleted(
+      Set<String> resources, Predicate<String> isNode, int maxEarlierEvents) {
     if (!recovering.isEmpty()) {
       recovering.clear();
       add(Type.RECOVERY, "", "", "", false);
@@ -240,6 +242,7 @@ public final class EventRecorder {
                 ? entry.type() == Type.RECOVERY || isNode.test(entry.node())
                 : resources.contains(entry.resource())
                     || resources.contains(entry.resource() + ":0"));
+    history.trim(maxEarlierEvents);
   }
 
   private void add(Type type, String node, String resource, String detail, boolean failover) {

@@ -1,6 +1,6 @@
 package io.rulemaker.controller.status;
 
-import static io.rulemaker.controller.status.EventHistory.MAX_EARLIER_ENTRIES;
+import static io.rulemaker.scheduler.model.Options.MAX_EARLIER_EVENTS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.Element;
@@ -21,13 +21,26 @@ class EventHistoryTest {
     add(Type.MOVE, "web", 2);
     add(Type.FAILURE, "db", 3);
     add(Type.FAILURE, "db", 4);
-    for (int i = 0; i < 2 * MAX_EARLIER_ENTRIES; i++) {
+    for (int i = 0; i < 2 * MAX_EARLIER_EVENTS; i++) {
       add(Type.FAILURE, "web", 10 + i);
     }
     assertEquals(List.of(1L, 2L), times(Type.MOVE, "web"));
     assertEquals(List.of(3L, 4L), times(Type.FAILURE, "db"));
-    assertEquals(MAX_EARLIER_ENTRIES, times(Type.FAILURE, "web").size());
-    assertEquals(10 + MAX_EARLIER_ENTRIES, times(Type.FAILURE, "web").get(0));
+    assertEquals(MAX_EARLIER_EVENTS, times(Type.FAILURE, "web").size());
+    assertEquals(10 + MAX_EARLIER_EVENTS, times(Type.FAILURE, "web").get(0));
+  }
+
+  @Test
+  void lowerLimitKeepsTheLatestEntryOfEachResource() {
+    add(Type.START, "db", 1);
+    for (int i = 10; i < 20; i++) {
+      add(Type.START, "web", i);
+    }
+    history.trim(2);
+    assertEquals(List.of(17L, 18L, 19L), times(Type.START, "web"));
+    history.trim(0);
+    assertEquals(List.of(19L), times(Type.START, "web"));
+    assertEquals(List.of(1L), times(Type.START, "db"));
   }
 
   @Test

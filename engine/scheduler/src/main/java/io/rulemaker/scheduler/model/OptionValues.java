@@ -83,6 +83,16 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
     return otherwise;
   }
 
+  /** Returns an integer from 0 to {@code max}, which is also the default. */
+  int atMost(String name, int max) {
+    long value = Integers.parse(texts.get(name)).orElse(-1);
+    if (value >= 0 && value <= max) {
+      return (int) value;
+    }
+    reportIfSet(name, "use an integer from 0 to " + max);
+    return max;
+  }
+
   /** Returns the name, current or legacy, under which the user configured an option. */
   private String written(String name, String olderName) {
     return texts.containsKey(name) || olderName == null ? name : olderName;

@@ -14,6 +14,9 @@ import java.util.function.BiConsumer;
  * see {@link Cluster#noQuorumPolicy}.
  */
 public final class Options {
+  /** The default and the maximum of {@link #eventHistoryMax}. */
+  public static final int MAX_EARLIER_EVENTS = 1_000;
+
   public static final Options DEFAULT = new Options(Map.of(), (problem, remedy) -> {});
 
   /** All configured properties, by name as written. */
@@ -59,6 +62,9 @@ public final class Options {
   public final String batchLimit;
   public final int migrationLimit;
 
+  /** How many events of each type are kept besides the latest one of each resource and node. */
+  public final int eventHistoryMax;
+
   /** The cluster name; null if it is not set. */
   public final String clusterName;
 
@@ -102,6 +108,7 @@ public final class Options {
     clusterDelay = given.duration("cluster-delay", null, "60s");
     batchLimit = given.integer("batch-limit", "0");
     migrationLimit = Integers.parse(given.integer("migration-limit", "-1"), -1);
+    eventHistoryMax = given.atMost("event-history-max", MAX_EARLIER_EVENTS);
   }
 
   /** Returns the scores of red, yellow and green under a health strategy (CF-27). */

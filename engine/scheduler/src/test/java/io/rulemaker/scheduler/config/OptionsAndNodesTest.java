@@ -18,6 +18,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.Placement;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests reading cluster options and nodes (CF-25 to CF-33). */
@@ -28,6 +29,16 @@ class OptionsAndNodesTest {
     Cluster invalid = cluster(options("stonith-enabled", "false", "fencing-enabled", "maybe"));
     assertTrue(invalid.options().fencingEnabled);
     assertTrue(reports(invalid, "fencing-enabled 'maybe' is invalid"));
+  }
+
+  @Test
+  void reportsEventHistoryLimitOutsideItsRange() {
+    assertEquals(0, cluster(options("event-history-max", "0")).options().eventHistoryMax);
+    for (String value : List.of("-1", "1001", "many")) {
+      Cluster invalid = cluster(options("event-history-max", value));
+      assertEquals(1000, invalid.options().eventHistoryMax);
+      assertTrue(reports(invalid, "event-history-max '" + value + "' is invalid"));
+    }
   }
 
   @Test
