@@ -133,9 +133,9 @@ public final class Scheduler {
     Constraints.read(cluster);
     NodeCriteria.apply(cluster);
     ImplicitOrderings.add(cluster);
-    ConfigurationChanges.check(cluster);
+    ConfigurationChanges changes = ConfigurationChanges.check(cluster);
     Assignment.assignAll(cluster, scores);
-    ConfigurationChanges.checkDeferred(cluster);
+    changes.checkDeferred();
     ResourceActions.create(cluster);
     RemoteConnections.order(cluster);
     FencingActions.schedule(cluster);

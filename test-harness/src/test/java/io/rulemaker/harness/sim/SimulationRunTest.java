@@ -40,6 +40,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void resourceThatChangedWhileItsExecutorWasDisconnectedIsRestarted() {
+    assertClean(LongStream.of(942736), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   @Tag("long")
   void statusAndDowntimeMatchActualResourceState() {
     assertClean(COUNT, seed -> SimulationRun.run(seed, null));

@@ -14,6 +14,7 @@ import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +35,9 @@ public final class ConfigurationChanges {
   private final RecordedHistories recorded;
   private final RecordedNames names;
 
+  /** The states of the remote nodes that were not available before the assignment. */
+  private final Map<Node, Element> unavailableRemotes = new LinkedHashMap<>();
+
   private ConfigurationChanges(Cluster cluster) {
     this.cluster = cluster;
     this.definitions = new DefinitionCheck(cluster);
@@ -43,21 +47,45 @@ public final class ConfigurationChanges {
 
   /**
    * Requests the restarts, reloads, cancellations and cleanups that configuration changes require.
+   *
+   * @return the checks that must be completed after the assignment
    */
-  public static void check(Cluster cluster) {
+  public static ConfigurationChanges check(Cluster cluster) {
     ConfigurationChanges changes = new ConfigurationChanges(cluster);
     Map<String, Element> states = new HashMap<>();
     cluster.nodeStates().forEach(state -> states.putIfAbsent(state.get("uname"), state));
     for (Node node : cluster.nodes) {
-      if (states.containsKey(node.name) && (node.maintenance() || node.available())) {
-        changes.checkNode(node, changes.recorded.of(states.get(node.name)));
+      Element state = states.get(node.name);
+      if (state != null && (node.maintenance() || node.available())) {
+        changes.checkNode(node, changes.recorded.of(state));
+      } else if (state != null && node.isRemoteNode()) {
+        changes.unavailableRemotes.put(node, state);
       }
     }
+    return changes;
+  }
+
+  /** Performs the checks that depend on the assignment. */
+  public void checkDeferred() {
+    checkReconnectedNodes();
+    checkBundleConnections();
+  }
+
+  /**
+   * Checks the remote nodes that keep their resources because this transition starts their
+   * connection (AC-24a). A monitor with new parameters would report such a resource as stopped.
+   */
+  private void checkReconnectedNodes() {
+    unavailableRemotes.forEach(
+        (node, state) -> {
+          if (node.available()) {
+            checkNode(node, recorded.of(state));
+          }
+        });
   }
 
   /** Checks bundle connections for changed parameters once their addresses are known (BR-10.6). */
-  public static void checkDeferred(Cluster cluster) {
-    DefinitionCheck definitions = new DefinitionCheck(cluster);
+  private void checkBundleConnections() {
     for (DeferredCheck check : List.copyOf(cluster.deferredChecks)) {
       OperationEntry entry = OperationEntry.parse(check.operation());
       if (!check.lastFailure()) {

@@ -8,9 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.DigestedParameters;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.place.ScoreListener;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -62,6 +66,25 @@ class DigestsTest {
   void requestsNoActionForUnchangedDefinition() {
     running();
     assertEquals(0, checked().actions.size());
+  }
+
+  @Test
+  void restartsChangedResourceOnRemoteNodeWhoseConnectionIsStarting() {
+    observed.primitive("x1").set("provider", "pacemaker").set("type", "remote");
+    observed.state("x1").set("remote_node", "true");
+    Observed.meta(observed.primitive("a"), "resource-stickiness", "INFINITY");
+    Element start = observed.record("x1", "a", "start", 0, 0).set("op-digest", NONE);
+    assertFalse(summary().contains("Restart"), summary());
+
+    start.set("op-digest", digest("ip", "10.0.0.1"));
+    assertTrue(summary().contains("Restart a ( x1 ) due to resource definition change"), summary());
+  }
+
+  private String summary() {
+    Decision decision =
+        new Scheduler(PolicySet.builtIn())
+            .decide(observed.read(), ScoreListener.NONE, synapse -> {});
+    return String.join("\n", decision.summary().lines()).replaceAll(" +", " ");
   }
 
   @Test
