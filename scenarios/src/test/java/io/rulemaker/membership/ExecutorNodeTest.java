@@ -129,6 +129,34 @@ class ExecutorNodeTest {
   }
 
   @Test
+  void doesNotRestartRecoveredResourceWhenMemberWithStaleConnectionReturns() {
+    ScriptedCluster cluster = cluster(false);
+    Machine host = host(cluster);
+    Machine member = cluster.machine(memberConnectedTo(cluster, host));
+    member.pause(true);
+    cluster.settle();
+    host.powerOff();
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
+    cluster.settle();
+    cluster.performed.clear();
+
+    member.pause(false);
+    cluster.settle();
+
+    assertEquals(List.of(), performed(cluster, "stop"));
+    assertEquals(Set.of(other(cluster, host).name), cluster.nodesOf("db"));
+  }
+
+  private static String memberConnectedTo(ScriptedCluster cluster, Machine executor) {
+    return cluster.performed.stream()
+        .filter(action -> action.request().resource().equals(executor.name))
+        .filter(action -> action.request().task().equals("start"))
+        .reduce((earlier, later) -> later)
+        .orElseThrow()
+        .node();
+  }
+
+  @Test
   void doesNotRestartResourcesAfterLeaderFailover() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);

@@ -67,11 +67,26 @@ final class ResultProcessor {
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
       controller.transition().confirm(action.id());
+      if (action.is(Task.STOP) && isRemoteNode(request.resource())) {
+        connectionStopped(request.resource());
+      }
       return;
     }
     countFailure(request, step);
     controller.transition().fail(action.id());
     controller.requestDecision(DecisionCauses.of(request, result));
+  }
+
+  /**
+   * Discards the history of a lost executor if there is no fencing to do that. Its resources now
+   * count as stopped, but the history would make them active again if a returning member still
+   * reported the connection as started.
+   */
+  private void connectionStopped(String executor) {
+    if (!controller.decision().fencingEnabled()
+        && FailCountAttributes.isMarkedLost(cib.element(), executor)) {
+      cib.forget(executor);
+    }
   }
 
   /**

@@ -200,6 +200,12 @@ final class WorkingCib {
     status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
   }
 
+  /** Discards the operation history and the transient attributes of a node. */
+  void forget(String node) {
+    status.forget(nodeState(node));
+    statusChanged();
+  }
+
   /**
    * Records that an executor is unreachable by marking its connection as failed on every member.
    * Its resources can then be recovered without waiting for each member to try to connect.
