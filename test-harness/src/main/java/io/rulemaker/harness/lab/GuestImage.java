@@ -16,6 +16,10 @@ public final class GuestImage {
 
   private static final Path CACHE = Path.of("/var/cache/rulemaker-lab");
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+  /** How much of the output to report. The last line of dpkg names only the failed package. */
+  private static final int ERROR_LINES = 20;
+
   private static final List<String> PROGRAMS =
       List.of("linux.uml", "mmdebstrap", "mke2fs", "systemctl", "ssh", "socat");
 
@@ -51,7 +55,9 @@ public final class GuestImage {
         command.addAll(debs);
         LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command, TIMEOUT);
         if (!outcome.succeeded()) {
-          throw new LabException("cannot build the guest image: " + outcome.lastLine());
+          List<String> lines = outcome.errors().lines().toList();
+          List<String> last = lines.subList(Math.max(0, lines.size() - ERROR_LINES), lines.size());
+          throw new LabException("cannot build the guest image:\n" + String.join("\n", last));
         }
         return Path.of(outcome.output().strip());
       } finally {
