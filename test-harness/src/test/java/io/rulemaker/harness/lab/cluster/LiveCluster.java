@@ -104,10 +104,11 @@ final class LiveCluster implements AutoCloseable {
     return new LabPlan(name + process, hosts, 256, program(), process, links, null);
   }
 
-  /** Returns the command that runs Rulemaker from the test class path. */
+  /** Returns the command that runs Rulemaker from the test class path, with its usual logging. */
   static List<String> program() {
-    return ClassArchive.program(
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
+    List<String> command = ClassArchive.program(brokerClassPath());
+    command.add(1, "-Dlogback.configurationFile=logback.xml");
+    return command;
   }
 
   /** Returns the test class path, which includes Kafka's server jars. */
