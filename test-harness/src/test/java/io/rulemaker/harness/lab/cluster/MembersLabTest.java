@@ -3,10 +3,14 @@ package io.rulemaker.harness.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Voters;
+import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +58,16 @@ class MembersLabTest {
   private void add(String asked, String host) throws LabException {
     cluster.lab().powerOn(host);
     join(asked, "rulemaker cluster add " + host, host);
+    cluster.await(host + " has its vote", () -> hasVote(host));
     cluster.settle();
+  }
+
+  private boolean hasVote(String host) throws LabException {
+    return new RulemakerStack()
+        .state(cluster.lab(), host)
+        .map(state -> Voters.of(state.cib(), Set.copyOf(state.members())))
+        .filter(voters -> voters.members().contains(host) && voters.before() == null)
+        .isPresent();
   }
 
   private void remove(String asked, String host, String... more) throws LabException {
@@ -121,6 +134,9 @@ class MembersLabTest {
     // Reset the host to act as a new replacement machine.
     cluster.lab().run(dead, "rulemaker", "cluster", "destroy", "--yes");
     add(second, dead);
+    // The next heartbeat shows the new member that both members have been connected, without which
+    // it cannot have quorum alone.
+    Lab.pause(FailureTimeout.DEFAULT.ms());
     assertUndisturbed(second, startMs);
 
     cluster.lab().powerOff(second);

@@ -107,6 +107,9 @@ class SbdLabTest {
       startDaemon(host);
     }
     enableFencing();
+    cluster.await(
+        "all nodes have reported their sbd daemons",
+        () -> lab.attempt("node2", "rulemaker", "fence", "check").succeeded());
     isolate("node1");
     cluster.await("db fails over", () -> runsDatabase("node2") || runsDatabase("node3"));
     assertFalse(runsDatabase("node1"));
