@@ -87,7 +87,7 @@ class FirstClusterLabTest {
       lab.write(host.name(), "/var/www/html/index.html", "644", "hello " + host.name() + "\n");
       lab.script(
           host.name(),
-          "dpkg --purge pcs crmsh pacemaker pacemaker-resource-agents corosync pacemaker-cli-utils");
+          "apt-get purge -y pcs crmsh pacemaker pacemaker-resource-agents corosync pacemaker-cli-utils");
     }
   }
 
