@@ -10,7 +10,9 @@
   <name>Rulemaker test-harness</name>
 
   <properties>
-    <test.processes>2</test.processes>
+    <!-- The long lab tests need the machine to themselves, so the check script sets 1 for them. -->
+    <lab.processes>2</lab.processes>
+    <test.processes>${lab.processes}</test.processes>
   </properties>
 
   <dependencies>

@@ -33,7 +33,7 @@ class FencingLabTest {
 
   /**
    * The maximum time from power loss until the resource runs elsewhere, in ms. An idle machine
-   * needs one to two seconds; this limit shows that the cluster does not wait for a fence agent
+   * needs about five seconds; this limit shows that the cluster does not wait for a fence agent
    * timeout.
    */
   private static final long MAX_FAILOVER_MS = 20_000;
@@ -42,7 +42,9 @@ class FencingLabTest {
 
   @BeforeAll
   static void up() throws LabException {
-    cluster = LiveCluster.start("fence", hosts(), "/usr/lib/ocf/resource.d/heartbeat/Dummy");
+    cluster =
+        LiveCluster.startWithLongTimeout(
+            "fence", hosts(), "/usr/lib/ocf/resource.d/heartbeat/Dummy");
     cluster.configure(
         """
         <configuration>
