@@ -9,6 +9,7 @@ import io.rulemaker.harness.lab.cluster.LabWitness;
 import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import io.rulemaker.harness.lab.cluster.WebCluster;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.transport.identity.PublicNodeKey;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,6 +71,8 @@ final class GuestCluster implements AutoCloseable {
    */
   private void enableWatchdogFencing(String host) throws LabException {
     witness = new LabWitness(lab);
+    String key = lab.run(host, "rulemaker", "cluster", "keys", "show").strip();
+    LabIo.run("enroll the cluster", () -> witness.enroll(PublicNodeKey.parse(key).orElseThrow()));
     String address = PeerLink.WITNESS + "=" + witness.address();
     lab.run(host, "rulemaker", "property", "set", address, "stonith-watchdog-timeout=10s");
     await("the witness has a vote", this::isSettled);
