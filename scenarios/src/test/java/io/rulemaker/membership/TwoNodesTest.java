@@ -189,4 +189,36 @@ class TwoNodesTest {
     assertTrue(has(a.disk(), "mine"));
     assertTrue(has(cluster.machine("b").disk(), "mine"));
   }
+
+  /**
+   * A new member gets no vote while b is down. It must not let the rebooted b skip its wait for a,
+   * which has continued alone.
+   */
+  @Test
+  void newMemberDoesNotGiveQuorumToRebootedMember() {
+    ScriptedCluster cluster = two(true);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    a.answer(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
+    b.powerOff();
+    cluster.settle();
+    cluster.add(cluster.virtual.addMachine("c")).start();
+    cluster.settle();
+
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a"), List.of("b", "c"));
+    cluster.run(3_000);
+    assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
+    a.powerOff();
+    b.start();
+    cluster.fencingWorks(true);
+    cluster.run(30_000);
+    assertFalse(b.state().quorate(), cluster::describe);
+
+    cluster.heal();
+    a.start();
+    cluster.settle();
+    assertTrue(b.state().quorate(), cluster::describe);
+    assertTrue(has(b.disk(), "mine"));
+  }
 }

@@ -21,7 +21,9 @@ public final class QuorumCounter {
   private final Set<String> recovering = new HashSet<>();
   private Members members;
   private Voters voters;
-  private boolean sawAll;
+
+  /** The members whose running service has seen all members together, as far as is known. */
+  private final Set<String> sawAll = new HashSet<>();
 
   /**
    * The vote counting settings.
@@ -130,7 +132,9 @@ public final class QuorumCounter {
    * members.
    */
   public boolean quorate(Collection<String> present) {
-    sawAll |= present.containsAll(established());
+    if (present.containsAll(established()) || sawAll(present)) {
+      recordAllMembersSeen();
+    }
     return enough(present);
   }
 
@@ -146,14 +150,35 @@ public final class QuorumCounter {
         && counted.stream().noneMatch(Voters::isWitness);
   }
 
-  /** Returns whether this member or its leader has seen all members together since startup. */
-  public boolean sawAll() {
-    return sawAll;
+  /**
+   * Returns whether a partition need no longer wait for all members. Under two-node quorum, only
+   * the two voters can attest that. A third member outlives the fencing of a voter, and would
+   * otherwise give it quorum after its reboot, although its peer has continued alone.
+   */
+  public boolean sawAll(Collection<String> present) {
+    if (!usesTwoNodeQuorum()) {
+      return !sawAll.isEmpty();
+    }
+    Set<String> pair = isTwoNodeQuorum(voters.members()) ? voters.members() : voters.before();
+    return pair.stream().filter(present::contains).anyMatch(sawAll::contains);
   }
 
-  /** Records that another member has seen all members together. */
+  /** Records that all members have been seen together, or that the absent ones are down. */
   public void recordAllMembersSeen() {
-    sawAll = true;
+    sawAll.addAll(members.names());
+    sawAll.addAll(voters.members());
+  }
+
+  /**
+   * Records whether a member has seen all members since its service started. Call with each new
+   * follower's vote before that vote is counted.
+   */
+  public void setAllMembersSeen(String member, boolean seen) {
+    if (seen) {
+      sawAll.add(member);
+    } else {
+      sawAll.remove(member);
+    }
   }
 
   /** Returns whether the given members would have quorum. */
@@ -179,7 +204,7 @@ public final class QuorumCounter {
         new Partition(
             isTwoNodeQuorum(counted),
             settings.waitForAll(),
-            sawAll,
+            sawAll(present),
             settings.autoTieBreaker() && seen.contains(settings.breaker(counted)));
     VotesNeeded needed = policies.askOne(Phase.CONTROL, partition, VotesNeeded.class);
     int votes =

@@ -105,9 +105,7 @@ public final class FollowerAdmission {
     term.followers().add(node, vote.instance(), Followers.LONG_AGO_MS);
     fencings.recordInstanceUp(node, vote.instance());
     registry.forget(node);
-    if (vote.allMembersSeen()) {
-      quorum.counter().recordAllMembersSeen();
-    }
+    quorum.counter().setAllMembersSeen(node, vote.allMembersSeen());
     partition.count();
     // If quorum depends on the new follower, defer work until its first heartbeat response.
     term.checkLease();

@@ -5,12 +5,12 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
-import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
@@ -85,9 +85,8 @@ public record Leadership(
     if (document != member().disk().durable()) {
       member().disk().store(document.writtenIn(), document.cib(), problem -> {});
     }
-    if (start.votes().values().stream().anyMatch(VoteResponse::allMembersSeen)) {
-      member().quorum().counter().recordAllMembersSeen();
-    }
+    QuorumCounter counter = member().quorum().counter();
+    start.votes().forEach((node, vote) -> counter.setAllMembersSeen(node, vote.allMembersSeen()));
     member().quorum().adopt(document);
     LocalNode self = member().self();
     self.lease().use(self.failureTimeout(document.cib()), self.nowMs());
