@@ -168,6 +168,12 @@ public sealed interface MemberOutput {
   /** Notifies the message bus that the members or their addresses have changed. */
   record UpdateMembers(Members members) implements MemberOutput {}
 
+  /**
+   * Writes a member list to node.yaml. A member does this only once its stored CIB has the list,
+   * because that file determines the voters and the term numbers of a CIB without one.
+   */
+  record SaveMembers(Members members) implements MemberOutput {}
+
   /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */
   record SetFailureTimeout(FailureTimeout timeout) implements MemberOutput {}
 }

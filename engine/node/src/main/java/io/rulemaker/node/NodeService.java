@@ -229,11 +229,6 @@ public final class NodeService {
     return Members.first(config.quorum().members(), config.members(), config.quorum().twoNode());
   }
 
-  private void writeMembers(Members members) {
-    membersFile.write(members);
-    corosyncFile.write(members);
-  }
-
   private Participant participant(MemberDocument document) {
     MemberSettings settings =
         new MemberSettings(
@@ -384,7 +379,9 @@ public final class NodeService {
       disk.store(request);
     } else if (output instanceof MemberOutput.UpdateMembers update) {
       network.setMembers(update.members());
-      timers.after(0, () -> writeMembers(update.members()));
+      timers.after(0, () -> corosyncFile.write(update.members()));
+    } else if (output instanceof MemberOutput.SaveMembers save) {
+      timers.after(0, () -> membersFile.write(save.members()));
     } else if (output instanceof MemberOutput.SetFailureTimeout change) {
       useFailureTimeout(change.timeout());
     } else if (output instanceof MemberOutput.Publish publish) {

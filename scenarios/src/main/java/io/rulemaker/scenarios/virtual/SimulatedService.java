@@ -291,8 +291,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       cluster.notifyWatchers(watcher -> watcher.onEffect(this, publish.effect()));
     } else if (output instanceof MemberOutput.ProbeStarted request) {
       actions.executor().probeStartedResources(request.instance());
-    } else if (output instanceof MemberOutput.UpdateMembers update) {
-      machine.updateMembers(update.members());
+    } else if (output instanceof MemberOutput.SaveMembers save) {
+      machine.updateMembers(save.members());
     } else if (output instanceof MemberOutput.CheckPolicies request) {
       checkPolicies(request);
     } else if (output instanceof MemberOutput.SaveInput input) {

@@ -1,11 +1,13 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberOutput;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A member's persistent state. Only one write is in progress at a time; changes made during a write
@@ -126,6 +128,10 @@ public final class Disk {
     if (problem == null) {
       if (voting && inProgress.promised() > durable.promised()) {
         out.add(new MemberOutput.AdvanceTerm(inProgress.promised()));
+      }
+      Optional<Members> members = Members.of(inProgress.cib());
+      if (members.isPresent() && !members.equals(Members.of(durable.cib()))) {
+        out.add(new MemberOutput.SaveMembers(members.get()));
       }
       durable = inProgress;
     } else if (voting && waiting.isEmpty()) {

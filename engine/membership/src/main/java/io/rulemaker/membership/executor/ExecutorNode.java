@@ -208,6 +208,7 @@ public final class ExecutorNode implements Participant {
     }
     if (message instanceof MemberMessage.Hello hello && members.learn(hello)) {
       out.add(new MemberOutput.UpdateMembers(members.members()));
+      out.add(new MemberOutput.SaveMembers(members.members()));
     }
     if (message instanceof MemberMessage.Heartbeat heartbeat) {
       handleHeartbeat(sender, heartbeat);

@@ -184,6 +184,15 @@ public final class Replication {
    *     invalid
    */
   public void changeMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
+    if (Members.of(committed.cib()).isEmpty()) {
+      // Commit the list from node.yaml first. If the change were superseded by a CIB without a
+      // list, a member that had stored it would take the voters from its updated node.yaml.
+      requestMembers(UnaryOperator.identity(), "stored the member list", reply -> {});
+    }
+    requestMembers(how, what, client);
+  }
+
+  private void requestMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
     ConfigurationChange change = new ConfigurationChange(null, what, client);
     change.members = how;
     request(change);

@@ -1,0 +1,73 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.membership.ScriptedCluster.Machine;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the first change of the member list. Until a member has stored a list, it derives the
+ * voters and its own term numbers from node.yaml, so that file must still name the initial members.
+ */
+class MemberListTest {
+  private final ScriptedCluster cluster = ScriptedCluster.three(false);
+  private final Machine a = cluster.machine("a");
+  private final Machine b = cluster.machine("b");
+  private final Machine c = cluster.machine("c");
+
+  private static Command add(String name) {
+    return new Command.AddMembers(List.of(new Command.MemberAddress(name, List.of())));
+  }
+
+  private static boolean hasStored(Machine machine, String member) {
+    return Members.of(machine.disk().cib()).filter(all -> all.names().contains(member)).isPresent();
+  }
+
+  @Test
+  void memberThatHasOnlyHeardOfNewListKeepsItsTermNumbers() {
+    b.diskWorks(false);
+    a.answer(add("a2"));
+    cluster.run(1_000);
+    b.kill();
+    b.diskWorks(true);
+    cluster.partition(List.of("b"), List.of("a", "c"));
+
+    b.start();
+    cluster.until(() -> "b".equals(b.state().leader()));
+
+    assertEquals(1, b.state().term() % Members.RANK_LIMIT, "rank 2 belongs to c");
+  }
+
+  @Test
+  void uncommittedChangeDoesNotAddVoterAfterRestart() {
+    a.ask(add("d"));
+    for (int ms = 0; ms < 1_000 && !hasStored(a, "d"); ms++) {
+      cluster.run(1);
+    }
+    b.powerOff();
+    c.powerOff();
+    assertTrue(hasStored(a, "d"));
+    assertFalse(hasStored(b, "d") || hasStored(c, "d"));
+    cluster.run(100);
+    a.powerOff();
+    b.start();
+    c.start();
+    cluster.settle();
+    a.start();
+    cluster.settle();
+    assertFalse(hasStored(a, "d"));
+
+    cluster.machines.values().forEach(Machine::powerOff);
+    a.start();
+    cluster.run(1_000);
+    b.start();
+    cluster.settle();
+
+    assertEquals("a", a.state().leader());
+    assertTrue(a.state().quorate(), cluster::describe);
+  }
+}
