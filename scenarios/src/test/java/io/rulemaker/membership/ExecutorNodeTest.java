@@ -147,6 +147,29 @@ class ExecutorNodeTest {
     assertEquals(Set.of(other(cluster, host).name), cluster.nodesOf("db"));
   }
 
+  /** Without fencing, the scheduler reads an executor's history only once it is connected. */
+  @Test
+  void stopsResourceThatWasDeletedBeforeConnectionToItsExecutorStarted() {
+    ScriptedCluster cluster = cluster(false);
+    Machine host = host(cluster);
+    Machine leader = cluster.machine("a");
+    Element withoutDb = leader.state().cib().child("configuration").copy();
+    withoutDb.child("resources").removeChildren(resource -> resource.id().equals("db"));
+    withoutDb.child("constraints").removeChildren(constraint -> true);
+    cluster.partition(List.of(host.name), List.of("a", "b", "c"));
+    cluster.settle();
+    cluster.setProperty("stop-all-resources", "true");
+    cluster.settle();
+    cluster.heal();
+    cluster.settle();
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
+
+    leader.answer(new Command.ChangeConfiguration(null, withoutDb, "delete db", "the test"));
+    cluster.settle();
+
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+  }
+
   private static String memberConnectedTo(ScriptedCluster cluster, Machine executor) {
     return cluster.performed.stream()
         .filter(action -> action.request().resource().equals(executor.name))

@@ -69,12 +69,24 @@ final class ResultProcessor {
       controller.transition().confirm(action.id());
       if (action.is(Task.STOP) && isRemoteNode(request.resource())) {
         connectionStopped(request.resource());
+      } else if (action.is(Task.START) && isRemoteNode(request.resource())) {
+        connectionStarted(request.resource());
       }
       return;
     }
     countFailure(request, step);
     controller.transition().fail(action.id());
     controller.requestDecision(DecisionCauses.of(request, result));
+  }
+
+  /**
+   * Requests a decision that stops the deleted resources of an executor. Without fencing, the
+   * scheduler ignores the history of a disconnected executor, and probes only configured resources.
+   */
+  private void connectionStarted(String executor) {
+    if (!controller.decision().fencingEnabled() && cib.hasOrphanedHistory(executor)) {
+      controller.requestDecision("executor " + executor + " may be running deleted resources");
+    }
   }
 
   /**

@@ -288,6 +288,15 @@ final class WorkingCib {
     statusChanged();
   }
 
+  /** Returns whether a node has the history of a resource that is no longer configured. */
+  boolean hasOrphanedHistory(String node) {
+    Element state = status.find(node);
+    HistoryCleaner cleaner = new HistoryCleaner(cib, status);
+    return state != null
+        && StatusDocument.historiesOf(state).stream()
+            .anyMatch(history -> !cleaner.isConfigured(history.id()));
+  }
+
   boolean isConfigured(String instance) {
     return new HistoryCleaner(cib, status).isConfigured(instance);
   }

@@ -58,7 +58,8 @@ public final class ConfigurationChanges {
       Element state = states.get(node.name);
       if (state != null && (node.maintenance() || node.available())) {
         changes.checkNode(node, changes.recorded.of(state));
-      } else if (state != null && node.isRemoteNode()) {
+      } else if (state != null && node.isRemoteNode() && !node.active.isEmpty()) {
+        // Otherwise the history may be unread, and must not be deleted as that of a stopped orphan.
         changes.unavailableRemotes.put(node, state);
       }
     }
