@@ -30,6 +30,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void statusDoesNotShowResourceAsRunningIfItsLastOperationFailed() {
+    assertClean(LongStream.of(944546, 970519), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void resourceIsRestartedIfDependencyCyclePreventsItsMigration() {
     assertClean(LongStream.of(932130), seed -> SimulationRun.run(seed, null));
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.analysis.report.HiddenFailure;
 import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibWriter;
@@ -66,7 +67,8 @@ public record StatusView(Reply.State state, Cluster cluster) {
     cluster.nodes.stream()
         .filter(node -> node.online() ? isUnreachableExecutor(node) : node.unclean())
         .forEach(node -> nodes.add(node.name));
-    return new Uncertainty(recorded.stale(), nodes);
+    boolean live = !state.members().isEmpty();
+    return new Uncertainty(recorded.stale(), nodes, live ? HiddenFailure.in(cluster) : Set.of());
   }
 
   /**
@@ -94,7 +96,7 @@ public record StatusView(Reply.State state, Cluster cluster) {
         nodes.add(name);
       }
     }
-    return new Uncertainty(state.leader() == null, nodes);
+    return new Uncertainty(state.leader() == null, nodes, Set.of());
   }
 
   /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */

@@ -110,7 +110,7 @@ public record CloneStatusFormatter(
       return Display.OWN_LINE;
     }
     Node node = nodes.iterator().next();
-    if (unknown.covers(node) || (!node.online() && node.unclean())) {
+    if (parts.stream().anyMatch(unknown::covers) || (!node.online() && node.unclean())) {
       return Display.OWN_LINE;
     }
     return parts.stream().anyMatch(part -> part.role().above(Role.UNPROMOTED))

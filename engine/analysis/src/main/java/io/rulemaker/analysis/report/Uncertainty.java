@@ -9,17 +9,25 @@ import java.util.Set;
  *
  * @param stale whether the whole status is out of date, because no leader maintains it
  * @param nodes the nodes that are unreachable and not known to be down
+ * @param failures the instances on other nodes whose state is unknown
  */
-public record Uncertainty(boolean stale, Set<String> nodes) {
+public record Uncertainty(boolean stale, Set<String> nodes, Set<HiddenFailure> failures) {
   /** No uncertainty, as for a status that is read from a file. */
-  public static final Uncertainty NONE = new Uncertainty(false, Set.of());
+  public static final Uncertainty NONE = new Uncertainty(false, Set.of(), Set.of());
 
   public boolean covers(Node node) {
     return stale || nodes.contains(node.name);
   }
 
   public boolean covers(Primitive resource) {
-    return stale || resource.seen.activeOn.stream().anyMatch(this::covers);
+    return stale
+        || resource.seen.activeOn.stream()
+            .anyMatch(node -> covers(node) || failures.contains(HiddenFailure.of(resource, node)));
+  }
+
+  /** Returns whether the state of an instance is unknown, given its ID in the operation history. */
+  public boolean covers(String resource, String node) {
+    return stale || nodes.contains(node) || failures.contains(new HiddenFailure(resource, node));
   }
 
   /** Returns whether a node is recorded as online although that is not known. */

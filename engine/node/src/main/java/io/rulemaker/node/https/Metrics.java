@@ -223,7 +223,7 @@ public final class Metrics {
   private void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
     String id = instance.get("id");
     List<Element> nodes = new ArrayList<>(instance.children());
-    if (nodes.removeIf(node -> unknown.nodes().contains(node.get("name")))) {
+    if (nodes.removeIf(node -> unknown.covers(id, node.get("name")))) {
       instance.set("unknown", "true").set("active", Boolean.toString(!nodes.isEmpty()));
     }
     if (unknown.stale()) {
