@@ -108,6 +108,18 @@ class IncidentTest {
   }
 
   @Test
+  void addsUpRepeatedOutagesOfOneService() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(11_000, "s1");
+    operation(12_000, "start", "web", "s2", 0, 500);
+    loss(16_000, "s2");
+    operation(18_000, "start", "web", "s3", 0, 500);
+    assertEquals(
+        "s1 was lost: 1 service was down for an unknown time of at most 5.0 s",
+        incidents().get(0).account());
+  }
+
+  @Test
   void marksOutageAsOngoingWhileServiceIsDown() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");

@@ -4,6 +4,8 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -97,13 +99,25 @@ public record Incident(
     if (ongoing()) {
       return summary + ": " + describeOngoingOutages();
     }
-    long longestMs = outages.stream().mapToLong(Outage::durationMs).max().orElse(0);
-    if (longestMs == 0) {
+    long maxMs = longestTotalMs(Outage::durationMs);
+    if (maxMs == 0) {
       return summary + ": no downtime";
     }
-    String services = outages.size() + (outages.size() == 1 ? " service was" : " services were");
-    long minMs = outages.stream().mapToLong(Outage::minDurationMs).max().orElse(0);
-    return summary + ": " + services + " down for " + range(minMs, longestMs);
+    long count = outages.stream().map(Outage::service).distinct().count();
+    String services = count + (count == 1 ? " service was" : " services were");
+    return summary
+        + ": "
+        + services
+        + " down for "
+        + range(longestTotalMs(Outage::minDurationMs), maxMs);
+  }
+
+  /** Adds up the outages of each service, and returns the largest sum. */
+  private long longestTotalMs(ToLongFunction<Outage> durationMs) {
+    Map<String, Long> totals =
+        outages.stream()
+            .collect(Collectors.groupingBy(Outage::service, Collectors.summingLong(durationMs)));
+    return totals.values().stream().reduce(0L, Math::max);
   }
 
   /** Describes which services are still down, since when (UTC) and, if known, why. */

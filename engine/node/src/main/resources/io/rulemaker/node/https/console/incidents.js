@@ -55,10 +55,14 @@ export function incidents({state}) {
 
 const seconds = ms => (ms / 1000).toFixed(1);
 
-const outageSummary = ({outages}) => outages.length === 0
-  ? t('noDowntime')
-  : (outages.some(each => !each.to) ? t('ongoing') + ': ' : '')
-    + t('outageSummary', outages.length, seconds(Math.max(...outages.map(each => each.durationMs))));
+/** Counts the services that were down, and adds up the outages of each. */
+function outageSummary({outages}) {
+  if (outages.length === 0) return t('noDowntime');
+  const totalMs = new Map();
+  outages.forEach(({service, durationMs}) => totalMs.set(service, (totalMs.get(service) ?? 0) + durationMs));
+  return (outages.some(each => !each.to) ? t('ongoing') + ': ' : '')
+    + t('outageSummary', totalMs.size, seconds(Math.max(...totalMs.values())));
+}
 
 /** Describes an incident, its outages and a suggested remedy. */
 function incidentReport(incident, user) {
