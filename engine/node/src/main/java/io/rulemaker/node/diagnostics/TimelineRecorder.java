@@ -4,11 +4,7 @@ import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.FormatVersion;
 import io.rulemaker.cib.value.UnsupportedFormatException;
-import io.rulemaker.common.DurableFile;
-import io.rulemaker.common.DurableFile.Access;
-import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
@@ -20,20 +16,18 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.transport.VersionedJson;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,14 +45,6 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long MIN_CHECKPOINT_INTERVAL_MS = 5_000;
   private static final long MAX_CHECKPOINT_INTERVAL_MS = 60_000;
 
-  /**
-   * The file that stores the most recent part of the timeline, which shows what was running before
-   * this member went down.
-   */
-  private static final String CHECKPOINT = "timeline.checkpoint";
-
-  static final VersionedJson JSON = new VersionedJson(new FormatVersion("timeline", 1));
-
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
   private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
   private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
@@ -66,10 +52,7 @@ public final class TimelineRecorder implements AutoCloseable {
   /** The number of events in memory, except while an incident report needs older ones. */
   static final int MAX_EVENTS = 1_000;
 
-  private static final int MAX_INCIDENTS = 100;
-  private static final String ID_PATTERN = "[0-9TZ:.-]{1,40}";
-
-  private final Path directory;
+  private final IncidentStore store;
   private final MemberClient member;
   private final IncidentRemedies remedies;
   private final Clock clock;
@@ -117,7 +100,7 @@ public final class TimelineRecorder implements AutoCloseable {
       Supplier<List<PolicySource>> policies,
       Clock clock,
       Listener listener) {
-    this.directory = directory;
+    this.store = new IncidentStore(directory);
     this.member = member;
     this.remedies = new IncidentRemedies(analyzer, policies);
     this.clock = clock;
@@ -142,17 +125,16 @@ public final class TimelineRecorder implements AutoCloseable {
 
   /** Reloads the timeline and the incidents that were ongoing when the service stopped. */
   void resume() {
-    List<Path> files = files();
-    newestIncidentId = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
+    newestIncidentId = store.newestId();
     Timeline saved = null;
-    for (Path file : files) {
+    for (Path file : store.files()) {
       try {
-        Incidents stored = read(file);
+        Incidents stored = store.read(file);
         Incident incident = stored.incidents().get(0);
         if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           ongoing.put(incident.id(), incident);
-          saved =
-              stored.timeline(); // The oldest incident's timeline also covers the later incidents.
+          // The oldest incident's timeline also covers the later incidents.
+          saved = stored.timeline();
         }
       } catch (IOException e) {
         LOG.error(
@@ -162,18 +144,7 @@ public final class TimelineRecorder implements AutoCloseable {
             e.getMessage());
       }
     }
-    Path checkpoint = directory.resolve(CHECKPOINT);
-    try {
-      if (Files.exists(checkpoint)) {
-        saved = JSON.read(Files.readAllBytes(checkpoint), Timeline.class);
-      }
-    } catch (IOException e) {
-      LOG.warn(
-          "Cannot read the saved timeline '{}'; downtime before this restart will not be"
-              + " reported: {}",
-          checkpoint,
-          e.getMessage());
-    }
+    saved = store.readCheckpoint().orElse(saved);
     if (saved != null) {
       synchronized (timeline) {
         timeline.resume(saved);
@@ -202,24 +173,24 @@ public final class TimelineRecorder implements AutoCloseable {
       toMs = timeline.completeMs();
       all = timeline.build().until(toMs);
     }
+    List<Incident> incidents = IncidentFinder.in(all);
     long neededMs =
-        unreportedIncidents(all).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min)
+        unreported(incidents).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min)
             - Incident.QUIET_MS;
-    forgetExcessEvents(all, neededMs);
-    write(directory.resolve(CHECKPOINT), all.within(neededMs, toMs));
+    forgetExcessEvents(all, incidents, neededMs);
+    store.saveCheckpoint(all.within(neededMs, toMs));
   }
 
   /**
    * Discards the oldest part of a timeline that has too many events, but nothing after {@code
    * neededMs}. No incident is split, because its remainder would look like a new one.
    */
-  private void forgetExcessEvents(Timeline all, long neededMs) {
+  private void forgetExcessEvents(Timeline all, List<Incident> incidents, long neededMs) {
     int excess = all.events().size() - MAX_EVENTS;
     if (excess <= 0) {
       return;
     }
     long cutoffMs = Math.min(neededMs, all.events().get(excess).atMs());
-    List<Incident> incidents = IncidentFinder.in(all);
     for (int i = incidents.size() - 1; i >= 0; i--) {
       if (incidents.get(i).toMs() >= cutoffMs) {
         cutoffMs = Math.min(cutoffMs, incidents.get(i).fromMs());
@@ -294,7 +265,7 @@ public final class TimelineRecorder implements AutoCloseable {
     }
     Timeline now = past.until(clock.nowMs());
     long quietMs = clock.nowMs() - Incident.QUIET_MS;
-    for (Incident incident : unreportedIncidents(now)) {
+    for (Incident incident : unreported(IncidentFinder.in(now))) {
       if ((incident.ongoing() ? past.toMs() : incident.toMs()) > quietMs) {
         return;
       }
@@ -303,7 +274,7 @@ public final class TimelineRecorder implements AutoCloseable {
       if (report == null) {
         return; // Try again after the next poll.
       }
-      save(new Incidents(excerpt(now, report), List.of(report)));
+      store.save(new Incidents(excerpt(now, report), List.of(report)));
       if (report.ongoing()) {
         ongoing.put(report.id(), report);
       } else {
@@ -328,9 +299,9 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Returns the incidents whose report on disk is missing or may be outdated, oldest first. */
-  private List<Incident> unreportedIncidents(Timeline now) {
+  private List<Incident> unreported(List<Incident> incidents) {
     List<Incident> found = new ArrayList<>();
-    for (Incident incident : IncidentFinder.in(now)) {
+    for (Incident incident : incidents) {
       Incident before = ongoing.get(incident.id());
       if (before != null) {
         found.add(incident.withRemedy(before.remedy()));
@@ -346,59 +317,13 @@ public final class TimelineRecorder implements AutoCloseable {
     return all.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
   }
 
-  private void save(Incidents report) throws IOException {
-    write(directory.resolve(report.incidents().get(0).id() + ".json"), report);
-    List<Path> all = files();
-    for (Path old : all.subList(Math.min(MAX_INCIDENTS, all.size()), all.size())) {
-      Files.delete(old);
-    }
-  }
-
-  private synchronized void write(Path file, Object content) throws IOException {
-    DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
-    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
-      durable.write(JSON.write(content)).commit();
-    }
-  }
-
-  /** Returns the report files, newest first. */
-  private List<Path> files() {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .filter(file -> file.toString().endsWith(".json"))
-          .sorted(Comparator.reverseOrder())
-          .toList();
-    } catch (IOException e) {
-      LOG.error(
-          "Cannot list the incident reports in '{}'; stored incidents are not shown: {}",
-          directory,
-          e.getMessage());
-      return List.of();
-    }
-  }
-
-  private static String id(Path file) {
-    return file.getFileName().toString().replace(".json", "");
-  }
-
-  private Incidents read(Path file) throws IOException {
-    Incidents report = JSON.read(Files.readAllBytes(file), Incidents.class);
-    if (report.incidents().isEmpty()) {
-      throw new IOException("it contains no incident");
-    }
-    return report;
-  }
-
   /** Handles a request for the timeline or for incidents. */
   public Reply query(Command.GetIncidents request) {
     Timeline now;
     synchronized (timeline) {
       now = timeline.build().until(isStale() ? timeline.completeMs() : clock.nowMs());
     }
-    List<Incident> current = unreportedIncidents(now);
+    List<Incident> current = unreported(IncidentFinder.in(now));
     try {
       return request.incident() == null
           ? listIncidents(now, current)
@@ -416,9 +341,9 @@ public final class TimelineRecorder implements AutoCloseable {
   private Reply listIncidents(Timeline now, List<Incident> current) {
     List<String> warnings = new ArrayList<>();
     Map<String, Incident> incidents = new TreeMap<>(Comparator.reverseOrder());
-    for (Path file : files()) {
+    for (Path file : store.files()) {
       try {
-        read(file).incidents().forEach(each -> incidents.put(each.id(), each));
+        store.read(file).incidents().forEach(each -> incidents.put(each.id(), each));
       } catch (UnsupportedFormatException e) {
         warnings.add("Skipped '" + file.getFileName() + "': " + e.getMessage() + ".");
       } catch (IOException e) {
@@ -441,9 +366,9 @@ public final class TimelineRecorder implements AutoCloseable {
         return new Reply.Analyzed(new Incidents(excerpt(now, incident), List.of(incident)));
       }
     }
-    Path file = directory.resolve(id + ".json");
-    return id.matches(ID_PATTERN) && Files.exists(file)
-        ? new Reply.Analyzed(read(file))
+    Optional<Incidents> stored = store.find(id);
+    return stored.isPresent()
+        ? new Reply.Analyzed(stored.get())
         : new Reply.Refused(
             Reply.Kind.INVALID, "incident '" + id + "' not found; see 'rulemaker incident list'");
   }
@@ -456,7 +381,7 @@ public final class TimelineRecorder implements AutoCloseable {
         checkpoint();
       }
     } catch (IOException e) {
-      LOG.warn("Cannot save the timeline in '{}': {}", directory, e.getMessage());
+      LOG.warn("Cannot save the timeline in '{}': {}", store.directory(), e.getMessage());
     }
   }
 

@@ -148,14 +148,14 @@ class TimelineRecorderTest {
     Path reports = Files.createDirectories(directory.resolve("incidents"));
     Files.write(reports.resolve("2026-01-01T00:00:00Z.json"), golden.bytes());
     Incidents report = incidents(timelineRecorder(), "2026-01-01T00:00:00Z");
-    golden.assertMatches(TimelineRecorder.JSON.write(report));
+    golden.assertMatches(IncidentStore.JSON.write(report));
   }
 
   @Test
   void skipsUnreadableReportsWithWarning() throws Exception {
     Path reports = Files.createDirectories(directory.resolve("incidents"));
     Incidents intact = cluster.account;
-    Files.write(reports.resolve("2026-01-03T00:00:00Z.json"), TimelineRecorder.JSON.write(intact));
+    Files.write(reports.resolve("2026-01-03T00:00:00Z.json"), IncidentStore.JSON.write(intact));
     Files.writeString(reports.resolve("2026-01-04T00:00:00Z.json"), "{\"format\":2}");
     Files.writeString(reports.resolve("2026-01-02T00:00:00Z.json"), "{\"timeline\":{\"fro");
     Files.writeString(reports.resolve("2026-01-01T00:00:00Z.json"), "null");
@@ -183,7 +183,7 @@ class TimelineRecorderTest {
       }
     }
     Timeline saved =
-        TimelineRecorder.JSON.read(
+        IncidentStore.JSON.read(
             Files.readAllBytes(directory.resolve("incidents/timeline.checkpoint")), Timeline.class);
     assertEquals(completeMs, saved.toMs());
 

@@ -1,0 +1,125 @@
+package io.rulemaker.node.diagnostics;
+
+import io.rulemaker.cib.value.FormatVersion;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.transport.VersionedJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the latest incident reports, one in each file, and a checkpoint of the timeline, which
+ * shows what was running before this member went down. Thread-safe.
+ */
+final class IncidentStore {
+  static final VersionedJson JSON = new VersionedJson(new FormatVersion("timeline", 1));
+
+  private static final Logger LOG = LoggerFactory.getLogger(IncidentStore.class);
+  private static final int MAX_REPORTS = 100;
+  private static final String ID_PATTERN = "[0-9TZ:.-]{1,40}";
+  private static final String SUFFIX = ".json";
+
+  private final Path directory;
+  private final Path checkpoint;
+
+  IncidentStore(Path directory) {
+    this.directory = directory;
+    this.checkpoint = directory.resolve("timeline.checkpoint");
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  /** Returns the report files, newest first. Logs an error if they cannot be listed. */
+  List<Path> files() {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> file.toString().endsWith(SUFFIX))
+          .sorted(Comparator.reverseOrder())
+          .toList();
+    } catch (IOException e) {
+      LOG.error(
+          "Cannot list the incident reports in '{}'; stored incidents are not shown: {}",
+          directory,
+          e.getMessage());
+      return List.of();
+    }
+  }
+
+  /** Returns the ID of the newest stored incident, or an empty string if there is none. */
+  String newestId() {
+    return files().stream()
+        .findFirst()
+        .map(file -> file.getFileName().toString().replace(SUFFIX, ""))
+        .orElse("");
+  }
+
+  /** Reads one of the {@link #files}. The report contains at least one incident. */
+  Incidents read(Path file) throws IOException {
+    Incidents report = JSON.read(Files.readAllBytes(file), Incidents.class);
+    if (report.incidents().isEmpty()) {
+      throw new IOException("it contains no incident");
+    }
+    return report;
+  }
+
+  /** Reads the report of an incident. The ID may come from an untrusted client. */
+  Optional<Incidents> find(String id) throws IOException {
+    return id.matches(ID_PATTERN) && Files.exists(fileOf(id))
+        ? Optional.of(read(fileOf(id)))
+        : Optional.empty();
+  }
+
+  /** Stores or replaces the report of one incident, and deletes the reports beyond the limit. */
+  void save(Incidents report) throws IOException {
+    write(fileOf(report.incidents().get(0).id()), report);
+    for (Path old : files().stream().skip(MAX_REPORTS).toList()) {
+      Files.delete(old);
+    }
+  }
+
+  /** Reads the checkpoint, if there is one. Logs a warning if it is unreadable. */
+  Optional<Timeline> readCheckpoint() {
+    try {
+      return Files.exists(checkpoint)
+          ? Optional.ofNullable(JSON.read(Files.readAllBytes(checkpoint), Timeline.class))
+          : Optional.empty();
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot read the saved timeline '{}'; downtime before this restart will not be"
+              + " reported: {}",
+          checkpoint,
+          e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  void saveCheckpoint(Timeline timeline) throws IOException {
+    write(checkpoint, timeline);
+  }
+
+  private Path fileOf(String id) {
+    return directory.resolve(id + SUFFIX);
+  }
+
+  private synchronized void write(Path file, Object content) throws IOException {
+    DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
+    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRIVATE)) {
+      durable.write(JSON.write(content)).commit();
+    }
+  }
+}
