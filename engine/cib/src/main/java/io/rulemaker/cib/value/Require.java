@@ -108,7 +108,8 @@ public final class Require {
 
   /** Returns an immutable copy of a list. Throws if the list or any entry is null. */
   public static <T> List<T> all(List<T> values, String field) {
-    present(values, field).forEach(value -> present(value, "an entry of " + field));
+    String entry = "an entry of " + field;
+    present(values, field).forEach(value -> present(value, entry));
     return List.copyOf(values);
   }
 

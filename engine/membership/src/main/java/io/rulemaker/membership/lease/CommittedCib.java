@@ -4,18 +4,23 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 
 /** The newest configuration that a leader has committed or inherited. */
 public final class CommittedCib {
   private MemberDocument document;
+  private Set<String> activeNodes;
 
   public CommittedCib(MemberDocument inherited) {
-    this.document = inherited;
+    set(inherited);
   }
 
   public void set(MemberDocument committed) {
     document = committed;
+    activeNodes =
+        Collections.unmodifiableSet(new HashSet<>(PossiblyActiveNodes.of(committed.cib())));
   }
 
   public MemberDocument document() {
@@ -41,6 +46,6 @@ public final class CommittedCib {
 
   /** Returns the nodes that the committed CIB lists as possibly running resources. */
   public Set<String> activeNodes() {
-    return PossiblyActiveNodes.of(document.cib());
+    return activeNodes;
   }
 }

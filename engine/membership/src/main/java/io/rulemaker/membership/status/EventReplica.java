@@ -63,9 +63,18 @@ public final class EventReplica {
 
   /** Returns the changes that turn this copy into the given history, or null if there are none. */
   EventChanges changesTo(List<Element> events) {
-    Map<Long, Element> removed = new HashMap<>(entries);
+    // Both lists are in chronological order, so most entries can be matched without parsing them.
+    int unchanged = 0;
+    Map<Long, Element> removed = new HashMap<>();
+    for (Map.Entry<Long, Element> entry : entries.entrySet()) {
+      if (unchanged < events.size() && entry.getValue().contentEquals(events.get(unchanged))) {
+        unchanged++;
+      } else {
+        removed.put(entry.getKey(), entry.getValue());
+      }
+    }
     List<Element> added = new ArrayList<>();
-    for (Element event : events) {
+    for (Element event : events.subList(unchanged, events.size())) {
       Element known = removed.remove(RecordedEvent.timeOf(event));
       if (known == null || !known.contentEquals(event)) {
         added.add(event.copy());

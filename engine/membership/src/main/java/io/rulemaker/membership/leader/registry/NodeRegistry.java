@@ -13,7 +13,6 @@ import io.rulemaker.membership.lease.Term;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Tracks the nodes that may be running resources. The persisted CIB lists each such node ({@link
@@ -68,17 +67,19 @@ public final class NodeRegistry {
 
   /** Returns the nodes that the CIB must currently list as possibly active. */
   public Set<String> nodesToRegister() {
-    Set<String> names = new TreeSet<>(term.followers().names());
+    Set<String> names = new HashSet<>(term.followers().names());
     for (Element state : StatusDocument.statesOf(control.cib())) {
-      String name = state.get("uname");
-      if (view.isMember(name) && "member".equals(state.get("expected"))) {
-        names.add(name);
+      if ("member".equals(state.get("expected")) && view.isMember(state.get("uname"))) {
+        names.add(state.get("uname"));
       }
     }
     names.addAll(previouslyLostNodes);
     names.removeIf(leaveRequests::has);
     names.addAll(registered.names());
     Set<String> active = committed.activeNodes();
+    if (names.containsAll(active)) {
+      return names;
+    }
     for (Element node :
         control.cib().getOrCreateChild("configuration").childrenOf("nodes", "node")) {
       String name = node.get("uname", "");

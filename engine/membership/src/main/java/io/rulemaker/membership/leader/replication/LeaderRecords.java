@@ -13,6 +13,7 @@ import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.policy.PolicyRecord;
+import java.util.Set;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
@@ -62,9 +63,12 @@ final class LeaderRecords {
 
   /** Returns whether the committed CIB contains the current version of every record. */
   boolean areCommitted() {
-    return registry.nodesToRegister().equals(committed.activeNodes())
+    Set<String> nodes = registry.nodesToRegister();
+    return nodes.equals(committed.activeNodes())
         && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
-        && ticketsAfter(null).equals(TicketRecord.of(committed.cib()))
+        && tickets
+            .withHolders(term.followers().instances(), nodes)
+            .equals(TicketRecord.of(committed.cib()))
         && policies.known().equals(PolicyRecord.of(committed.cib()));
   }
 
