@@ -48,7 +48,7 @@ class EveryBusTest {
     }
     RulemakerStack stack =
         bus == Bus.KAFKA
-            ? new RulemakerStack(LiveCluster.brokerClassPath(), 1).failureTimeout(KAFKA_TIMEOUT)
+            ? new RulemakerStack(LiveCluster.testClassPath(), 1).failureTimeout(KAFKA_TIMEOUT)
             : new RulemakerStack();
     try (LiveCluster cluster =
         LiveCluster.start(

@@ -106,13 +106,13 @@ final class LiveCluster implements AutoCloseable {
 
   /** Returns the command that runs Rulemaker from the test class path, with its usual logging. */
   static List<String> program() {
-    List<String> command = ClassArchive.program(brokerClassPath());
+    List<String> command = ClassArchive.program(testClassPath());
     command.add(1, "-Dlogback.configurationFile=logback.xml");
     return command;
   }
 
   /** Returns the test class path, which includes Kafka's server jars. */
-  static String brokerClassPath() {
+  static String testClassPath() {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
