@@ -75,11 +75,11 @@ final class DowntimeChecker {
     service = observer.service();
     position = new Reply.Recorded("", 0, 0, List.of(), false, 0);
     askedMs = -1;
-    Timeline before = builder.build();
-    if (before.fromMs() >= 0) {
-      long completeMs = builder.completeMs();
+    long fromMs = builder.build().fromMs();
+    if (fromMs >= 0) {
+      Timeline saved = builder.checkpoint(fromMs);
       builder = new TimelineBuilder(service.failureTimeoutMs());
-      builder.resume(before.within(before.fromMs(), completeMs));
+      builder.resume(saved);
     }
   }
 

@@ -52,6 +52,14 @@ final class ServiceStates {
   /** The {@link RunPeriod#neededMs} of restored periods, by service and end time. */
   private final Map<List<Object>, Long> savedNeededMs = new HashMap<>();
 
+  ServiceStates copy() {
+    ServiceStates copy = new ServiceStates();
+    changes.forEach((instance, history) -> copy.changes.put(instance, new TreeMap<>(history)));
+    copy.required.putAll(required);
+    copy.savedNeededMs.putAll(savedNeededMs);
+    return copy;
+  }
+
   void set(Instance instance, long fromMs, State state) {
     if (state == State.STOPPED && !changes.containsKey(instance)) {
       return;

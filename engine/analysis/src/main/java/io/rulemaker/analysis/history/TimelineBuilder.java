@@ -452,6 +452,23 @@ public final class TimelineBuilder {
         fromMs, toMs, events, actions, states.runPeriods(), states.unknownPeriods());
   }
 
+  /**
+   * Builds the timeline to save for {@link #resume}. If the leader has just resumed after a pause,
+   * it may not have reported the operations of that period yet, so the running services are saved
+   * as unknown since the pause began.
+   *
+   * @param neededMs the time before which entries may be omitted
+   */
+  public Timeline checkpoint(long neededMs) {
+    if (confirmedMs > resumedMs + detectionMs) {
+      return build().within(neededMs, completeMs());
+    }
+    ServiceStates saved = states.copy();
+    saved.activeOn(null).forEach(instance -> saved.doubt(instance, pausedMs));
+    return new Timeline(fromMs, toMs, events, actions, saved.runPeriods(), saved.unknownPeriods())
+        .within(Math.min(neededMs, pausedMs), completeMs());
+  }
+
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */
   public void setFailureDetectionMs(long ms) {
     detectionMs = ms;

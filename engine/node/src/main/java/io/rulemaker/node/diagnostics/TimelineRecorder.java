@@ -177,8 +177,12 @@ public final class TimelineRecorder implements AutoCloseable {
     long neededMs =
         unreported(incidents).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min)
             - Incident.QUIET_MS;
+    Timeline saved;
+    synchronized (timeline) {
+      saved = timeline.checkpoint(neededMs);
+    }
     forgetExcessEvents(all, incidents, neededMs);
-    store.saveCheckpoint(all.within(neededMs, toMs));
+    store.saveCheckpoint(saved);
   }
 
   /**
