@@ -35,6 +35,16 @@ class SimulationRunTest {
   }
 
   @Test
+  void restartJustAfterPauseOfLeaderHidesNoDowntime() {
+    assertClean(LongStream.of(931745, 1008736), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void leaderChangeDuringFirstMonitorOnExecutorIsNoOutage() {
+    assertClean(LongStream.of(1008768, 1013395, 1018413), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void resourceIsRestartedIfDependencyCyclePreventsItsMigration() {
     assertClean(LongStream.of(932130), seed -> SimulationRun.run(seed, null));
   }

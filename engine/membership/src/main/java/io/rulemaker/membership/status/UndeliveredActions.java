@@ -16,7 +16,8 @@ import java.util.function.Predicate;
 /**
  * Handles actions of an earlier leader that are recorded as pending. An action that has not reached
  * its executor will never run, because the executor has accepted the new leader. The history of the
- * affected resource is dropped, so that the resource is probed.
+ * affected resource is dropped, so that the resource is probed. A recurring monitor changes
+ * nothing, so only its own entry is dropped, and the scheduler requests it again.
  *
  * <p>A clone instance with a pending demote counts as promoted, whether or not the action was
  * delivered. The pending entry has replaced the record of the promotion, so an older monitor result
@@ -56,11 +57,17 @@ public final class UndeliveredActions {
             // Record the successful promotion that preceded the demote.
             HistoryWriter.rewriteAsSuccess(operation, history.id(), Task.PROMOTE);
           } else if (!known.test(operation.get("transition-key", ""))) {
-            history.removeChildren(operations::contains);
+            history.removeChildren(
+                isRecurringMonitor(operation) ? operation::equals : operations::contains);
           }
         }
       }
     }
     return state;
+  }
+
+  private static boolean isRecurringMonitor(Element operation) {
+    return Task.MONITOR.toString().equals(operation.get("operation"))
+        && !operation.get("interval", "0").equals("0");
   }
 }
