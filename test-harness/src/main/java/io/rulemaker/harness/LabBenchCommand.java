@@ -79,8 +79,8 @@ final class LabBenchCommand extends TemporaryLabCommand {
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts.",
-        "tools: compare the run times of crm_mon, cibadmin and crm_attribute with those"
-            + " of Pacemaker's versions."
+        "tools: compare the run times of status, crm_mon, cibadmin and crm_attribute with"
+            + " those of their counterparts on Pacemaker."
       })
   private List<BenchmarkKind> benchmarks;
 
