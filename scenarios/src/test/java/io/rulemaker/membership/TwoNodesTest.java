@@ -196,16 +196,9 @@ class TwoNodesTest {
    */
   @Test
   void newMemberDoesNotGiveQuorumToRebootedMember() {
-    ScriptedCluster cluster = two(true);
+    ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
-    a.answer(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
-    b.powerOff();
-    cluster.settle();
-    cluster.add(cluster.virtual.addMachine("c")).start();
-    cluster.settle();
-
-    cluster.fencingWorks(false);
     cluster.partition(List.of("a"), List.of("b", "c"));
     cluster.run(3_000);
     assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
@@ -220,5 +213,44 @@ class TwoNodesTest {
     cluster.settle();
     assertTrue(b.state().quorate(), cluster::describe);
     assertTrue(has(b.disk(), "mine"));
+  }
+
+  /** If a has not learned of b's return, it still accepts changes without fencing b. */
+  @Test
+  void leaderWithoutVoteDoesNotGiveQuorumToRebootedMember() {
+    for (int delayMs = 40; delayMs <= 100; delayMs += 15) {
+      ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
+      ScriptedCluster.Machine a = cluster.machine("a");
+      ScriptedCluster.Machine b = cluster.machine("b");
+      a.kill();
+      cluster.run(3_000);
+      a.start();
+      cluster.run(30_000);
+      a.answer(new Command.ConfirmDown("b"));
+      cluster.run(5_000);
+      assertEquals("c", a.state().leader());
+      assertTrue(a.state().quorate());
+
+      b.start();
+      cluster.run(delayMs);
+      cluster.partition(List.of("a"), List.of("b", "c"));
+      cluster.run(6_000);
+
+      assertFalse(a.state().quorate() && b.state().quorate(), cluster::describe);
+    }
+  }
+
+  /** Returns a cluster in which b was fenced, c has no vote, and further fencing fails. */
+  private static ScriptedCluster withThirdMemberWhileSecondIsDown() {
+    ScriptedCluster cluster = two(true);
+    cluster
+        .machine("a")
+        .answer(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
+    cluster.machine("b").powerOff();
+    cluster.settle();
+    cluster.add(cluster.virtual.addMachine("c")).start();
+    cluster.settle();
+    cluster.fencingWorks(false);
+    return cluster;
   }
 }

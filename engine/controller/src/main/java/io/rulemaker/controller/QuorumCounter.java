@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Counts the votes of the connected members (L-33); policies determine how many are needed. */
 public final class QuorumCounter {
@@ -150,17 +151,22 @@ public final class QuorumCounter {
         && counted.stream().noneMatch(Voters::isWitness);
   }
 
-  /**
-   * Returns whether a partition need no longer wait for all members. Under two-node quorum, only
-   * the two voters can attest that. A third member outlives the fencing of a voter, and would
-   * otherwise give it quorum after its reboot, although its peer has continued alone.
-   */
+  /** Returns whether a partition need no longer wait for all members. */
   public boolean sawAll(Collection<String> present) {
-    if (!usesTwoNodeQuorum()) {
-      return !sawAll.isEmpty();
-    }
-    Set<String> pair = isTwoNodeQuorum(voters.members()) ? voters.members() : voters.before();
-    return pair.stream().filter(present::contains).anyMatch(sawAll::contains);
+    return usesTwoNodeQuorum()
+        ? present.stream().filter(this::canAttest).anyMatch(sawAll::contains)
+        : !sawAll.isEmpty();
+  }
+
+  /**
+   * Returns whether a member can attest that all members have been seen. Under two-node quorum,
+   * only the two voters can. A third member could otherwise give quorum to a voter that has
+   * rebooted, while its peer still considers it fenced and continues alone.
+   */
+  public boolean canAttest(String member) {
+    return Stream.of(voters.members(), voters.before())
+        .filter(counted -> counted != null && isTwoNodeQuorum(counted))
+        .allMatch(pair -> pair.contains(member));
   }
 
   /** Records that all members have been seen together, or that the absent ones are down. */

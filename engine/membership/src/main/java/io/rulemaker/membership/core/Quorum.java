@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * Holds the members and voters of the adopted CIB, and determines whether a set of them forms a
@@ -82,7 +83,15 @@ public final class Quorum {
    * and {@code two_node}.
    */
   public boolean count(Collection<String> present) {
+    if (!counter.canAttest(self.name())) {
+      return isQuorum(present);
+    }
     return !view.isIsolated() && counter.quorate(present);
+  }
+
+  /** Returns whether this member can tell others that all members have been seen together. */
+  public boolean attestsAllMembersSeen() {
+    return counter.sawAll(List.of(self.name()));
   }
 
   /** Returns whether the connected members form a quorum. */

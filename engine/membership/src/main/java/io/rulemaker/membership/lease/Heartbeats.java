@@ -70,7 +70,7 @@ public final class Heartbeats {
         self.nowMs(),
         followers.names(),
         quorate,
-        quorum.counter().sawAll(followers.names()),
+        quorum.attestsAllMembersSeen(),
         committed.version(),
         replica.term() == term ? replica.number() : 0,
         fencings.targets(),

@@ -18,7 +18,6 @@ import io.rulemaker.membership.voter.MemberState.Follower;
 import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -165,7 +164,7 @@ final class VoteRequestHandler {
     return new VoteResponse(
         request.term(),
         self.instance(),
-        quorum.counter().sawAll(List.of(self.name())),
+        quorum.attestsAllMembersSeen(),
         self.isLeaving(),
         disk.version(),
         newer ? disk.durable().cib() : null,
