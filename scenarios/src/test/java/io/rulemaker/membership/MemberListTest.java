@@ -70,4 +70,15 @@ class MemberListTest {
     assertEquals("a", a.state().leader());
     assertTrue(a.state().quorate(), cluster::describe);
   }
+
+  @Test
+  void rejectedChangeStoresNoList() {
+    Command.MemberAddress extraLink = new Command.MemberAddress("d", List.of("10.0.0.4:7800"));
+
+    Reply reply = a.answer(new Command.AddMembers(List.of(extraLink)));
+    cluster.settle();
+
+    assertTrue(reply.isRefused(Reply.Kind.INVALID), reply::toString);
+    assertFalse(hasStored(a, "a"));
+  }
 }

@@ -111,6 +111,7 @@ public final class NodeService {
   private final HttpsSwitch https;
 
   private volatile FailureTimeout failureTimeout;
+  private volatile Members membersToSave;
 
   /**
    * Creates the node from the content and path of node.yaml, without starting it.
@@ -227,6 +228,13 @@ public final class NodeService {
 
   private Members configuredMembers() {
     return Members.first(config.quorum().members(), config.members(), config.quorum().twoNode());
+  }
+
+  /** Writes the latest list, because timer tasks can run concurrently and out of order. */
+  private void saveMembers() {
+    synchronized (membersFile) {
+      membersFile.write(membersToSave);
+    }
   }
 
   private Participant participant(MemberDocument document) {
@@ -381,7 +389,8 @@ public final class NodeService {
       network.setMembers(update.members());
       timers.after(0, () -> corosyncFile.write(update.members()));
     } else if (output instanceof MemberOutput.SaveMembers save) {
-      timers.after(0, () -> membersFile.write(save.members()));
+      membersToSave = save.members();
+      timers.after(0, this::saveMembers);
     } else if (output instanceof MemberOutput.SetFailureTimeout change) {
       useFailureTimeout(change.timeout());
     } else if (output instanceof MemberOutput.Publish publish) {

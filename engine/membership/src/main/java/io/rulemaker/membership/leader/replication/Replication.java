@@ -184,12 +184,20 @@ public final class Replication {
    *     invalid
    */
   public void changeMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
-    if (Members.of(committed.cib()).isEmpty()) {
+    if (Members.of(committed.cib()).isEmpty() && isValid(how)) {
       // Commit the list from node.yaml first. If the change were superseded by a CIB without a
       // list, a member that had stored it would take the voters from its updated node.yaml.
       requestMembers(UnaryOperator.identity(), "stored the member list", reply -> {});
     }
     requestMembers(how, what, client);
+  }
+
+  private boolean isValid(UnaryOperator<Members> how) {
+    try {
+      return how.apply(quorum.members()) != null;
+    } catch (Require.InvalidFieldException e) {
+      return false; // The client receives the reason when the change is processed.
+    }
   }
 
   private void requestMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
