@@ -4,6 +4,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ final class MigrationHistory {
 
   private final Cluster cluster;
   private final HistoryIndex index;
-  private final List<ResourceHistory> remoteTargets = new ArrayList<>();
+  private final List<ResourceHistory> unfencedTargets = new ArrayList<>();
 
   MigrationHistory(Cluster cluster) {
     this.cluster = cluster;
@@ -30,12 +31,12 @@ final class MigrationHistory {
   }
 
   /**
-   * Returns the histories of remote nodes on which an interrupted migration may have left a
-   * resource active, and on which it is not marked as active yet (ST-37a). Call this method after
-   * all nodes have been read. Without fencing, a disconnected node is not read and runs nothing.
+   * Returns the histories of the nodes on which an interrupted migration may have left a resource
+   * active, and on which it is not marked as active yet (ST-37a). Call this method after all nodes
+   * have been read. Without fencing, a disconnected node is not read and runs nothing.
    */
   List<ResourceHistory> unconfirmedArrivals() {
-    return remoteTargets.stream()
+    return unfencedTargets.stream()
         .filter(target -> target.node.historyRead())
         .filter(target -> !target.resource.seen.activeOn.contains(target.node))
         .toList();
@@ -102,7 +103,7 @@ final class MigrationHistory {
       return;
     }
     if (!targetChanged && !isUnknown(id, route.target)) {
-      addIfRemote(history.resource, target, departure);
+      addIfUnfenced(history.resource, target, departure);
     }
     if (activeThere) {
       Activation.activate(cluster, history.resource, target, false);
@@ -115,15 +116,23 @@ final class MigrationHistory {
     }
   }
 
-  /** Remembers a remote target, unless a probe has determined the state there since. */
-  private void addIfRemote(Primitive resource, Node target, OperationEntry departure) {
+  /** Remembers a target that may not be fenced, unless a probe has determined its state since. */
+  private void addIfUnfenced(Primitive resource, Node target, OperationEntry departure) {
     if (target != null
-        && target.isRemoteNode()
+        && (target.isRemoteNode() || isLostByFrozenPartition(target))
         && index.operations(resource.id, target.name).stream()
             .filter(entry -> entry.probe() && !entry.pending())
             .noneMatch(probe -> OperationOrder.newer(probe, departure))) {
-      remoteTargets.add(new ResourceHistory(target, resource));
+      unfencedTargets.add(new ResourceHistory(target, resource));
     }
+  }
+
+  /** A frozen partition cannot fence a lost member, but it does restart resources (ST-37b). */
+  private boolean isLostByFrozenPartition(Node node) {
+    return node.unclean()
+        && !node.online()
+        && !cluster.quorate
+        && cluster.noQuorumPolicy() == Options.QuorumPolicy.FREEZE;
   }
 
   /**
@@ -154,7 +163,7 @@ final class MigrationHistory {
     if (!isUnknown(id, route.target)
         && !hasNewerState(id, route.target, arrival == null ? departure : arrival)) {
       Node target = cluster.nodes.named(route.target);
-      addIfRemote(history.resource, target, departure);
+      addIfUnfenced(history.resource, target, departure);
       if (target != null && target.online()) {
         Activation.activate(cluster, history.resource, target, false);
       }

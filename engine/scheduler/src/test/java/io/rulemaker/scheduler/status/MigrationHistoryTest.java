@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ScoreListener;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +103,23 @@ class MigrationHistoryTest {
     Primitive a = read();
     assertEquals(List.of("x1"), names(a.seen.activeOn));
     assertTrue(a.seen.activeOn.get(0).unclean());
+  }
+
+  @Test
+  void frozenPartitionDoesNotRestartResourceThatMayHaveMigratedToLostMember() {
+    observed.option("no-quorum-policy", "freeze").lost("n2");
+    observed.record("n2", "a", "monitor", 0, 7);
+    departure(0);
+    assertEquals(List.of("n1"), names(read().seen.activeOn), "a quorum fences n2 first");
+
+    observed.state("n1").parent().parent().set("have-quorum", "0");
+    Decision decision =
+        new Scheduler(PolicySet.builtIn())
+            .decide(observed.read(), ScoreListener.NONE, synapse -> {});
+
+    assertEquals(List.of("n1", "n2"), names(read().seen.activeOn));
+    String summary = String.join("\n", decision.summary().lines()).replaceAll(" +", " ");
+    assertTrue(summary.contains("Stop a ( n1 )"), summary);
   }
 
   @Test
