@@ -17,7 +17,8 @@ prepare: |
   if [ ! -e /shared/mariadb.tar ]; then
     mkdir $data
     chown mysql: $data
-    mariadb-install-db --defaults-file=/etc/mysql/cluster.cnf --user=mysql --datadir=$data > /dev/null
+    # The test database comes with an anonymous account for this host, which would shadow 'replica'.
+    mariadb-install-db --defaults-file=/etc/mysql/cluster.cnf --skip-test-db --user=mysql --datadir=$data > /dev/null
     {
       echo "flush privileges;"
       echo "create database shop;"
