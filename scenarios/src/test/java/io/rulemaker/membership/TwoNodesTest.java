@@ -240,6 +240,42 @@ class TwoNodesTest {
     }
   }
 
+  /**
+   * A full disk prevents a's re-election, so a votes for the rebooted b. That vote gives b quorum,
+   * even if a never hears from b again.
+   */
+  @Test
+  void memberThatVotedForRebootedPeerFencesItBeforeAcceptingChanges() {
+    ScriptedCluster cluster = two(true);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    b.powerOff();
+    cluster.settle();
+    cluster.fencingWorks(false);
+    cluster.partition(List.of("a"), List.of("b"));
+    b.start();
+    cluster.run(30_000);
+    a.diskWorks(false);
+    cluster.heal();
+    cluster.after(3_000, () -> a.diskWorks(true));
+    for (int ms = 0; ms < 10_000 && !b.state().quorate(); ms++) {
+      cluster.run(1);
+    }
+    assertEquals("b", b.state().leader());
+
+    cluster.partition(List.of("a"), List.of("b"));
+    cluster.run(3_000);
+    long request = a.ask(change(a, "early"));
+    cluster.run(1_000);
+
+    assertTrue(b.state().quorate());
+    assertFalse(a.reply(request) instanceof Reply.Done, cluster::describe);
+    b.powerOff();
+    a.answer(new Command.ConfirmDown("b"));
+    cluster.settle();
+    assertInstanceOf(Reply.Done.class, a.answer(change(a, "late")));
+  }
+
   /** Returns a cluster in which b was fenced, c has no vote, and further fencing fails. */
   private static ScriptedCluster withThirdMemberWhileSecondIsDown() {
     ScriptedCluster cluster = two(true);

@@ -9,6 +9,8 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Holds the members and voters of the adopted CIB, and determines whether a set of them forms a
@@ -22,6 +24,9 @@ public final class Quorum {
 
   /** Whether any adopted CIB has listed this node as a member. */
   private boolean wasMember;
+
+  /** The last term in which this service voted for each candidate. */
+  private final Map<String, Long> votedTerms = new TreeMap<>();
 
   public Quorum(LocalNode self, MemberView view, PolicySet rules) {
     this.self = self;
@@ -92,6 +97,18 @@ public final class Quorum {
   /** Returns whether this member can tell others that all members have been seen together. */
   public boolean attestsAllMembersSeen() {
     return counter.sawAll(List.of(self.name()));
+  }
+
+  public void recordVote(String candidate, long term) {
+    votedTerms.put(candidate, term);
+  }
+
+  /**
+   * Returns whether a member may have quorum alone because this member voted for it after the given
+   * term. With {@code two_node}, one vote ends a candidate's wait for its peer.
+   */
+  public boolean mayHaveGainedQuorumAlone(String member, long term) {
+    return counter.usesTwoNodeQuorum() && votedTerms.getOrDefault(member, 0L) > term;
   }
 
   /** Returns whether the connected members form a quorum. */

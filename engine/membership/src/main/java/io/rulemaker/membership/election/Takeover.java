@@ -160,7 +160,9 @@ public final class Takeover {
     }
     absent.forEach(
         (name, copy) -> {
-          if ("member".equals(copy.head().get("join"))) {
+          if (quorum.mayHaveGainedQuorumAlone(name, newest.term())) {
+            lost.add(name); // The status predates its return, and may still show it as down.
+          } else if ("member".equals(copy.head().get("join"))) {
             ("down".equals(copy.head().get("expected")) ? left : lost).add(name);
           }
         });

@@ -131,6 +131,7 @@ final class VoteRequestHandler {
 
   /** Persists the vote and then grants it, unless this member has voted in a higher term since. */
   void grant(String candidate, VoteRequest request) {
+    quorum.recordVote(candidate, request.term());
     if (request.term() == disk.durable().promised()) {
       out.send(candidate, response(request));
       return;
