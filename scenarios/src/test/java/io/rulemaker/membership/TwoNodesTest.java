@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 class TwoNodesTest {
 
-  private static ScriptedCluster two(boolean fencing) {
+  static ScriptedCluster two(boolean fencing) {
     ScriptedCluster cluster =
         new ScriptedCluster(true, true, ScriptedCluster.cib(fencing), "a", "b");
     cluster.startAll();
@@ -26,7 +26,7 @@ class TwoNodesTest {
     return cluster;
   }
 
-  private static Command change(ScriptedCluster.Machine machine, String id) {
+  static Command change(ScriptedCluster.Machine machine, String id) {
     Element configuration = machine.state().cib().child("configuration").copy();
     configuration
         .getOrCreateChild("tags")
