@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -53,7 +54,7 @@ public final class TimelineBuilder {
   static final String NO_QUORUM = "no quorum";
   private static final String QUORUM_REGAINED = "quorum regained";
 
-  private volatile long detectionMs;
+  private final RecordingCoverage coverage;
   private final List<TimelineEvent> events = new ArrayList<>();
   private final List<ExecutedAction> actions = new ArrayList<>();
   private final ServiceStates states = new ServiceStates();
@@ -63,9 +64,6 @@ public final class TimelineBuilder {
   private long toMs;
   private long term = -1;
 
-  /** When the last leader took its first step. The members that joined it were running then. */
-  private long electedMs = -1;
-
   /** The services that are not disabled, including the unmanaged ones. */
   private Set<String> enabled = Set.of();
 
@@ -74,33 +72,16 @@ public final class TimelineBuilder {
 
   private boolean quorate = true;
 
-  /** The time up to which no message has been missed; -1 if the recording is not live. */
-  private long confirmedMs = -1;
-
-  /**
-   * The last long period without a confirmation. The leader may have been paused, and then needs
-   * another detection interval to notice the failures of that period.
-   */
-  private long pausedMs;
-
-  private long resumedMs = Long.MIN_VALUE;
-
-  /** When the current segment began. */
-  private long segmentMs;
-
-  /** When the gap before the current segment began; -1 after the first step of the segment. */
-  private long gapMs = -1;
-
   /** Creates an empty timeline. {@code detectionMs} is the time needed to detect a node failure. */
   public TimelineBuilder(long detectionMs) {
-    this.detectionMs = detectionMs;
+    this.coverage = new RecordingCoverage(detectionMs);
   }
 
   /** Resumes from a saved timeline, which must be complete until its end. */
   public void resume(Timeline saved) {
     extendTo(saved.fromMs());
     extendTo(saved.toMs());
-    confirmedMs = saved.toMs();
+    coverage.resume(saved.toMs());
     events.addAll(saved.events());
     quorate = hasQuorum(events);
     actions.addAll(saved.actions());
@@ -113,12 +94,7 @@ public final class TimelineBuilder {
    * @param idle whether it also has no actions in progress
    */
   public void confirm(long atMs, boolean idle) {
-    if (atMs - Math.max(confirmedMs, segmentMs) > detectionMs + POLL_INTERVAL_MS) {
-      pausedMs = Math.max(confirmedMs, segmentMs);
-      resumedMs = atMs;
-    }
-    confirmedMs = atMs;
-    gapMs = -1;
+    coverage.confirm(atMs);
     if (idle) {
       idle(atMs);
     }
@@ -131,7 +107,7 @@ public final class TimelineBuilder {
 
   /** Returns the time up to which the timeline is known to be complete. */
   public long completeMs() {
-    return confirmedMs < 0 ? toMs : confirmedMs;
+    return coverage.completeMs(toMs);
   }
 
   /** Adds the next line of a recording and returns the resulting timeline events. */
@@ -147,7 +123,7 @@ public final class TimelineBuilder {
             .filter(action -> action.is(Task.STONITH))
             .forEach(action -> fencingStartsMs.putIfAbsent(action.node(), step.atMs()));
       }
-      gapMs = -1;
+      coverage.closeGap();
     }
     return List.copyOf(events.subList(before, events.size()));
   }
@@ -168,9 +144,8 @@ public final class TimelineBuilder {
   /** Starts a recording segment, and fills the gap before it from the operation histories. */
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
-    long missedMs = earliestFailureMs(completeMs() + detectionMs);
-    gapMs = fromMs < 0 ? atMs : Math.min(atMs, missedMs);
-    segmentMs = atMs;
+    long gapMs = fromMs < 0 ? atMs : Math.min(atMs, coverage.unobservedSinceMs(toMs));
+    coverage.beginSegment(gapMs, atMs);
     extendTo(atMs);
     if (term != beginning.controller().term()) {
       term = beginning.controller().term();
@@ -178,12 +153,13 @@ public final class TimelineBuilder {
     }
     services.unobserved(gapMs, atMs);
     configured(atMs, beginning.cib().child("configuration"));
-    StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state));
+    StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state, gapMs));
     quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     if (isAfterFirstStep(beginning)) {
-      gapMs = -1; // The leader has not changed, so its CIB shows every loss during the gap.
+      // The leader has not changed, so its CIB shows every loss during the gap.
+      coverage.closeGap();
     } else {
-      electedMs = atMs;
+      coverage.recordElection(atMs);
     }
   }
 
@@ -200,7 +176,7 @@ public final class TimelineBuilder {
     return "member".equals(state.get("join"));
   }
 
-  private void restoreNode(Recording.SegmentBegun beginning, Element state) {
+  private void restoreNode(Recording.SegmentBegun beginning, Element state, long gapMs) {
     String node = state.get("uname", "");
     // A new leader's CIB has states only for absent members; the others join in its first step.
     boolean member = hasJoined(state) && isAfterFirstStep(beginning);
@@ -218,16 +194,6 @@ public final class TimelineBuilder {
     } else {
       services.lost(node, gapMs);
     }
-  }
-
-  /**
-   * Returns the earliest time at which a node may have failed if the leader reports it now. The
-   * report is late if the leader itself was lost, paused or busy since the last confirmation.
-   */
-  private long earliestFailureMs(long atMs) {
-    long watchedMs = Math.max(electedMs, atMs <= resumedMs + detectionMs ? pausedMs : confirmedMs);
-    long lateMs = confirmedMs < 0 ? atMs : watchedMs - Math.max(0, detectionMs - POLL_INTERVAL_MS);
-    return gapMs >= 0 ? gapMs : Math.min(atMs - detectionMs, lateMs);
   }
 
   /** Records which services should run from now on, so that a requested stop is not an outage. */
@@ -301,22 +267,22 @@ public final class TimelineBuilder {
     change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
     for (String node : change.left()) {
       addEvent(atMs, Kind.NEWS, node, node + " left");
-      services.down(node, earliestFailureMs(atMs), atMs);
+      services.down(node, coverage.earliestFailureMs(atMs), atMs);
     }
-    quorum(earliestFailureMs(atMs), atMs, change.quorate());
+    quorum(coverage.earliestFailureMs(atMs), atMs, change.quorate());
   }
 
   private void lost(long atMs, String node) {
     addEvent(atMs, Kind.FAILURE, node, node + " was lost");
-    services.lost(node, earliestFailureMs(atMs));
+    services.lost(node, coverage.earliestFailureMs(atMs));
   }
 
   private void joined(long atMs, String node, Element history) {
     addEvent(atMs, Kind.NEWS, node, node + " joined");
     if (history == null) {
-      services.joined(node, earliestFailureMs(atMs));
+      services.joined(node, coverage.earliestFailureMs(atMs));
     } else {
-      services.restore(node, history, earliestFailureMs(atMs), atMs);
+      services.restore(node, history, coverage.earliestFailureMs(atMs), atMs);
     }
   }
 
@@ -334,7 +300,7 @@ public final class TimelineBuilder {
       addEvent(atMs, Kind.FAILURE, node, "fencing of " + node + " " + outcome);
     }
     if (end.confirmsTargetDown()) {
-      services.down(node, earliestFailureMs(atMs), atMs);
+      services.down(node, coverage.earliestFailureMs(atMs), atMs);
     }
   }
 
@@ -460,9 +426,11 @@ public final class TimelineBuilder {
    * @param neededMs the time before which entries may be omitted
    */
   public Timeline checkpoint(long neededMs) {
-    if (confirmedMs > resumedMs + detectionMs) {
+    OptionalLong pause = coverage.unreportedPauseMs();
+    if (pause.isEmpty()) {
       return build().within(neededMs, completeMs());
     }
+    long pausedMs = pause.getAsLong();
     ServiceStates saved = states.copy();
     saved.activeOn(null).forEach(instance -> saved.doubt(instance, pausedMs));
     return new Timeline(fromMs, toMs, events, actions, saved.runPeriods(), saved.unknownPeriods())
@@ -471,6 +439,6 @@ public final class TimelineBuilder {
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */
   public void setFailureDetectionMs(long ms) {
-    detectionMs = ms;
+    coverage.setDetectionMs(ms);
   }
 }
