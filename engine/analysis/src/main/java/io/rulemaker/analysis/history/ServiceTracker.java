@@ -370,6 +370,8 @@ final class ServiceTracker {
       doubt(instance, changedMs); // The leader may have given up on an executor.
     } else if (state == STOPPED) {
       states.doubt(instance, changedMs);
+    } else if (probe && wasLastSeenStopped(instance)) {
+      states.set(instance, missingMs.get(instance), UNKNOWN); // The cluster did not start it.
     }
     presumedMs.remove(instance);
     seenMs.compute(instance, (key, before) -> state == RUNNING ? toMs : null);
@@ -384,5 +386,13 @@ final class ServiceTracker {
       states.set(
           instance, Math.max(toMs, states.sinceMs(Instance.anyOn(instance.node()))), STOPPED);
     }
+  }
+
+  /** Returns whether an operation found an instance stopped after its node had last joined. */
+  private boolean wasLastSeenStopped(Instance instance) {
+    long atMs = missingMs.getOrDefault(instance, Long.MIN_VALUE);
+    return states.current(instance) == STOPPED
+        && atMs >= states.sinceMs(instance)
+        && !probing.contains(instance.node());
   }
 }

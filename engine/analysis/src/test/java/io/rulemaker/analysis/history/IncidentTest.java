@@ -1,10 +1,8 @@
-package io.rulemaker.controller.report;
+package io.rulemaker.analysis.history;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.analysis.history.IncidentFinder;
-import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
@@ -19,7 +17,9 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Outage;
+import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.fixtures.RetainedSize;
 import java.util.List;
 import java.util.Map;
@@ -418,5 +418,29 @@ class IncidentTest {
       bytes[day] = RetainedSize.of(builder, type -> false);
     }
     assertEquals(bytes[1], bytes[2]);
+  }
+
+  @Test
+  void savesServicesAsUnknownUntilPausedLeaderHasCaughtUp() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    builder.confirm(BEGIN_MS + 5_000, true);
+    builder.confirm(BEGIN_MS + 20_000, true);
+    assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
+
+    builder.confirm(BEGIN_MS + 21_500, true);
+    assertEquals(Timeline.ONGOING, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
+  }
+
+  /** An administrator may have started the service at any time before the probe. */
+  @Test
+  void endsMinimumDowntimeAtLastStopIfProbeFindsServiceRunning() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    operation(41_000, "stop", "web", "s1", 0, 100);
+    operation(600_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(
+        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 30_000, 570_000, 1_000)),
+        incidents().get(0).outages());
   }
 }
