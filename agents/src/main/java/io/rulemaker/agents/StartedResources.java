@@ -44,14 +44,6 @@ final class StartedResources {
           "master_max",
           "master_node_max");
 
-  private static final Set<Integer> ACTIVE =
-      Set.of(
-          ExitCode.OK,
-          ExitCode.PROMOTED,
-          ExitCode.FAILED_PROMOTED,
-          ExitCode.DEGRADED,
-          ExitCode.DEGRADED_PROMOTED);
-
   private final StartedResourceStore store;
   private final Map<String, OperationRequest> started = new LinkedHashMap<>();
 
@@ -176,7 +168,7 @@ final class StartedResources {
 
   /** Returns whether a probe found the resource active, whether healthy or not. */
   static boolean isActive(OperationResult result) {
-    return result.status() == ExecutionStatus.DONE && ACTIVE.contains(result.exitCode());
+    return result.status() == ExecutionStatus.DONE && ExitCode.isActive(result.exitCode());
   }
 
   /** Returns whether a probe found the resource stopped or its agent not installed. */

@@ -22,9 +22,6 @@ import java.util.Set;
  * @param resource the ID under which the resource appears in the operation history
  */
 public record HiddenFailure(String resource, String node) {
-  private static final Set<Integer> HEALTHY_EXIT_CODES =
-      Set.of(ExitCode.OK, ExitCode.PROMOTED, ExitCode.DEGRADED, ExitCode.DEGRADED_PROMOTED);
-
   /** Returns the hidden failures on the online nodes of a cluster. */
   public static Set<HiddenFailure> in(Cluster cluster) {
     Set<HiddenFailure> healthy = new HashSet<>();
@@ -62,7 +59,7 @@ public record HiddenFailure(String resource, String node) {
         .filter(entry -> Task.of(entry.get("operation", "")) != Task.NOTIFY)
         .max(Comparator.comparingLong(HistoryWriter::callId))
         .map(entry -> Integers.parse(entry.get("rc-code"), ExitCode.ERROR))
-        .filter(exitCode -> !HEALTHY_EXIT_CODES.contains(exitCode))
+        .filter(exitCode -> !ExitCode.isHealthy(exitCode))
         .isPresent();
   }
 }

@@ -19,4 +19,17 @@ public final class ExitCode {
   public static final int UNKNOWN = 193;
 
   private ExitCode() {}
+
+  /** Returns whether a monitor's exit code means that the resource runs and needs no recovery. */
+  public static boolean isHealthy(int exitCode) {
+    return switch (exitCode) {
+      case OK, PROMOTED, DEGRADED, DEGRADED_PROMOTED -> true;
+      default -> false;
+    };
+  }
+
+  /** Returns whether a monitor's exit code proves that the resource runs, healthy or not. */
+  public static boolean isActive(int exitCode) {
+    return isHealthy(exitCode) || exitCode == FAILED_PROMOTED;
+  }
 }

@@ -28,15 +28,6 @@ final class LocalResources {
   /** The action number of locally initiated operations; never used in a transition. */
   private static final int LOCAL_ACTION_ID = 0;
 
-  /** The exit codes that indicate an active resource, healthy or not. */
-  private static final Set<Integer> ACTIVE =
-      Set.of(
-          ExitCode.OK,
-          ExitCode.PROMOTED,
-          ExitCode.FAILED_PROMOTED,
-          ExitCode.DEGRADED,
-          ExitCode.DEGRADED_PROMOTED);
-
   /** The exit codes that indicate a resource is definitely not running. */
   private static final Set<Integer> ABSENT = Set.of(ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED);
 
@@ -237,7 +228,7 @@ final class LocalResources {
   private boolean handleMonitorResult(OperationRequest request, OperationResult result) {
     String resource = request.resource();
     int code = result.exitCode();
-    if (result.status() == ExecutionStatus.DONE && ACTIVE.contains(code)) {
+    if (result.status() == ExecutionStatus.DONE && ExitCode.isActive(code)) {
       inconclusiveProbes.remove(resource);
       boolean discovered = running.putIfAbsent(resource, request) == null;
       boolean asPromoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
