@@ -32,6 +32,7 @@ final class SimulatedOperator {
   private final Set<String> acknowledged = new TreeSet<>();
   private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
   private int changes;
+  private boolean configured;
   private SimulatedMachine spared;
 
   /**
@@ -124,10 +125,16 @@ final class SimulatedOperator {
         reply -> {
           if (reply instanceof Reply.Done) {
             acknowledged.clear();
+            configured = true;
           } else {
             cluster.time().after(1_000, () -> configure(configuration));
           }
         });
+  }
+
+  /** Returns whether a request of {@link #configure} has been acknowledged. */
+  boolean hasConfigured() {
+    return configured;
   }
 
   /** Submits a configuration change that only adds a marker, then runs {@code whenAsked}. */

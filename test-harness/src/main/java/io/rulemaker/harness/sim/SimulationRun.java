@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.config.FailureTimeout;
@@ -17,6 +18,8 @@ import java.util.stream.IntStream;
  * A run is fully determined by its seed.
  */
 public final class SimulationRun {
+  private static final int MAX_CONFIGURE_ATTEMPTS = 10;
+
   /** The virtual time at which simulations start: 2026-01-01, in ms since the epoch. */
   static final long START_MS = 1_767_225_600_000L;
 
@@ -144,6 +147,18 @@ public final class SimulationRun {
     return SimulationVerdict.of(seed, arguments, run.cluster, run::simulate, run::summary);
   }
 
+  /** Configures a new cluster. The simulated network may lose the request or its response. */
+  private void loadConfiguration() {
+    for (int attempt = 0; !operator.hasConfigured(); attempt++) {
+      if (attempt == MAX_CONFIGURE_ATTEMPTS) {
+        throw new InvariantViolation("the new cluster did not accept its configuration");
+      }
+      operator.configure(cib.child("configuration"));
+      cluster.pass(5_000);
+      awaitConvergence("after it was configured");
+    }
+  }
+
   private void simulate() {
     RandomChoices start = new RandomChoices(seed ^ STARTUP_SALT);
     boolean isNew = start.percent(15);
@@ -157,9 +172,7 @@ public final class SimulationRun {
     }
     awaitConvergence("at the start");
     if (isNew) {
-      operator.configure(cib.child("configuration"));
-      cluster.pass(5_000);
-      awaitConvergence("after it was configured");
+      loadConfiguration();
     }
     if (start.percent(10)) {
       cluster

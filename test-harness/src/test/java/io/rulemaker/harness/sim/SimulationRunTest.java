@@ -45,6 +45,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void operatorRepeatsLostRequestForInitialConfiguration() {
+    assertClean(LongStream.of(1021132), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void resourceIsRestartedIfDependencyCyclePreventsItsMigration() {
     assertClean(LongStream.of(932130), seed -> SimulationRun.run(seed, null));
   }
