@@ -25,8 +25,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -47,6 +50,9 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
 
   /** The CPU time allowed for JIT warm-up, in seconds. */
   private static final double WARM_UP_SECONDS = 10;
+
+  /** The limit of the unmeasured first run, which only has to fill the caches on disk. */
+  private static final Duration PROCESS_WARM_UP_LIMIT = Duration.ofSeconds(30);
 
   /** The distance between the indexes of the resources that fail in consecutive runs. */
   private static final int FAILURE_STRIDE = 37;
@@ -115,23 +121,33 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
       }
       List<String> arguments =
           List.of("-x", cib.toString(), "-Q", "-G", directory.resolve("graph.xml").toString());
-      row(size, "rulemaker", simulate, arguments);
-      if (PacemakerPrograms.isOriginal(PEER)) {
-        row(size, "crm_simulate", List.of(PEER.toString()), arguments);
-      }
+      compare(size, arguments);
     }
   }
 
-  private void row(Size size, String name, List<String> command, List<String> arguments)
-      throws IOException, InterruptedException {
-    List<String> commandLine = new ArrayList<>(command);
-    commandLine.addAll(arguments);
-    List<ProcessRun> results = new ArrayList<>();
-    ProcessRun.of(commandLine, limit);
-    for (int i = 0; i < runs; i++) {
-      results.add(ProcessRun.of(commandLine, limit));
+  /** Runs the schedulers in turn, so that a change in the machine's speed affects both. */
+  private void compare(Size size, List<String> arguments) throws IOException, InterruptedException {
+    Map<String, List<String>> commands = new LinkedHashMap<>();
+    commands.put("rulemaker", new ArrayList<>(simulate));
+    if (PacemakerPrograms.isOriginal(PEER)) {
+      commands.put("crm_simulate", new ArrayList<>(List.of(PEER.toString())));
     }
-    boolean stopped = results.stream().anyMatch(ProcessRun::timedOut);
+    for (List<String> command : commands.values()) {
+      command.addAll(arguments);
+      ProcessRun.of(command, Collections.min(List.of(limit, PROCESS_WARM_UP_LIMIT)));
+    }
+    Map<String, List<ProcessRun>> results = new LinkedHashMap<>();
+    for (int i = 0; i < runs; i++) {
+      for (Map.Entry<String, List<String>> command : commands.entrySet()) {
+        ProcessRun result = ProcessRun.of(command.getValue(), limit);
+        results.computeIfAbsent(command.getKey(), name -> new ArrayList<>()).add(result);
+      }
+    }
+    results.forEach((name, all) -> printProcessRow(size, name, all));
+  }
+
+  private void printProcessRow(Size size, String name, List<ProcessRun> results) {
+    long killed = results.stream().filter(ProcessRun::timedOut).count();
     out.printf(
         Locale.ROOT,
         "%-18s %-14s %9.2f %9.2f %9.0f%s%n",
@@ -140,7 +156,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
         median(results.stream().mapToDouble(ProcessRun::wallSeconds).toArray()),
         median(results.stream().mapToDouble(ProcessRun::cpuSeconds).toArray()),
         median(results.stream().mapToDouble(ProcessRun::peakMegabytes).toArray()),
-        stopped ? "  (killed at the time limit)" : "");
+        killed == 0 ? "" : "  (%d of %d killed at the time limit)".formatted(killed, runs));
     out.flush();
   }
 
