@@ -1,4 +1,4 @@
-"""Times the low-level tools and the status commands of Rulemaker and Pacemaker alternately, on a host that runs both.
+"""Times the commands of Rulemaker and Pacemaker alternately, on a host that runs both.
 
 Usage: time-tools.py RUNS. Prints medians in milliseconds. The CPU time includes that of the daemons.
 """
