@@ -46,6 +46,21 @@ class DampeningTest {
     assertInstanceOf(Reply.Done.class, cluster.machine("c").reply(second));
   }
 
+  /** The ping agent sets its attribute in every monitor, whether or not the value has changed. */
+  @Test
+  void appliesChangeWhileNodesRepeatTheirValues() {
+    ask("c", "c", "1000");
+    cluster.run(2 * DELAY_MS);
+    for (long elapsedMs = 0; elapsedMs < DELAY_MS; elapsedMs += 2_000) {
+      assertNull(value("b"));
+      ask("b", "b", "0");
+      cluster.run(1_000);
+      ask("c", "c", "1000");
+      cluster.run(1_000);
+    }
+    assertEquals("0", value("b"));
+  }
+
   @Test
   void ignoresAttributeChangeThatIsRevertedWithinDampeningDelay() {
     ask("b", "b", "1000");

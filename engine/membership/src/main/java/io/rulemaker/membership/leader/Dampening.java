@@ -50,16 +50,29 @@ final class Dampening {
     return byName.size() >= MAX_PENDING_FOR_USERS;
   }
 
-  /** Delays a change, replacing any pending change of the same attribute on the same node. */
+  /**
+   * Delays a change, replacing any pending change of the same attribute on the same node. A
+   * repeated value does not restart the delay, because agents such as ping send their value in
+   * every monitor, and would postpone a change forever.
+   */
   void delay(AttributeChanged change, long delayMs, Consumer<Reply> client) {
-    PendingChange older =
-        byName
-            .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
-            .put(change.node(), new PendingChange(change, client));
+    PendingChange older = byName.getOrDefault(change.name(), Map.of()).get(change.node());
+    String expected =
+        older == null ? Attributes.currentValue(change, control.cib()) : older.change().value();
+    boolean repeated = Objects.equals(change.value(), expected);
+    if (repeated && older == null) {
+      client.accept(new Reply.Done(""));
+      return;
+    }
+    byName
+        .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
+        .put(change.node(), new PendingChange(change, client));
     if (older != null) {
       older.client().accept(new Reply.Done("superseded by a later change"));
     }
-    out.timer(TIMER + change.name(), delayMs);
+    if (!repeated) {
+      out.timer(TIMER + change.name(), delayMs);
+    }
   }
 
   /**
@@ -67,16 +80,14 @@ final class Dampening {
    * timers.
    */
   void handleTimer(String timer) {
-    if (!timer.startsWith(TIMER)) {
-      return;
-    }
-    Map<String, PendingChange> due = byName.remove(timer.substring(TIMER.length()));
-    if (due != null) {
-      term.whenLeaseValid(() -> apply(due));
+    if (timer.startsWith(TIMER)) {
+      // The changes stay pending until then, so that a deferred request can still replace them.
+      term.whenLeaseValid(() -> apply(timer.substring(TIMER.length())));
     }
   }
 
-  private void apply(Map<String, PendingChange> due) {
+  private void apply(String name) {
+    Map<String, PendingChange> due = Objects.requireNonNullElse(byName.remove(name), Map.of());
     List<Event> events = new ArrayList<>();
     for (PendingChange pending : due.values()) {
       AttributeChanged change = Attributes.evaluated(pending.change(), control.cib());

@@ -22,6 +22,8 @@ class ToolsLabTest {
       clone dbs db meta promotable=true
       primitive flag ocf:pacemaker:attribute params name=flag active_value=up
       primitive vault ocf:pacemaker:Dummy params passwd=hidden
+      primitive reach ocf:pacemaker:ping params host_list=10.77.0.99 dampen=8s attempts=1 \\
+        op monitor interval=2s
       role reader deny ref:vault read xpath:/cib
       acl_target nobody reader
       property enable-acl=true
@@ -32,7 +34,12 @@ class ToolsLabTest {
   @BeforeAll
   static void start() throws LabException {
     cluster =
-        LiveCluster.start("tools", LabPlan.numbered(1), AGENTS + "Stateful", AGENTS + "attribute");
+        LiveCluster.start(
+            "tools",
+            LabPlan.numbered(1),
+            AGENTS + "Stateful",
+            AGENTS + "attribute",
+            "/usr/bin/ping");
     cluster.installTools(HOST);
     cluster.lab().write(HOST, "/tmp/tools.crm", "644", CONFIGURATION);
     String file = cluster.lab().file(HOST, "/tmp/tools.crm").toString();
@@ -51,6 +58,17 @@ class ToolsLabTest {
   void agentsSetPromotionScoresAndAttributes() throws LabException {
     assertEquals("10\n", run("crm_attribute -l reboot -n master-db -G -q"));
     assertEquals("up\n", run("crm_attribute -l reboot -n flag -G -q"));
+  }
+
+  @Test
+  void pingAgentUpdatesItsAttributeIfItIsMonitoredMoreOftenThanTheDampeningDelay()
+      throws LabException {
+    String query = "crm_attribute -l reboot -n pingd -G -q -d unset";
+    cluster.await("the address is unreachable", () -> run(query).equals("0\n"));
+
+    run("ip address add 10.77.0.99/32 dev lo");
+
+    cluster.await("the address is reachable", () -> run(query).equals("1\n"));
   }
 
   @Test
