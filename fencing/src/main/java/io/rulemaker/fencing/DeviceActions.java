@@ -26,7 +26,7 @@ public final class DeviceActions {
   private final FenceAgents agents;
   private final Clock clock;
   private final FencingPrecondition precondition;
-  private final DeviceSlots slots = new DeviceSlots();
+  private final DeviceSlots<Result> slots = new DeviceSlots<>();
 
   public DeviceActions(FenceAgents agents, Clock clock) {
     this(agents, clock, FencingPrecondition.NONE);
@@ -90,7 +90,7 @@ public final class DeviceActions {
               .formatted(device.agent(), device.id()));
     }
     return parameters(device, target)
-        .thenCompose(parameters -> runWhenSlotFree(device, action, parameters, timeoutMs));
+        .thenCompose(parameters -> runWhenSlotFree(device, action, target, parameters, timeoutMs));
   }
 
   /**
@@ -98,13 +98,17 @@ public final class DeviceActions {
    * count toward the timeout.
    */
   private CompletableFuture<Result> runWhenSlotFree(
-      FenceDevice device, String action, Map<String, String> parameters, long timeoutMs) {
+      FenceDevice device,
+      String action,
+      String target,
+      Map<String, String> parameters,
+      long timeoutMs) {
+    long limitMs = device.timeoutMs(action, timeoutMs);
     return slots.run(
         device,
-        () -> {
-          long endMs = clock.nowMs() + device.timeoutMs(action, timeoutMs);
-          return attempt(device, action, parameters, endMs, device.tries(action));
-        });
+        new DeviceSlots.Call(
+            device.agent(), device.actionName(action), target, parameters, limitMs),
+        () -> attempt(device, action, parameters, clock.nowMs() + limitMs, device.tries(action)));
   }
 
   /** Converts the result of {@code status} to a power state. */

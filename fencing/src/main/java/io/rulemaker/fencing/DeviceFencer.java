@@ -21,8 +21,8 @@ import java.util.function.Supplier;
  * a topology, and otherwise each device, until one succeeds. The target's own watchdog is the last
  * resort.
  *
- * <p>Concurrent requests are never merged, because the target may have started resources since the
- * earlier fencing operation began.
+ * <p>A request never shares an agent call that has already begun, because the target may have
+ * started resources since then.
  */
 public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;

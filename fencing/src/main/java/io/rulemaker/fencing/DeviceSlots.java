@@ -1,28 +1,56 @@
 package io.rulemaker.fencing;
 
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Limits the number of concurrent actions per device and queues the rest (L-30). */
-final class DeviceSlots {
+/**
+ * Limits the number of concurrent actions per device and queues the rest (L-30).
+ *
+ * <p>The cluster repeats a request that times out. To keep a hanging device from collecting a
+ * backlog of reboots, an action shares the result of an equal one that has not begun yet.
+ *
+ * @param <T> the result of an action
+ */
+final class DeviceSlots<T> {
   private final Map<String, Device> devices = new HashMap<>();
 
-  private static final class Device {
+  /**
+   * Everything that determines the effect of an action on a device.
+   *
+   * @param target the node; null for an action on the device itself
+   */
+  record Call(
+      String agent, String action, String target, Map<String, String> parameters, long timeoutMs) {}
+
+  private record Waiting<T>(Call call, Runnable begin, CompletableFuture<T> answer) {}
+
+  private final class Device {
     int running;
-    final Queue<Runnable> waiting = new ArrayDeque<>();
+    final Deque<Waiting<T>> waiting = new ArrayDeque<>();
+
+    /** Considers only the target's last action, so that "off, on, off" still ends with "off". */
+    Optional<CompletableFuture<T>> answerOfEqual(Call call) {
+      return waiting.stream()
+          .filter(each -> Objects.equals(each.call().target(), call.target()))
+          .reduce((first, second) -> second)
+          .filter(last -> last.call().equals(call))
+          .map(Waiting::answer);
+    }
   }
 
   /**
    * Runs an action as soon as the device has a free slot.
    *
-   * @param action called once, either on this thread or on the thread of the action that frees the
-   *     slot
+   * @param action called at most once, either on this thread or on the thread of the action that
+   *     frees the slot
    */
-  <T> CompletableFuture<T> run(FenceDevice device, Supplier<CompletableFuture<T>> action) {
+  CompletableFuture<T> run(FenceDevice device, Call call, Supplier<CompletableFuture<T>> action) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     Runnable begin =
         () ->
@@ -41,8 +69,11 @@ final class DeviceSlots {
       Device state = devices.computeIfAbsent(device.id(), id -> new Device());
       int limit = device.actionLimit();
       if (limit > 0 && state.running >= limit) {
-        state.waiting.add(begin);
-        return answer;
+        Optional<CompletableFuture<T>> shared = state.answerOfEqual(call);
+        if (shared.isEmpty()) {
+          state.waiting.add(new Waiting<>(call, begin, answer));
+        }
+        return shared.orElse(answer);
       }
       state.running++;
     }
@@ -51,7 +82,7 @@ final class DeviceSlots {
   }
 
   private void release(String id) {
-    Runnable next;
+    Waiting<T> next;
     synchronized (this) {
       Device state = devices.get(id);
       next = state.waiting.poll();
@@ -60,7 +91,7 @@ final class DeviceSlots {
       }
     }
     if (next != null) {
-      next.run();
+      next.begin().run();
     }
   }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -375,7 +376,7 @@ class FencingTest {
   }
 
   @Test
-  void doesNotMergeConcurrentRequests() throws IOException {
+  void doesNotMergeRequestWithRunningOne() throws IOException {
     DeviceFencer fencer = fencer(FencingConfiguration.ofDevices(List.of(device())));
     CompletableFuture<FencingResult> one = ask(fencer, "n1", "off");
     CompletableFuture<FencingResult> other = ask(fencer, "n1", "off");
@@ -384,12 +385,26 @@ class FencingTest {
     assertEquals(List.of("off p1 n1", "off p1 n1"), switched());
   }
 
+  /** The cluster repeats a request that times out, which must not build up a backlog of reboots. */
+  @Test
+  void callsAgentOnceForEqualRequestsThatWaitForDevice() throws IOException {
+    actions.offers(device(), "off").join(); // Cached metadata keeps the requests in order.
+    actions.perform(device("hang", "off", "pcmk_off_retries", "1"), "off", "n2", 2_000);
+    List<CompletableFuture<DeviceActions.Result>> results =
+        Stream.of("off", "off", "off", "on", "off", "off")
+            .map(action -> actions.perform(device(), action, "n1", 5_000))
+            .toList();
+
+    results.forEach(each -> assertTrue(each.orTimeout(20, TimeUnit.SECONDS).join().succeeded()));
+    assertEquals(List.of("off p2 n2", "off p1 n1", "on p1 n1", "off p1 n1"), switched());
+  }
+
   @Test
   void serializesDeviceActionsUnlessActionLimitIsRaised() {
-    DeviceSlots slots = new DeviceSlots();
+    DeviceSlots<String> slots = new DeviceSlots<>();
     List<CompletableFuture<String>> started = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      slots.run(device(), () -> begin(started));
+      slots.run(device(), powerOff(i), () -> begin(started));
     }
     assertEquals(1, started.size());
     started.get(0).complete("done");
@@ -399,9 +414,14 @@ class FencingTest {
     for (int i = 0; i < 2; i++) {
       slots.run(
           FenceDevice.of("free", "fence_test", Map.of("pcmk_action_limit", "-1")),
+          powerOff(i),
           () -> begin(started));
     }
     assertEquals(5, started.size());
+  }
+
+  private static DeviceSlots.Call powerOff(int node) {
+    return new DeviceSlots.Call("fence_test", "off", "n" + node, Map.of(), 5_000);
   }
 
   private static CompletableFuture<String> begin(List<CompletableFuture<String>> started) {
