@@ -66,13 +66,15 @@ public final class FencingCoordinator {
       Consumer<FencingResult> client) {
     if (client == null) {
       for (PendingFencing earlier : running) {
-        if (earlier.satisfies(action, targetInstance, self.nowMs())) {
-          earlier.joined.add(action);
+        if (earlier.satisfies(action, targetInstance, self)) {
+          earlier.awaited = action;
           return;
         }
       }
     }
-    if (!action.request().unfences()) {
+    if (action.request().unfences()) {
+      markOutdated(action.request().target());
+    } else {
       stopUnfencing(action.request().target());
     }
     PendingFencing fencing = new PendingFencing(self, action, origin, targetInstance, client);
@@ -99,6 +101,11 @@ public final class FencingCoordinator {
     history.changed();
     dispatchToNext(fencing, List.of(self.name()));
     fencing.noRetry = true;
+  }
+
+  /** Prevents later requests from sharing the result of the pending fencings of a node. */
+  private void markOutdated(String target) {
+    running.forEach(fencing -> fencing.outdated |= fencing.target().equals(target));
   }
 
   /**
@@ -249,6 +256,7 @@ public final class FencingCoordinator {
   public void recordInstanceUp(String node, String instance) {
     down.remove(node);
     lastFailed.remove(node);
+    markOutdated(node);
     for (PendingFencing fencing : running) {
       boolean other = !instance.equals(fencing.targetInstance);
       fencing.targetRestarted |= other && fencing.target().equals(node);

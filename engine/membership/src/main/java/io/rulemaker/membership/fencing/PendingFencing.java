@@ -8,9 +8,9 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.LocalNode;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -39,8 +39,14 @@ public final class PendingFencing {
   /** The devices that previous fencers could not run and that another node must run. */
   List<String> remaining = List.of();
 
-  /** The controller's later fencing actions for the same target, which share this result. */
-  final List<FenceNode> joined = new ArrayList<>();
+  /**
+   * The controller's action that receives the result; null if only a client is waiting. The
+   * controller replaces an action that has timed out.
+   */
+  FenceNode awaited;
+
+  /** Whether the target has connected or has been unfenced since this fencing began. */
+  boolean outdated;
 
   /** Returns whether this result proves that the target is running nothing. */
   public boolean confirmsTargetDown(FencingResult result) {
@@ -57,6 +63,7 @@ public final class PendingFencing {
     this.origin = origin;
     this.targetInstance = targetInstance;
     this.client = client;
+    this.awaited = client == null ? action : null;
     this.startedMs = self.nowMs();
     this.startWallMs = self.wallMs();
   }
@@ -84,8 +91,7 @@ public final class PendingFencing {
 
   /** Returns the events that report the result to the controller. */
   public List<Event> resultEvents(FencingResult result) {
-    List<Event> events = awaitedEvents(result);
-    return events.isEmpty() ? List.of(action.finished(result)) : events;
+    return List.of(Objects.requireNonNullElse(awaited, action).finished(result));
   }
 
   /**
@@ -93,29 +99,26 @@ public final class PendingFencing {
    * this fencing.
    */
   public List<Event> awaitedEvents(FencingResult result) {
-    List<Event> events = new ArrayList<>();
-    if (client == null) {
-      events.add(action.finished(result));
-    }
-    joined.forEach(each -> events.add(each.finished(result)));
-    return events;
+    return awaited == null ? List.of() : List.of(awaited.finished(result));
   }
 
   /**
-   * Returns whether this fencing was requested by a client and makes the controller's action {@code
-   * other} unnecessary.
+   * Returns whether this fencing makes the controller's action {@code other} unnecessary.
    *
    * @param instance the service instance that {@code other} targets; null if unknown
    */
-  boolean satisfies(FenceNode other, String instance, long nowMs) {
-    String kind = action.request().action();
-    return client != null
-        && nowMs - startedMs < action.request().timeoutMs()
-        && target().equals(other.request().target())
-        && (kind.equals(other.request().action())
-            || (kind.equals("off") && other.request().action().equals("reboot")))
-        && instance != null
-        && instance.equals(targetInstance);
+  boolean satisfies(FenceNode other, String instance, LocalNode leader) {
+    String kind = request().action();
+    boolean covers =
+        target().equals(other.request().target())
+            && (kind.equals(other.request().action())
+                || (kind.equals("off") && other.request().action().equals("reboot")))
+            && Objects.equals(instance, targetInstance);
+    if (client != null) {
+      return covers && instance != null && leader.nowMs() - startedMs < request().timeoutMs();
+    }
+    // The devices are slower than the controller's timeout. Only a local result cannot be lost.
+    return covers && !outdated && !request().unfences() && fencer.equals(leader.name());
   }
 
   FencingRequest request() {
