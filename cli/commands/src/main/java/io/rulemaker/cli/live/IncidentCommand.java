@@ -84,19 +84,21 @@ public final class IncidentCommand extends ClusterQueryCommand {
             + ". Other members may have earlier ones.";
   }
 
+  private static String describeState(Incident incident) {
+    if (incident.ongoing()) {
+      return incident.describeOngoingOutages();
+    }
+    String outcome = incident.continued() ? Incident.CONTINUED : "resolved";
+    return outcome + " after " + seconds(incident.toMs() - incident.fromMs());
+  }
+
   private static void print(LiveSession session, Incident incident) {
-    String state =
-        incident.ongoing()
-            ? incident.describeOngoingOutages()
-            : "resolved after " + seconds(incident.toMs() - incident.fromMs());
-    session.line(incident.id() + "  " + incident.summary() + "; " + state);
+    session.line(incident.id() + "  " + incident.summary() + "; " + describeState(incident));
     incident.failures().stream()
         .filter(failure -> !failure.equals(incident.summary()))
         .forEach(failure -> session.line("  then: " + failure));
     for (Incident.Outage outage : incident.outages()) {
-      String route =
-          outage.from() + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to());
-
+      String route = outage.from() + (outage.ongoing() ? ", still down" : " -> " + outage.to());
       session.line("  downtime: " + outage.service() + " for " + outage.downtime() + ", " + route);
     }
     for (var decision : incident.decisions()) {

@@ -10,7 +10,6 @@ import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.controller.report.Timeline.UnknownPeriod;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -240,9 +239,9 @@ public final class IncidentFinder {
   private Incident incident(Draft draft) {
     long causeMs = draft.cause.atMs();
     long fromMs = draft.outages.stream().mapToLong(Outage::fromMs).reduce(causeMs, Math::min);
-    boolean ongoing = draft.outages.stream().anyMatch(outage -> outage.to().isEmpty());
+    boolean ongoing = draft.outages.stream().anyMatch(Outage::ongoing);
     return new Incident(
-        Instant.ofEpochSecond(Math.floorDiv(causeMs, 1000L)).toString(),
+        Incident.idAt(causeMs),
         fromMs,
         draft.toMs,
         draft.cause.subject(),

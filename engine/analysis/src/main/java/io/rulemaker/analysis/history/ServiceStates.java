@@ -209,6 +209,17 @@ final class ServiceStates {
     changes.values().removeIf(history -> history.size() <= 1 && isIdle(history));
   }
 
+  /**
+   * Makes the outage of a service begin at a time, after its earlier periods have been discarded.
+   * An outage begins when a run period ends, so this adds a minimal period before that time. The
+   * period belongs to no resource, so that a late result cannot replace it.
+   */
+  void beginOutage(String service, String node, long atMs) {
+    Instance marker = new Instance(service, "", node);
+    set(marker, atMs - 1, State.RUNNING);
+    set(marker, atMs, State.STOPPED);
+  }
+
   private static boolean isIdle(NavigableMap<Long, State> history) {
     return history.isEmpty() || history.containsValue(State.STOPPED);
   }

@@ -17,6 +17,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
@@ -410,6 +411,30 @@ public final class TimelineBuilder {
       actions.removeIf(each -> each.toMs() < beforeMs);
       states.forget(beforeMs);
       services.forget(beforeMs);
+    }
+  }
+
+  /**
+   * Discards all entries, although incidents may be in progress. Their ongoing outages continue as
+   * one new incident.
+   *
+   * @param atMs the present, which is not before the end of the timeline
+   * @param incidents the incidents as of that time, oldest first
+   */
+  public void split(long atMs, List<Incident> incidents) {
+    forget(atMs);
+    events.clear();
+    actions.clear();
+    List<Incident> ongoing = incidents.stream().filter(Incident::ongoing).toList();
+    if (!ongoing.isEmpty()) {
+      addEvent(atMs, Kind.FAILURE, "", "continuation of incident " + ongoing.get(0).id());
+    }
+    ongoing.stream()
+        .flatMap(incident -> incident.outages().stream())
+        .filter(Incident.Outage::ongoing)
+        .forEach(outage -> states.beginOutage(outage.service(), outage.from(), atMs));
+    if (!quorate) {
+      addClusterEvent(atMs, NO_QUORUM);
     }
   }
 

@@ -420,6 +420,41 @@ class IncidentTest {
     assertEquals(bytes[1], bytes[2]);
   }
 
+  /** The start that is in progress at the split is reported with its earlier start time. */
+  @Test
+  void continuesOutageAfterSplit() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    operation(41_000, "stop", "web", "s1", 0, 100);
+    Incident first = IncidentFinder.in(builder.build().until(BEGIN_MS + 45_000)).get(0);
+
+    builder.split(BEGIN_MS + 45_000, List.of(first));
+    operation(48_000, "start", "web", "s1", 0, 6_000);
+
+    assertEquals(1, incidents().size());
+    assertEquals("continuation of incident " + first.id(), incidents().get(0).summary());
+    assertEquals(
+        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 45_000, 3_000, 0)),
+        incidents().get(0).outages());
+    assertEquals(
+        "web: monitor on s1 returned 'Not running' (disk full): 1 service was down for"
+            + " 5.0 s to 15.0 s; continued in the next incident",
+        first.asContinued().account());
+  }
+
+  @Test
+  void keepsLossOfQuorumAsBlockerAfterSplit() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    builder.take(
+        BEGIN_MS + 60_000,
+        new Event.MembershipChanged("s2", List.of(), List.of("s1"), List.of(), false));
+
+    builder.split(BEGIN_MS + 70_000, incidents());
+    decision(80_000, "recheck");
+
+    assertEquals("no quorum", incidents().get(0).blocker());
+  }
+
   @Test
   void savesServicesAsUnknownUntilPausedLeaderHasCaughtUp() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * A failure and its consequences, or an operator change that unintentionally took services down. An
- * incident lasts until the affected services run again.
+ * incident lasts until the affected services run again, or until it is too large for one report.
  *
  * @param id the time of its cause, such as {@code 2026-12-24T02:15:07Z}
  * @param toMs its end time; the current time if a service is still down
@@ -43,6 +43,9 @@ public record Incident(
   /** Marks an outage that ended because the service was stopped on request before it recovered. */
   public static final String ON_REQUEST = "stopped on request";
 
+  /** Marks an outage that had not ended when its incident became too large for one report. */
+  public static final String CONTINUED = "continued in the next incident";
+
   public Incident {
     Require.present(id, "id");
     failures = Require.all(failures, "failures");
@@ -57,13 +60,24 @@ public record Incident(
    *
    * @param from the node where it last ran
    * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
-   *     no longer supposed to run
+   *     no longer supposed to run; {@link #CONTINUED} if a later incident covers the rest
    */
   public record Outage(
       String service, String from, String to, long fromMs, long durationMs, long minDurationMs) {
     /** Describes the downtime, such as {@code 1.0 s to 4.2 s}. */
     public String downtime() {
       return range(minDurationMs, durationMs);
+    }
+
+    /** Returns whether the service is still down. */
+    public boolean ongoing() {
+      return to.isEmpty();
+    }
+
+    private Outage asContinued() {
+      return ongoing()
+          ? new Outage(service, from, CONTINUED, fromMs, durationMs, minDurationMs)
+          : this;
     }
   }
 
@@ -89,9 +103,26 @@ public record Incident(
         command);
   }
 
+  /** Returns this incident as a final report, with its ongoing outages marked as continued. */
+  public Incident asContinued() {
+    List<Outage> marked = outages.stream().map(Outage::asContinued).toList();
+    return new Incident(
+        id, fromMs, toMs, subject, summary, failures, marked, decisions, longestStep, "", remedy);
+  }
+
+  /** Returns the ID of an incident whose cause occurred at a time, in ms since the Unix epoch. */
+  public static String idAt(long causeMs) {
+    return Instant.ofEpochSecond(Math.floorDiv(causeMs, 1000L)).toString();
+  }
+
   /** Returns whether a service that should be running is still down. */
   public boolean ongoing() {
-    return outages.stream().anyMatch(outage -> outage.to().isEmpty());
+    return outages.stream().anyMatch(Outage::ongoing);
+  }
+
+  /** Returns whether a later incident covers the rest of an outage. */
+  public boolean continued() {
+    return outages.stream().anyMatch(outage -> outage.to().equals(CONTINUED));
   }
 
   /** Returns a one-line summary of the cause and the resulting outages. */
@@ -109,7 +140,8 @@ public record Incident(
         + ": "
         + services
         + " down for "
-        + range(longestTotalMs(Outage::minDurationMs), maxMs);
+        + range(longestTotalMs(Outage::minDurationMs), maxMs)
+        + (continued() ? "; " + CONTINUED : "");
   }
 
   /** Adds up the outages of each service, and returns the largest sum. */
@@ -122,7 +154,7 @@ public record Incident(
 
   /** Describes which services are still down, since when (UTC) and, if known, why. */
   public String describeOngoingOutages() {
-    List<Outage> ongoing = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
+    List<Outage> ongoing = outages.stream().filter(Outage::ongoing).toList();
     long longestMs = ongoing.stream().mapToLong(Outage::durationMs).max().orElse(0);
     return "ONGOING: "
         + ongoing.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,11 +45,6 @@ public final class TimelineRecorder implements AutoCloseable {
   private static final long MAX_CHECKPOINT_INTERVAL_MS = 60_000;
 
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
-  private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
-  private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
-
-  /** The number of events in memory, except while an incident report needs older ones. */
-  static final int MAX_EVENTS = 1_000;
 
   private final IncidentStore store;
   private final MemberClient member;
@@ -131,7 +125,7 @@ public final class TimelineRecorder implements AutoCloseable {
       try {
         Incidents stored = store.read(file);
         Incident incident = stored.incidents().get(0);
-        if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
+        if (incident.ongoing()) {
           ongoing.put(incident.id(), incident);
           // The oldest incident's timeline also covers the later incidents.
           saved = stored.timeline();
@@ -158,51 +152,46 @@ public final class TimelineRecorder implements AutoCloseable {
         >= (changedSinceCheckpoint ? MIN_CHECKPOINT_INTERVAL_MS : MAX_CHECKPOINT_INTERVAL_MS)) {
       checkpointMs = clock.nowMs();
       changedSinceCheckpoint = false;
-      checkpoint();
+      TimelineRetention retention = retention();
+      if (retention.requiresSplit()) {
+        split(retention.timeline(), retention.unreported());
+        retention = retention();
+      }
+      synchronized (timeline) {
+        timeline.forget(retention.cutoffMs());
+      }
+      checkpoint(retention);
     }
   }
 
-  /**
-   * Saves the part of the timeline that later incident reports may need, and limits the size of the
-   * rest.
-   */
-  private void checkpoint() throws IOException {
+  private TimelineRetention retention() {
     Timeline all;
-    long toMs;
+    long completeMs;
     synchronized (timeline) {
-      toMs = timeline.completeMs();
-      all = timeline.build().until(toMs);
+      completeMs = timeline.completeMs();
+      all = timeline.build().until(completeMs);
     }
     List<Incident> incidents = IncidentFinder.in(all);
-    long neededMs =
-        unreported(incidents).stream().mapToLong(Incident::fromMs).reduce(toMs, Math::min)
-            - Incident.QUIET_MS;
-    Timeline saved;
-    synchronized (timeline) {
-      saved = timeline.checkpoint(neededMs);
-    }
-    forgetExcessEvents(all, incidents, neededMs);
-    store.saveCheckpoint(saved);
+    return new TimelineRetention(all, completeMs, incidents, unreported(incidents));
   }
 
-  /**
-   * Discards the oldest part of a timeline that has too many events, but nothing after {@code
-   * neededMs}. No incident is split, because its remainder would look like a new one.
-   */
-  private void forgetExcessEvents(Timeline all, List<Incident> incidents, long neededMs) {
-    int excess = all.events().size() - MAX_EVENTS;
-    if (excess <= 0) {
-      return;
-    }
-    long cutoffMs = Math.min(neededMs, all.events().get(excess).atMs());
-    for (int i = incidents.size() - 1; i >= 0; i--) {
-      if (incidents.get(i).toMs() >= cutoffMs) {
-        cutoffMs = Math.min(cutoffMs, incidents.get(i).fromMs());
-      }
-    }
+  /** Writes the final reports of the incidents in progress, and continues them as a new one. */
+  private void split(Timeline all, List<Incident> incidents) throws IOException {
     synchronized (timeline) {
-      timeline.forget(cutoffMs);
+      timeline.split(all.toMs(), incidents); // This must not depend on free disk space.
     }
+    for (Incident incident : incidents) {
+      report(all, incident.asContinued());
+    }
+  }
+
+  /** Saves the part of the timeline that later incident reports may need. */
+  private void checkpoint(TimelineRetention retention) throws IOException {
+    Timeline saved;
+    synchronized (timeline) {
+      saved = timeline.checkpoint(retention.neededMs());
+    }
+    store.saveCheckpoint(saved);
   }
 
   private void poll() throws InterruptedException {
@@ -228,7 +217,6 @@ public final class TimelineRecorder implements AutoCloseable {
         if (page.completeMs() > 0) {
           timeline.confirm(page.completeMs(), page.settled());
         }
-        timeline.forget(retentionCutoffMs());
       }
       contactMs = clock.nowMs();
       changedSinceCheckpoint |= !page.lines().isEmpty();
@@ -249,18 +237,6 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the time before which timeline entries are discarded. Entries of ongoing incidents are
-   * kept longer.
-   */
-  private long retentionCutoffMs() {
-    long nowMs = clock.nowMs();
-    long neededMs =
-        ongoing.values().stream().mapToLong(Incident::fromMs).min().orElse(nowMs)
-            - Incident.QUIET_MS;
-    return Math.max(nowMs - MAX_RETENTION_MS, Math.min(nowMs - RETENTION_MS, neededMs));
-  }
-
   /** Writes the report of each incident that has had no activity for {@link Incident#QUIET_MS}. */
   private void reportIncidents() throws IOException {
     Timeline past;
@@ -278,27 +254,29 @@ public final class TimelineRecorder implements AutoCloseable {
       if (report == null) {
         return; // Try again after the next poll.
       }
-      store.save(new Incidents(excerpt(now, report), List.of(report)));
-      if (report.ongoing()) {
-        ongoing.put(report.id(), report);
-      } else {
-        ongoing.remove(report.id());
-      }
-      if (!reported) {
-        newestIncidentId = report.id();
-      }
-      if (!reported || !report.ongoing()) {
-        listener.onIncident(report);
-        LOG.warn(
-            "Incident {}: {}; run 'rulemaker incident show' for details",
-            report.id(),
-            report.account());
-      }
+      report(now, report);
     }
     if (past.toMs() <= quietMs
         && member.await(new Command.Query(), RESPONSE_TIMEOUT_MS) instanceof Reply.State state) {
       lastIdleCib = state.cib();
       idleReported = true;
+    }
+  }
+
+  /** Saves the report of an incident, and announces the incident if it is new or has ended. */
+  private void report(Timeline all, Incident incident) throws IOException {
+    store.save(new Incidents(excerpt(all, incident), List.of(incident)));
+    Incident before =
+        incident.ongoing() ? ongoing.put(incident.id(), incident) : ongoing.remove(incident.id());
+    if (before == null) {
+      newestIncidentId = incident.id();
+    }
+    if (before == null || !incident.ongoing()) {
+      listener.onIncident(incident);
+      LOG.warn(
+          "Incident {}: {}; run 'rulemaker incident show' for details",
+          incident.id(),
+          incident.account());
     }
   }
 
@@ -382,7 +360,7 @@ public final class TimelineRecorder implements AutoCloseable {
     thread.interrupt();
     try {
       if (checkpointMs > 0) {
-        checkpoint();
+        checkpoint(retention());
       }
     } catch (IOException e) {
       LOG.warn("Cannot save the timeline in '{}': {}", store.directory(), e.getMessage());

@@ -1,6 +1,7 @@
 package io.rulemaker.node.diagnostics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Incident.Outage;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
@@ -36,10 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class TimelineRecorderTest {
   private static final long BEGIN_MS = 1_795_000_000_000L;
-  private static final int FLOOD = 2 * TimelineRecorder.MAX_EVENTS;
+  private static final int FLOOD = 2 * TimelineRetention.MAX_EVENTS;
 
   @TempDir Path directory;
 
+  private volatile long nowMs = BEGIN_MS + 100_000;
   private volatile long completeMs;
   private final FakeCluster cluster = new FakeCluster();
   private final Deque<Recording> lines = new ConcurrentLinkedDeque<>();
@@ -70,7 +73,7 @@ class TimelineRecorderTest {
             answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
         analyzer,
         List::of,
-        () -> BEGIN_MS + 100_000,
+        () -> nowMs,
         listener);
   }
 
@@ -152,6 +155,15 @@ class TimelineRecorderTest {
   }
 
   @Test
+  void readsAndWritesGoldenCheckpoint() throws Exception {
+    GoldenFile golden = new GoldenFile("timeline-checkpoint.json");
+    Path file = Files.write(directory.resolve("timeline.checkpoint"), golden.bytes());
+    IncidentStore store = new IncidentStore(directory);
+    store.saveCheckpoint(store.readCheckpoint().orElseThrow());
+    golden.assertMatches(Files.readAllBytes(file));
+  }
+
+  @Test
   void skipsUnreadableReportsWithWarning() throws Exception {
     Path reports = Files.createDirectories(directory.resolve("incidents"));
     Incidents intact = cluster.account;
@@ -196,7 +208,7 @@ class TimelineRecorderTest {
   @Test
   void keepsOnlyTheLatestEventsInMemory() throws Exception {
     List<TimelineEvent> events = eventsAfterFlood(List.of());
-    assertEquals(TimelineRecorder.MAX_EVENTS, events.size());
+    assertEquals(TimelineRetention.MAX_EVENTS, events.size());
     assertEquals(BEGIN_MS + 60_000 + FLOOD - 1, events.get(events.size() - 1).atMs());
   }
 
@@ -207,24 +219,89 @@ class TimelineRecorderTest {
     assertEquals(2 + FLOOD, events.size());
   }
 
+  @Test
+  void continuesOversizedIncidentInNewReport() throws Exception {
+    lines.add(segmentStart(BEGIN_MS));
+    lines.add(lossOfN1());
+    addHarmlessEvents(TimelineRetention.MAX_INCIDENT_ENTRIES);
+    try (TimelineRecorder recorder = timelineRecorder()) {
+      recorder.start();
+      checkpointAt(BEGIN_MS + 100_000);
+      nowMs += 1_000;
+
+      Incidents listed = incidents(recorder, null);
+      assertEquals(1, listed.timeline().events().size());
+      Incident first = listed.incidents().get(1);
+      assertEquals("n1 was lost", first.summary());
+      assertEquals(
+          List.of(Incident.CONTINUED),
+          first.outages().stream().map(Outage::to).distinct().toList());
+      assertEquals(
+          2 + TimelineRetention.MAX_INCIDENT_ENTRIES,
+          incidents(recorder, first.id()).timeline().events().size());
+      Incident second = listed.incidents().get(0);
+      assertEquals("continuation of incident " + first.id(), second.summary());
+      assertTrue(second.ongoing());
+      assertEquals(first.toMs(), second.fromMs());
+      assertEquals(servicesOf(first), servicesOf(second));
+    }
+  }
+
+  private static List<String> servicesOf(Incident incident) {
+    return incident.outages().stream().map(Outage::service).sorted().toList();
+  }
+
+  @Test
+  void resolvesIncidentThatLastsForWeeks() throws Exception {
+    lines.add(segmentStart(BEGIN_MS));
+    lines.add(lossOfN1());
+    String id = recorded(1).get(0).id();
+    long recoveryMs = BEGIN_MS + TimeUnit.DAYS.toMillis(20);
+    nowMs = recoveryMs - 60_000;
+    try (TimelineRecorder recorder = timelineRecorder()) {
+      recorder.start();
+      checkpointAt(nowMs);
+      for (Element operation : cluster.cib.descendants("lrm_rsc_op")) {
+        operation.set("last-rc-change", Long.toString(recoveryMs / 1000));
+      }
+      lines.add(segmentStart(recoveryMs + 1_000));
+      checkpointAt(recoveryMs + 60_000);
+
+      Incident incident = incidents(recorder, id).incidents().get(0);
+      assertFalse(incident.ongoing(), incident.account());
+    }
+  }
+
   /** Returns the events in memory after the given steps and a flood of harmless events. */
   private List<TimelineEvent> eventsAfterFlood(List<Recording> steps) throws InterruptedException {
     lines.add(segmentStart(BEGIN_MS));
     lines.addAll(steps);
-    Event join = new Event.MembershipChanged("n2", List.of("n9"), List.of(), List.of(), true);
-    for (int i = 0; i < FLOOD; i++) {
-      lines.add(new Recording.StepTaken(BEGIN_MS + 60_000 + i, List.of(join), List.of()));
-    }
-    int pages = lines.size();
+    addHarmlessEvents(FLOOD);
     try (TimelineRecorder recorder = timelineRecorder()) {
       recorder.start();
-      polls.acquire(pages + 1);
-      completeMs = BEGIN_MS + 100_000;
-      while (!Files.exists(directory.resolve("incidents/timeline.checkpoint"))) {
-        Thread.sleep(20);
-      }
+      checkpointAt(BEGIN_MS + 100_000);
       return incidents(recorder, null).timeline().events();
     }
+  }
+
+  private void addHarmlessEvents(int count) {
+    Event join = new Event.MembershipChanged("n2", List.of("n9"), List.of(), List.of(), true);
+    for (int i = 0; i < count; i++) {
+      lines.add(new Recording.StepTaken(BEGIN_MS + 60_000 + i, List.of(join), List.of()));
+    }
+  }
+
+  /** Lets the recorder read all lines, and then save a timeline that is complete until a time. */
+  private void checkpointAt(long atMs) throws InterruptedException {
+    while (!lines.isEmpty()) {
+      polls.acquire();
+    }
+    synchronized (this) {
+      nowMs = atMs;
+      completeMs = atMs;
+      polls.drainPermits();
+    }
+    polls.acquire(2);
   }
 
   private static Recording lossOfN1() {
