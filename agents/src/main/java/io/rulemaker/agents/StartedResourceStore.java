@@ -24,7 +24,7 @@ public interface StartedResourceStore {
         public void forget(String resource) {}
       };
 
-  /** Returns all stored requests. */
+  /** Returns the requests that earlier processes stored. It is called before any change. */
   List<OperationRequest> load();
 
   /** Stores the start request of a resource, replacing any previous entry. */

@@ -31,42 +31,43 @@ public final class StartedFiles implements StartedResourceStore {
   private final Path directory;
   private final String node;
   private final WireFormat format = new WireFormat();
+  private final List<OperationRequest> inherited = new ArrayList<>();
 
+  /**
+   * Reads the records that an earlier process left.
+   *
+   * @throws IOException if a record is unreadable. Ignoring it would make the node appear idle,
+   *     which disarms its watchdog and lets it rejoin after storage fencing.
+   */
   public StartedFiles(Path directory, String node) throws IOException {
     this.directory = directory;
     this.node = node;
     Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
+      for (Path file : files) {
+        inherited.add(read(file));
+      }
+    }
   }
 
   @Override
   public List<OperationRequest> load() {
-    List<OperationRequest> all = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
-      for (Path file : files) {
-        read(file, all);
-      }
-    } catch (IOException e) {
-      LOG.warn(
-          "Cannot read the saved start parameters in '{}'; resources that are already running"
-              + " will be stopped with their configured parameters instead: {}",
-          directory,
-          e.toString());
-    }
-    return all;
+    return List.copyOf(inherited);
   }
 
-  private void read(Path file, List<OperationRequest> all) {
+  private OperationRequest read(Path file) throws IOException {
     try {
       Envelope stored = format.read(Files.readAllBytes(file)).orElse(null);
       if (stored != null && stored.message() instanceof PerformOperation operation) {
-        all.add(operation.request());
+        return operation.request();
       }
+      throw new IOException("it contains no start request");
     } catch (IOException | WireFormat.WireException e) {
-      LOG.warn(
-          "Cannot read the saved start parameters in '{}'; that resource will be stopped with"
-              + " its configured parameters instead: {}",
-          file,
-          e.toString());
+      throw new IOException(
+          ("Cannot read the start parameters in '%s': %s. Run the release that wrote the file,"
+                  + " reboot this node, or stop that resource manually and delete the file.")
+              .formatted(file, e.getMessage()),
+          e);
     }
   }
 

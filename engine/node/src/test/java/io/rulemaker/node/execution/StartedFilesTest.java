@@ -1,6 +1,8 @@
 package io.rulemaker.node.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.controller.port.OperationRequest;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StartedFilesTest {
   private static final AgentId DUMMY = AgentId.parse("ocf:heartbeat:Dummy");
@@ -30,5 +34,16 @@ class StartedFilesTest {
     new GoldenFile("started.json")
         .assertMatches(Files.readAllBytes(directory.resolve("started/web%3A0.json")));
     assertEquals(List.of(web), new StartedFiles(directory.resolve("started"), "n1").load());
+  }
+
+  /** A node that ignored the record would disarm its watchdog while the resource is running. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"schema\":2}", "{\"schema\":1,\"body\":{\"is\":\"Future\"}}", "{"})
+  void rejectsUnreadableRecord(String content) throws IOException {
+    Path file = Files.writeString(directory.resolve("web.json"), content);
+
+    IOException failure = assertThrows(IOException.class, () -> new StartedFiles(directory, "n1"));
+
+    assertTrue(failure.getMessage().contains(file.toString()), failure.getMessage());
   }
 }
