@@ -169,9 +169,13 @@ public final class WireFormat {
     return read(bytes, false);
   }
 
-  /** Like {@link #read}, but limits the memory that a client's request can expand to. */
-  public Optional<Envelope> readRequest(byte[] bytes) throws WireException {
-    return read(bytes, true);
+  /**
+   * Decodes a client's request, and limits the memory that it can expand to.
+   *
+   * @throws WireException in the cases of {@link #read}, or if the message type is unknown
+   */
+  public Envelope readRequest(byte[] bytes) throws WireException {
+    return read(bytes, true).orElseThrow();
   }
 
   private static long xmlItems(JsonNode json) {
@@ -207,6 +211,10 @@ public final class WireFormat {
     } catch (InvalidTypeIdException e) {
       if (e.getTypeId() == null) {
         throw new WireException("the message has no type", number, e);
+      }
+      if (fromClient) {
+        String problem = "unknown command; the node service may be older than the client";
+        throw new WireException(problem, number, e);
       }
       return Optional.empty();
     } catch (IOException | RuntimeException e) {

@@ -17,7 +17,7 @@ class AdminSocketFuzzer {
       frames.append(ByteBuffer.wrap(data, 0, half));
       frames.append(ByteBuffer.wrap(data, half, data.length - half));
       for (byte[] frame = frames.next(); frame != null; frame = frames.next()) {
-        WIRE.readRequest(frame).ifPresent(WIRE::write);
+        WIRE.write(WIRE.readRequest(frame));
       }
     } catch (ProtocolException | WireFormat.WireException rejected) {
       // Expected: the service closes the connection on invalid input.

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -146,15 +145,15 @@ public final class LocalServer implements AutoCloseable {
   }
 
   private void handle(ClientConnection client, byte[] frame, MemberClient member) {
-    Optional<Envelope> envelope;
+    Envelope envelope;
     try {
       envelope = wire.readRequest(frame);
     } catch (WireFormat.WireException e) {
       client.reject(bytes(e.number(), invalid(e.getMessage())));
       return;
     }
-    long number = envelope.map(Envelope::number).orElse(0L);
-    if (envelope.isEmpty() || !(envelope.get().message() instanceof Command command)) {
+    long number = envelope.number();
+    if (!(envelope.message() instanceof Command command)) {
       client.reject(
           bytes(number, invalid("unexpected message type; the client may be a different version")));
       return;

@@ -186,9 +186,8 @@ record HttpsApi(
   /** Serves a command of a remote {@link Admin}, in the format of the local socket. */
   private void forwardCommand(Exchange http) throws IOException {
     Envelope request = http.readBody(Exchange.MAX_BODY_BYTES, this::parseEnvelope);
-    if (request == null || !(request.message() instanceof Command command)) {
-      throw new HttpError(
-          BAD_REQUEST_400, "Unknown command; check that client and server versions match.");
+    if (!(request.message() instanceof Command command)) {
+      throw new HttpError(BAD_REQUEST_400, "The message is not a command.");
     }
     Reply reply = admin(http.user()).forward(command);
     http.send(Exchange.JSON_TYPE, WIRE.write(new Envelope(node, request.number(), reply)));
@@ -196,7 +195,7 @@ record HttpsApi(
 
   private Envelope parseEnvelope(byte[] body) {
     try {
-      return WIRE.readRequest(body).orElse(null);
+      return WIRE.readRequest(body);
     } catch (WireFormat.WireException e) {
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }

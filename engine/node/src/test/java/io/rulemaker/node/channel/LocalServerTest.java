@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -131,6 +133,20 @@ class LocalServerTest {
       assertTrue(answer.contains("unexpected message type"), answer);
     }
     assertServerResponds();
+  }
+
+  /** A client skips a reply that does not have the number of its request. */
+  @Test
+  void answersUnknownCommandWithItsRequestNumber() throws Exception {
+    try (SocketChannel client = rawClient()) {
+      String request =
+          "{\"schema\":1,\"sender\":\"x\",\"number\":7,\"body\":{\"is\":\"Future\"}}\n";
+      client.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)));
+      Envelope answer =
+          new WireFormat().read(Channels.newInputStream(client).readAllBytes()).orElseThrow();
+      assertEquals(7, answer.number());
+      assertTrue(answer.message().toString().contains("unknown command"), answer.toString());
+    }
   }
 
   @Test
