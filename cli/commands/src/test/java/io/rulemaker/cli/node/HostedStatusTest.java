@@ -152,6 +152,12 @@ class HostedStatusTest {
   }
 
   @Test
+  void ignoresPerlOptionsOfTheCaller() throws IOException {
+    assertEquals(
+        new ChildCommand(0, "JVM status\n"), shell("PERL5OPT=-MMissing ./rulemaker status"));
+  }
+
+  @Test
   void startsJvmIfServiceIsFrozen() throws IOException {
     installClient(1);
     listen((user, words, process) -> 0); // accepts no connection
