@@ -28,7 +28,7 @@ final class ResourceQueue {
   private final Map<String, RecurringTask> recurring = new LinkedHashMap<>();
   private boolean busy;
 
-  /** The number of operations that wait for their start delay. */
+  /** The number of one-time operations that wait for their start delay. */
   private int delayed;
 
   ResourceQueue(LocalExecutor owner) {
@@ -45,7 +45,11 @@ final class ResourceQueue {
       recurring.put(request.key(), series);
     }
     Entry entry = new Entry(action, series);
-    if (request.startDelayMs() > 0) {
+    if (request.startDelayMs() > 0 && series != null) {
+      // The leader makes no decision while it waits for a result, and the delay can be hours.
+      series.recordResult(
+          OperationResult.scheduled(action.key().targetRc()), request.startDelayMs());
+    } else if (request.startDelayMs() > 0) {
       delayed++;
       owner.after(
           request.startDelayMs(),
@@ -114,7 +118,7 @@ final class ResourceQueue {
     if (entry.series == null) {
       owner.report(done, result);
     } else if (!entry.series.cancelled) {
-      entry.series.recordResult(result);
+      entry.series.recordResult(result, entry.action.request().intervalMs());
     }
     next();
     owner.discardQueueIfIdle(done.request().resource());
@@ -147,7 +151,7 @@ final class ResourceQueue {
       this.action = action;
     }
 
-    void recordResult(OperationResult result) {
+    void recordResult(OperationResult result, long nextRunInMs) {
       if (last == null
           || last.exitCode() != result.exitCode()
           || last.status() != result.status()
@@ -156,7 +160,7 @@ final class ResourceQueue {
         owner.report(action, result);
       }
       last = result;
-      timer = owner.after(action.request().intervalMs(), () -> enqueue(new Entry(action, this)));
+      timer = owner.after(nextRunInMs, () -> enqueue(new Entry(action, this)));
     }
   }
 }

@@ -318,4 +318,21 @@ class LocalExecutorTest {
     answer(0);
     assertEquals(List.of("web_stop_0", "web_start_0"), called);
   }
+
+  /** The leader makes no decision while it waits for a result, and the delay can be hours. */
+  @Test
+  void confirmsDelayedMonitorAtOnceAndReportsItsLaterFailure() {
+    OperationRequest monitor =
+        new OperationRequest(
+            "web", DUMMY, "monitor", 10_000, "n1", Map.of(), Map.of(), 20_000, 3_600_000);
+    executor.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", monitor));
+    assertEquals(List.of(0), reports.stream().map(each -> each.result().exitCode()).toList());
+    assertEquals(List.of(), called);
+
+    executor.advanceTerm(2);
+    advance(3_600_000);
+    answer(7);
+
+    assertEquals(List.of(0, 7), reports.stream().map(each -> each.result().exitCode()).toList());
+  }
 }

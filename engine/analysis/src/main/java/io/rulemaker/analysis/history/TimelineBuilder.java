@@ -306,7 +306,9 @@ public final class TimelineBuilder {
   }
 
   private void operation(long atMs, OperationRequest request, OperationResult result) {
-    if (result.status() == ExecutionStatus.CANCELLED || result.wasUndelivered()) {
+    if (result.status() == ExecutionStatus.CANCELLED
+        || result.wasUndelivered()
+        || result.wasOnlyScheduled()) {
       return;
     }
     // A result is delayed if there is no leader or if the leader is computing a decision.

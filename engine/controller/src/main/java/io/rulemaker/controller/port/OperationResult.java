@@ -22,6 +22,8 @@ public record OperationResult(
     long execTimeMs,
     AgentParameterTraits traits,
     long endedMs) {
+  private static final String NOT_RUN_YET = "the first run is delayed";
+
   public OperationResult {
     Require.present(status, "status");
     exitReason = exitReason == null ? "" : exitReason;
@@ -56,6 +58,16 @@ public record OperationResult(
   public static OperationResult missed() {
     return failed(
         ExitCode.ERROR, ExecutionStatus.INVALID, "this node had lost contact with the leader");
+  }
+
+  /** Creates the confirmation that a recurring operation with a start delay has been scheduled. */
+  public static OperationResult scheduled(int expectedExitCode) {
+    return new OperationResult(expectedExitCode, ExecutionStatus.DONE, NOT_RUN_YET, "", 0);
+  }
+
+  /** Returns whether this result only confirms that an operation has been {@link #scheduled}. */
+  public boolean wasOnlyScheduled() {
+    return exitReason.equals(NOT_RUN_YET);
   }
 
   /** Returns whether the action was never delivered to a node. */
