@@ -17,6 +17,7 @@ final class ActionStarter {
   private final Controller controller;
   private final WorkingCib cib;
   private final long term;
+  private final QueueTimes queueTimes = new QueueTimes();
 
   ActionStarter(Controller controller) {
     this.controller = controller;
@@ -82,7 +83,10 @@ final class ActionStarter {
     if ("true".equals(action.meta().get("op_no_wait"))) {
       controller.transition().confirm(action.id());
     } else {
-      expectResponse(action, request.timeoutMs() + request.startDelayMs(), step);
+      // A node confirms a delayed recurring operation at once.
+      long delayMs = request.recurring() ? 0 : request.startDelayMs();
+      long queueMs = queueTimes.extraMs(cib.element(), request.resource());
+      expectResponse(action, delayMs + queueMs + request.timeoutMs(), step);
     }
   }
 
