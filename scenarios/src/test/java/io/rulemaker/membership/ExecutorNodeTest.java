@@ -262,6 +262,43 @@ class ExecutorNodeTest {
     assertEquals(1, cluster.nodesOf("db").size());
   }
 
+  /** A file system must not be unmounted while the database on it is still stopping. */
+  @Test
+  void stopsResourcesOneAtATimeInReverseOrderWhileIsolated() {
+    String storage = "<primitive id='fs' class='ocf' provider='heartbeat' type='Dummy'/>";
+    String constraints =
+        """
+        <rsc_colocation id="with" rsc="fs" with-rsc="db" score="INFINITY"/>
+        <rsc_order id="after" first="fs" then="db"/></constraints>
+        """;
+    String cib =
+        ScriptedCluster.cib(true)
+            .replace("</resources>", storage + "</resources>")
+            .replace("<constraints/>", ONLY_EXECUTORS.replace("</constraints>", constraints));
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.until(() -> cluster.nodesOf("db").size() == 1);
+    cluster.settle();
+    cluster.partition(List.of("a", "b", "c"), List.of("x"));
+    cluster.fencingWorks(false);
+
+    cluster.until(() -> performed(cluster, "stop").contains("x"));
+    assertEquals(List.of("db"), stoppedOn(cluster, "x"));
+    cluster.run(1_000);
+
+    assertEquals(List.of("db", "fs"), stoppedOn(cluster, "x"));
+    assertEquals(Set.of(), cluster.machine("x").running());
+  }
+
+  private static List<String> stoppedOn(ScriptedCluster cluster, String node) {
+    return cluster.performed.stream()
+        .map(PerformOperation::request)
+        .filter(request -> request.task().equals("stop") && request.node().equals(node))
+        .map(request -> request.resource())
+        .toList();
+  }
+
   @Test
   void shutsDownGracefullyAfterResourcesAreStopped() {
     ScriptedCluster cluster = cluster(true);

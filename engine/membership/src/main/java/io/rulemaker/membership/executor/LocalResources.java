@@ -2,6 +2,7 @@ package io.rulemaker.membership.executor;
 
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
@@ -11,9 +12,8 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.Outbox;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +55,9 @@ final class LocalResources {
   /** The pending actions, by key. */
   private final Map<String, PerformOperation> pending = new LinkedHashMap<>();
 
+  /** The local stops or demotions that have not begun, in the order in which they must run. */
+  private final Deque<OperationRequest> queued = new ArrayDeque<>();
+
   private final DuplicateFilter received = new DuplicateFilter();
   private Shutdown shutdown = Shutdown.NONE;
   private String instance;
@@ -92,11 +95,16 @@ final class LocalResources {
     }
   }
 
-  private void performLocally(List<OperationRequest> requests) {
-    for (OperationRequest request : requests) {
+  /**
+   * Begins the next local operation once no other one is changing a resource. The executor does not
+   * know the ordering constraints, so it assumes that each resource needs all earlier ones.
+   */
+  private void performNextLocally() {
+    boolean busy = pending.values().stream().anyMatch(each -> !each.request().is(Task.MONITOR));
+    if (!busy && !queued.isEmpty()) {
       hasLocalChanges = true;
       TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
-      perform(new PerformOperation(key, disk.promised(), node, request));
+      perform(new PerformOperation(key, disk.promised(), node, queued.remove()));
     }
   }
 
@@ -127,39 +135,37 @@ final class LocalResources {
   /** Ends automatic stopping and demoting, because a leader is in control again. */
   void resumeControl() {
     shutdown = Shutdown.NONE;
+    queued.clear();
   }
 
   /**
-   * Stops or demotes the running resources in reverse start order. Also applies to resources that
-   * become active later, until {@link #resumeControl} is called.
+   * Stops or demotes the running resources, one at a time in reverse start order. Also applies to
+   * resources that become active later, until {@link #resumeControl} is called.
    */
   void shutDown(Shutdown what) {
     shutdown = what;
-    performLocally(shutdownRequests(running.values()));
+    running.values().forEach(this::shutDownFirst);
+    performNextLocally();
   }
 
   /** Stops all resources, including those with inconclusive probes. */
   void stopAllLocalResources() {
+    shutdown = Shutdown.STOP_ALL;
+    inconclusiveProbes.values().forEach(this::shutDownFirst);
     shutDown(Shutdown.STOP_ALL);
-    performLocally(shutdownRequests(inconclusiveProbes.values()));
   }
 
-  private List<OperationRequest> shutdownRequests(Collection<OperationRequest> requests) {
-    return switch (shutdown) {
-      case STOP_ALL -> inReverseOrder(requests, "stop");
-      case DEMOTE ->
-          inReverseOrder(
-              requests.stream().filter(r -> promoted.contains(r.resource())).toList(), "demote");
-      case NONE -> List.of();
-    };
-  }
-
-  private List<OperationRequest> inReverseOrder(
-      Collection<OperationRequest> requests, String task) {
-    List<OperationRequest> reversed = new ArrayList<>(requests);
-    Collections.reverse(reversed);
-    reversed.removeIf(each -> hasPendingLocalAction(each.resource(), task));
-    return reversed.stream().map(each -> each.withTask(task)).toList();
+  /** Puts the stop or demotion of a resource at the head of the queue, if one is required. */
+  private void shutDownFirst(OperationRequest started) {
+    String resource = started.resource();
+    String task = shutdown == Shutdown.STOP_ALL ? "stop" : "demote";
+    boolean required =
+        shutdown == Shutdown.STOP_ALL
+            || (shutdown == Shutdown.DEMOTE && promoted.contains(resource));
+    if (required && !hasPendingLocalAction(resource, task)) {
+      queued.removeIf(each -> each.resource().equals(resource));
+      queued.addFirst(started.withTask(task));
+    }
   }
 
   private boolean hasPendingLocalAction(String resource, String task) {
@@ -175,28 +181,30 @@ final class LocalResources {
    */
   void handleResult(OperationFinished done) {
     pending.remove(done.key().toString());
-    OperationRequest request = done.request();
-    OperationResult result = done.result();
-    if (result.status() == ExecutionStatus.INVALID) {
-      return; // The operation was rejected and never ran.
+    if (done.result().status() != ExecutionStatus.INVALID) { // A rejected operation never ran.
+      track(done.request(), done.result());
     }
+    performNextLocally();
+  }
+
+  private void track(OperationRequest request, OperationResult result) {
     boolean ok = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
     String resource = request.resource();
     switch (request.type()) {
       case START, MIGRATE_FROM -> {
         running.put(resource, request);
         stuck.remove(resource);
-        performLocally(shutdownRequests(List.of(request)));
+        shutDownFirst(request);
       }
       case MONITOR -> {
         if (handleMonitorResult(request, result)) {
-          performLocally(shutdownRequests(List.of(request)));
+          shutDownFirst(request);
         }
       }
       case PROMOTE -> {
         running.putIfAbsent(resource, request);
         promoted.add(resource);
-        performLocally(shutdownRequests(List.of(request)));
+        shutDownFirst(request);
       }
       case DEMOTE -> {
         if (ok) {
