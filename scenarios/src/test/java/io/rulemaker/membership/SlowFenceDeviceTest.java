@@ -3,41 +3,105 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests fence devices that take longer than the controller waits for a result, which is 120 s. */
 class SlowFenceDeviceTest {
   private static final long FENCING_MS = 300_000;
 
-  private static final String DEVICE =
+  private static final String TIMEOUTS =
       """
-      type="fence_test"><instance_attributes id="p">
+      <instance_attributes id="p">
         <nvpair id="p1" name="pcmk_reboot_timeout" value="900s"/>
+        <nvpair id="p2" name="pcmk_on_timeout" value="900s"/>
       </instance_attributes></primitive>
       """;
 
-  @Test
-  void fencesNodeOnceAndRecoversAsSoonAsDeviceResponds() {
-    String cib = ScriptedCluster.cib(true, "c").replace("type=\"fence_test\"/>", DEVICE);
-    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+  private static ScriptedCluster create(String agent, String meta, String constraints) {
+    String cib =
+        ScriptedCluster.cib(true, "c")
+            .replace("fence_test\"/>", agent + "\">" + meta + TIMEOUTS)
+            .replace("</constraints>", constraints + "</constraints>");
+    return new ScriptedCluster(false, false, cib, "a", "b", "c");
+  }
+
+  /** Returns a cluster in which db runs on c, and whose device is slow from now on. */
+  private static ScriptedCluster start(String constraints) {
+    ScriptedCluster cluster = create("fence_test", "", constraints);
     cluster.startAll();
     cluster.settle();
-    assertTrue(cluster.machine("c").running().contains("db"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
     cluster.virtual.fencer().setExtraLatency(FENCING_MS);
+    return cluster;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "<rsc_location id='ban' rsc='power' node='a' score='-INFINITY'/>"})
+  void fencesNodeOnceAndRecoversAsSoonAsDeviceResponds(String constraints) {
+    ScriptedCluster cluster = start(constraints);
 
     cluster.machine("c").powerOff();
+
+    assertRecoversAfterOneFencing(cluster);
+  }
+
+  @Test
+  void sharesFencingThatOperatorRequested() {
+    ScriptedCluster cluster = start("");
+
+    cluster.machine("a").ask(new Command.FenceNow("c", "reboot"));
+    cluster.machine("c").powerOff();
+
+    assertRecoversAfterOneFencing(cluster);
+  }
+
+  private static void assertRecoversAfterOneFencing(ScriptedCluster cluster) {
     cluster.run(FENCING_MS);
     assertEquals(Set.of(), cluster.nodesOf("db"));
     cluster.run(5_000);
-
     assertEquals(1, cluster.nodesOf("db").size());
-    assertEquals(1, cluster.fenced.size());
+    cluster.run(2 * FENCING_MS);
     assertEquals(
         1,
         RecordedEvent.in(cluster.machine("a").state().cib()).stream()
             .filter(event -> event.type() == RecordedEvent.Type.NODE_FENCED)
             .count());
+  }
+
+  @Test
+  void usesReplacedDeviceWhileOldOneStillHangs() {
+    ScriptedCluster cluster = start("");
+    cluster.machine("c").powerOff();
+    cluster.run(10_000);
+    cluster.virtual.fencer().setExtraLatency(0);
+    Element configuration = cluster.machine("a").state().cib().child("configuration").copy();
+    configuration.child("resources").children("primitive").get(1).set("id", "replacement");
+
+    cluster
+        .machine("a")
+        .answer(new Command.ChangeConfiguration(null, configuration, "a device", "the test"));
+    cluster.run(120_000);
+
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @Test
+  void startsResourcesAfterSlowUnfencing() {
+    String meta =
+        "<meta_attributes id='q'><nvpair id='q1' name='provides' value='unfencing'/></meta_attributes>";
+    ScriptedCluster cluster = create("fence_scsi", meta, "");
+    cluster.virtual.fencer().setExtraLatency(FENCING_MS);
+
+    cluster.startAll();
+    cluster.run(FENCING_MS);
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+    cluster.run(30_000);
+
+    assertTrue(cluster.machine("c").running().contains("db"), cluster.describe());
   }
 }

@@ -43,9 +43,12 @@ public final class LocalActions {
 
   /**
    * Passes an action to the fencer, which uses the devices of the proposed CIB, or of the stored
-   * CIB if {@code proposed} is null.
+   * CIB if {@code proposed} is null. Ignores a duplicate of the controller's action in progress.
    */
   public void fence(FenceNode action, Element proposed) {
+    if (action.key() != null && fencings.stream().anyMatch(each -> each.action().equals(action))) {
+      return;
+    }
     fencings.add(new StartedFencing(action, view.instanceOf(action.request().target())));
     out.add(new MemberOutput.Fence(action, proposed));
   }

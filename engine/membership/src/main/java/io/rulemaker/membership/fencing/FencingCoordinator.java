@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply.Fencing;
+import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -32,6 +33,7 @@ public final class FencingCoordinator {
   private final LocalNode self;
   private final Outbox out;
   private final MemberView view;
+  private final Disk disk;
   private final LocalActions localActions;
   private final List<PendingFencing> running = new ArrayList<>();
   private final FencingHistory history;
@@ -50,8 +52,9 @@ public final class FencingCoordinator {
     this.self = member.self();
     this.out = member.out();
     this.view = member.view();
+    this.disk = member.disk();
     this.localActions = member.localActions();
-    this.history = new FencingHistory(self, member.disk(), before);
+    this.history = new FencingHistory(self, disk, before);
   }
 
   /**
@@ -64,23 +67,49 @@ public final class FencingCoordinator {
       String targetInstance,
       Collection<String> fencers,
       Consumer<FencingResult> client) {
-    if (client == null) {
-      for (PendingFencing earlier : running) {
-        if (earlier.satisfies(action, targetInstance, self)) {
-          earlier.awaited = action;
-          return;
-        }
-      }
+    if (client == null && shareEarlier(action, targetInstance)) {
+      return;
     }
     if (action.request().unfences()) {
       markOutdated(action.request().target());
     } else {
       stopUnfencing(action.request().target());
     }
-    PendingFencing fencing = new PendingFencing(self, action, origin, targetInstance, client);
+    PendingFencing fencing =
+        new PendingFencing(self, disk.durable().cib(), action, origin, targetInstance, client);
     running.add(fencing);
     history.changed();
     dispatchToNext(fencing, fencers);
+  }
+
+  /**
+   * Lets the controller's action wait for a pending fencing, if one is sufficient. The controller
+   * repeats its action if the devices are slower than its timeout, which must not fence the node
+   * twice.
+   */
+  private boolean shareEarlier(FenceNode action, String targetInstance) {
+    for (PendingFencing earlier : running) {
+      if (earlier.covers(action.request(), targetInstance)
+          && (earlier.isRecentClientRequest(self.nowMs())
+              || (earlier.isRepeatedBy(action.request(), disk.durable().cib())
+                  && ensureDelivery(earlier)))) {
+        earlier.awaited = action;
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Sends a fencing to its fencer again, in case it was lost. Returns false if that is not
+   * possible, because the fencer recognizes a duplicate only by its transition key.
+   */
+  private boolean ensureDelivery(PendingFencing fencing) {
+    boolean local = fencing.fencer.equals(self.name());
+    if (!local && fencing.action.key() != null) {
+      out.send(fencing.fencer, fencing.dispatched());
+    }
+    return local || fencing.action.key() != null;
   }
 
   /**
@@ -95,7 +124,8 @@ public final class FencingCoordinator {
   public void retry(
       FenceNode action, Element proposed, String targetInstance, Consumer<FencingResult> client) {
     PendingFencing fencing =
-        new PendingFencing(self, action, "a configuration change", targetInstance, client);
+        new PendingFencing(
+            self, disk.durable().cib(), action, "a configuration change", targetInstance, client);
     fencing.proposed = proposed;
     running.add(fencing);
     history.changed();
@@ -146,7 +176,7 @@ public final class FencingCoordinator {
     fencing.fencer = candidates.get(0);
     fencing.tried.add(fencing.fencer);
     fencing.sent = unfences ? fencing.request().limitedTo(fencing.remaining) : fencing.request();
-    FenceNode action = new FenceNode(fencing.action.key(), fencing.action.term(), fencing.sent);
+    FenceNode action = fencing.dispatched();
     if (fencing.fencer.equals(self.name())) {
       localActions.fence(action, fencing.proposed);
     } else {

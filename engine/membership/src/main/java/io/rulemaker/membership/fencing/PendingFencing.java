@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,10 @@ public final class PendingFencing {
   final Set<String> tried = new HashSet<>();
   final long startedMs;
   final long startWallMs;
+
+  /** The stored CIB at the time at which the fencing began. */
+  private final Element stored;
+
   String fencer;
   FencingResult worst;
   boolean noRetry;
@@ -55,10 +60,12 @@ public final class PendingFencing {
 
   PendingFencing(
       LocalNode self,
+      Element stored,
       FenceNode action,
       String origin,
       String targetInstance,
       Consumer<FencingResult> client) {
+    this.stored = stored;
     this.action = action;
     this.origin = origin;
     this.targetInstance = targetInstance;
@@ -103,22 +110,33 @@ public final class PendingFencing {
   }
 
   /**
-   * Returns whether this fencing makes the controller's action {@code other} unnecessary.
+   * Returns whether this fencing has the effect that another request asks for.
    *
    * @param instance the service instance that {@code other} targets; null if unknown
    */
-  boolean satisfies(FenceNode other, String instance, LocalNode leader) {
+  boolean covers(FencingRequest other, String instance) {
     String kind = request().action();
-    boolean covers =
-        target().equals(other.request().target())
-            && (kind.equals(other.request().action())
-                || (kind.equals("off") && other.request().action().equals("reboot")))
-            && Objects.equals(instance, targetInstance);
-    if (client != null) {
-      return covers && instance != null && leader.nowMs() - startedMs < request().timeoutMs();
-    }
-    // The devices are slower than the controller's timeout. Only a local result cannot be lost.
-    return covers && !outdated && !request().unfences() && fencer.equals(leader.name());
+    return target().equals(other.target())
+        && (kind.equals(other.action()) || (kind.equals("off") && other.action().equals("reboot")))
+        && Objects.equals(instance, targetInstance);
+  }
+
+  /** Returns whether a client requested this fencing of a known instance within its timeout. */
+  boolean isRecentClientRequest(long nowMs) {
+    return client != null && targetInstance != null && nowMs - startedMs < request().timeoutMs();
+  }
+
+  /** Returns whether a new request would only repeat this fencing, because nothing has changed. */
+  boolean isRepeatedBy(FencingRequest other, Element storedNow) {
+    return !outdated
+        && !(other.unfences() && noRetry)
+        && other.watchdogMs() == request().watchdogMs()
+        && FencingDigest.of(stored).equals(FencingDigest.of(storedNow));
+  }
+
+  /** Returns the action for the current fencer. */
+  FenceNode dispatched() {
+    return new FenceNode(action.key(), action.term(), sent);
   }
 
   FencingRequest request() {
