@@ -3,10 +3,12 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -18,6 +20,7 @@ import java.util.function.BooleanSupplier;
 public final class FencingChanges {
   private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
   private static final int NEW_LEADER_TIMEOUT_SECONDS = 60;
+  private static final int PENDING_TIMEOUT_SECONDS = 3_600;
 
   private FencingChanges() {}
 
@@ -41,8 +44,17 @@ public final class FencingChanges {
       Cibs.requireNode(state.cib(), node);
       String effective =
           action != null ? action : Cibs.observe(state.cib()).options().fencingAction;
-      Reply reply = context.connection().ask(new Command.FenceNow(node, effective, tag));
       String description = "Fenced " + node + " (" + effective + ")";
+      Reply reply;
+      try {
+        reply = context.connection().ask(new Command.FenceNow(node, effective, tag));
+      } catch (AdminException e) {
+        if (e.kind() != UNREACHABLE || !awaitPending(context, node, state.fencings())) {
+          throw e;
+        }
+        context.completed(description);
+        return;
+      }
       if (node.equals(state.leader()) && reply.isRefused(Reply.Kind.NO_LEADER)) {
         awaitNewLeader(context, node, state.fencings());
         context.completed(description);
@@ -50,6 +62,20 @@ public final class FencingChanges {
         context.accept(reply, description);
       }
     };
+  }
+
+  /**
+   * Follows a fencing in the history, because it takes longer than a client waits for a reply.
+   * Returns false if the history does not show its result.
+   */
+  private static boolean awaitPending(
+      ChangeContext context, String node, List<Reply.Fencing> before) {
+    BooleanSupplier ended =
+        () ->
+            context.state().fencings().stream()
+                .noneMatch(each -> each.target().equals(node) && each.outcome().equals("pending"));
+    return ConvergenceWaiter.poll(PENDING_TIMEOUT_SECONDS, ended)
+        && isFenced(context.state(), node, before);
   }
 
   /**

@@ -232,4 +232,26 @@ class AdminTest {
   private ChangeResult.Undo undoOf(TicketAction action) {
     return operator.apply(TicketChanges.of("T", action), ChangeOptions.DEFAULT).undo();
   }
+
+  /** An SBD device or a watchdog can take longer than a client waits for one reply. */
+  @Test
+  void fencingWaitsForPendingResultAfterReplyTimeout() {
+    Reply.Fencing pending = new Reply.Fencing("n2", "off", "a client", 1, "pending", "by n1", 0);
+    Reply.Fencing done = new Reply.Fencing("n2", "off", "a client", 1, "done", "by n1", 2);
+    LiveConnection slow =
+        command -> {
+          if (command instanceof Command.FenceNow) {
+            cluster.fencings.add(pending);
+            throw new AdminException(AdminException.Kind.UNREACHABLE, "did not respond in time");
+          }
+          Reply reply = cluster.ask(command);
+          cluster.fencings.replaceAll(entry -> done);
+          return reply;
+        };
+
+    ChangeResult result =
+        new Admin(slow, Caller.local()).apply(FencingChanges.fence("n2", "off"), FORCED);
+
+    assertTrue(result.toString().contains("Fenced n2 (off)"), result.toString());
+  }
 }
