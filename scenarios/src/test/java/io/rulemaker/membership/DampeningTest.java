@@ -84,4 +84,39 @@ class DampeningTest {
         assertInstanceOf(Reply.Refused.class, cluster.machine("b").reply(waiting));
     assertEquals(Reply.Kind.NO_LEADER, refused.kind());
   }
+
+  @Test
+  void undelayedChangeReplacesPendingOne() {
+    long delayed = ask("b", "b", "1000");
+    cluster.run(1_000);
+    cluster.machine("b").answer(new Command.SubmitEvent(new AttributeChanged("b", "pingd", "0")));
+    cluster.run(2 * DELAY_MS);
+    assertEquals("0", value("b"));
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").reply(delayed));
+  }
+
+  /** A health agent reports when it stops, and its value must not ban the restarted node. */
+  @Test
+  void discardsPendingChangeOfRestartedNode() {
+    cluster.machine("a").ask(new Command.Dampen(new AttributeChanged("b", "pingd", "0"), 30_000));
+    cluster.machine("b").kill();
+    cluster.run(1_000);
+    cluster.machine("b").start();
+    cluster.run(40_000);
+    assertNull(value("b"));
+  }
+
+  @Test
+  void delaysChangeThatArrivesDuringDecisionInWhichTimerExpires() {
+    ask("b", "b", "0");
+    cluster.run(DELAY_MS - 1_000);
+    cluster.virtual.setDecisionDuration(2_000);
+    cluster.machine("a").ask(new Command.SubmitEvent(new AttributeChanged("a", "other", "1")));
+    cluster.run(500);
+    ask("c", "c", "0");
+    cluster.run(DELAY_MS - 1_000);
+    assertNull(value("c"));
+    cluster.run(2 * DELAY_MS);
+    assertEquals("0", value("c"));
+  }
 }

@@ -158,6 +158,9 @@ public final class CommandHandler {
       replication.changeTicket(ticket, client);
       return;
     }
+    if (event instanceof Event.AttributeChanged change) {
+      dampening.supersede(change);
+    }
     loop.submit(Attributes.evaluated(event, control.cib()));
     client.accept(new Reply.Done(""));
   }

@@ -9,10 +9,12 @@ import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +28,8 @@ import java.util.function.Consumer;
 final class Dampening {
   private static final String TIMER = "dampen ";
 
+  private static final Reply SUPERSEDED = new Reply.Done("superseded by a later change");
+
   private static final int MAX_PENDING_FOR_USERS = 100;
 
   private final Outbox out;
@@ -34,7 +38,11 @@ final class Dampening {
   private final ControlLoop loop;
   private final Map<String, Map<String, PendingChange>> byName = new LinkedHashMap<>();
 
-  private record PendingChange(AttributeChanged change, Consumer<Reply> client) {}
+  /** The attributes whose timers have not expired yet. */
+  private final Set<String> waiting = new HashSet<>();
+
+  /** A change, with the service instance that ran on its node when it arrived (null if unknown). */
+  private record PendingChange(AttributeChanged change, String instance, Consumer<Reply> client) {}
 
   Dampening(LeaderContext leader, ControlLoop loop) {
     this.out = leader.member().out();
@@ -66,12 +74,22 @@ final class Dampening {
     }
     byName
         .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
-        .put(change.node(), new PendingChange(change, client));
+        .put(change.node(), new PendingChange(change, term.instance(change.node()), client));
     if (older != null) {
-      older.client().accept(new Reply.Done("superseded by a later change"));
+      older.client().accept(SUPERSEDED);
     }
     if (!repeated) {
+      waiting.add(change.name());
       out.timer(TIMER + change.name(), delayMs);
+    }
+  }
+
+  /** Discards the pending change that a change without a delay replaces, if there is one. */
+  void supersede(AttributeChanged change) {
+    Map<String, PendingChange> byNode = byName.get(change.name());
+    PendingChange older = byNode == null ? null : byNode.remove(change.node());
+    if (older != null) {
+      older.client().accept(SUPERSEDED);
     }
   }
 
@@ -81,17 +99,24 @@ final class Dampening {
    */
   void handleTimer(String timer) {
     if (timer.startsWith(TIMER)) {
+      String name = timer.substring(TIMER.length());
+      waiting.remove(name);
       // The changes stay pending until then, so that a deferred request can still replace them.
-      term.whenLeaseValid(() -> apply(timer.substring(TIMER.length())));
+      term.whenLeaseValid(() -> apply(name));
     }
   }
 
   private void apply(String name) {
+    if (waiting.contains(name)) {
+      return; // A deferred request has restarted the delay.
+    }
     Map<String, PendingChange> due = Objects.requireNonNullElse(byName.remove(name), Map.of());
     List<Event> events = new ArrayList<>();
     for (PendingChange pending : due.values()) {
       AttributeChanged change = Attributes.evaluated(pending.change(), control.cib());
-      if (!Objects.equals(change.value(), Attributes.currentValue(change, control.cib()))) {
+      boolean restarted = !Objects.equals(pending.instance(), term.instance(change.node()));
+      if (!restarted
+          && !Objects.equals(change.value(), Attributes.currentValue(change, control.cib()))) {
         events.add(change);
       }
     }
@@ -105,5 +130,6 @@ final class Dampening {
   void end() {
     byName.keySet().forEach(name -> out.cancel(TIMER + name));
     byName.clear();
+    waiting.clear();
   }
 }

@@ -44,6 +44,12 @@ final class DampenedUpdates {
     update.send();
   }
 
+  /** Stops repeating a user's update of an attribute. Returns whether one was pending. */
+  synchronized boolean withdraw(String user, String node, String name) {
+    Map<List<String>, Update> pending = pendingByUser.get(user);
+    return pending != null && pending.remove(List.of(node, name)) != null;
+  }
+
   private final class Update {
     private final MemberClient member;
     private final Command.Dampen command;

@@ -3,6 +3,7 @@ package io.rulemaker.node.tools;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
@@ -14,7 +15,6 @@ import io.rulemaker.tools.common.Retry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** Runs tools and commands against the local member, with the permissions of the calling user. */
 public final class ServiceTools implements ToolServer.Handler {
@@ -25,11 +25,17 @@ public final class ServiceTools implements ToolServer.Handler {
   private final DampenedUpdates updates =
       new DampenedUpdates(CompletableFuture.delayedExecutor(Retry.DELAY_MS, TimeUnit.MILLISECONDS));
 
-  private record LocalMember(Admin admin, String localNode, Consumer<Command.Dampen> sender)
+  private record LocalMember(
+      Admin admin, String localNode, String user, MemberClient member, DampenedUpdates updates)
       implements LiveCluster {
     @Override
     public void dampen(Command.Dampen update) {
-      sender.accept(update);
+      updates.submit(user, member, update);
+    }
+
+    @Override
+    public boolean withdrawDampened(String node, String name) {
+      return updates.withdraw(user, node, name);
     }
   }
 
@@ -51,9 +57,12 @@ public final class ServiceTools implements ToolServer.Handler {
     if (!Tools.names().contains(words.get(0))) {
       process.requireOwnProcess(); // the installed program may be newer than the running service
     }
-    Caller caller = new Caller(user, Caller.Role.OPERATOR).orAgent(process::variable);
-    Admin admin = new Admin(member.connection(), caller, analyzer);
-    LiveCluster live = new LocalMember(admin, node, update -> updates.submit(user, member, update));
+    Caller person = new Caller(user, Caller.Role.OPERATOR);
+    Caller caller = person.orAgent(process::variable);
+    LiveConnection connection =
+        caller.equals(person) ? member.connection() : Retry.queries(member.connection());
+    LiveCluster live =
+        new LocalMember(new Admin(connection, caller, analyzer), node, user, member, updates);
     return Tools.run(new Invocation(words.get(0), arguments, process, live));
   }
 }

@@ -73,7 +73,8 @@ final class LiveAttributes {
       }
       // Send even an unchanged value, because it must replace any pending update.
       cluster.dampen(new Command.Dampen(event, update.delayMs()));
-    } else if (!Objects.equals(before, update.value())) {
+    } else if (cluster.withdrawDampened(update.node(), update.name())
+        || !Objects.equals(before, update.value())) {
       String description = "Updated " + update.name() + " on " + update.node();
       Retry.apply(
           cluster.admin(), context -> context.submit(new Command.SubmitEvent(event), description));

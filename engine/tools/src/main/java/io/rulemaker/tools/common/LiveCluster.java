@@ -23,4 +23,12 @@ public interface LiveCluster {
   default void dampen(Command.Dampen update) {
     Retry.apply(admin(), context -> context.submit(update, "Updated " + update.change().name()));
   }
+
+  /**
+   * Stops sending the caller's dampened update of an attribute, because a newer value replaces it.
+   * Returns whether the leader may still apply that update.
+   */
+  default boolean withdrawDampened(String node, String name) {
+    return false;
+  }
 }

@@ -30,4 +30,9 @@ record OnBehalfOf(String user, LiveCluster cluster) implements LiveCluster {
     admin(); // refuses a restricted user
     cluster.dampen(update);
   }
+
+  @Override
+  public boolean withdrawDampened(String node, String name) {
+    return cluster.withdrawDampened(node, name);
+  }
 }

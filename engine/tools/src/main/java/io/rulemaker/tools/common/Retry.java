@@ -4,6 +4,9 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -26,9 +29,30 @@ public final class Retry {
         if (!isDue(e, attempt)) {
           throw e;
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
+        pause();
       }
     }
+  }
+
+  /**
+   * Returns a connection that retries its queries in the same way. An executor refuses them during
+   * an election, because it has no status of its own.
+   */
+  public static LiveConnection queries(LiveConnection connection) {
+    return command -> {
+      for (int attempt = 1; ; attempt++) {
+        Reply reply = connection.ask(command);
+        boolean refused = command instanceof Command.Query && reply.isRefused(Reply.Kind.NO_LEADER);
+        if (!refused || attempt == MAX_ATTEMPTS) {
+          return reply;
+        }
+        pause();
+      }
+    };
+  }
+
+  private static void pause() {
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(DELAY_MS));
   }
 
   /** Returns whether to retry a change that has failed the given number of times. */
