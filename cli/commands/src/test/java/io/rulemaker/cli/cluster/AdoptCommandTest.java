@@ -222,6 +222,7 @@ class AdoptCommandTest {
       value = {
         "class='ocf' provider='pacemaker' type='controld', DLM",
         "class='ocf' provider='pacemaker' type='remote', pacemaker_remote",
+        "class='ocf' provider='pacemaker' type='ClusterMon', crm_mon as a daemon",
         "class='ocf' provider='nobody' type='Nothing', not installed",
         "class='stonith' type='fence_nothing', not installed",
         "class='stonith' type='external/nothing', not installed",

@@ -9,7 +9,8 @@ import java.util.Set;
 
 /**
  * Finds the resources that cannot run under Rulemaker because they need the distributed lock
- * manager (DLM) or a pacemaker_remote guest. The scheduler can still simulate them.
+ * manager (DLM), a pacemaker_remote guest or crm_mon as a daemon. The scheduler can still simulate
+ * them.
  */
 public final class UnsupportedResources {
   private static final String DLM = "needs the DLM, which works only with Corosync";
@@ -29,6 +30,8 @@ public final class UnsupportedResources {
     for (AgentUse use : AgentUse.of(configuration)) {
       if (!use.template() && needsDlm(use.agent())) {
         found.add(use.resource() + " (" + use.agent() + ") " + DLM);
+      } else if (!use.template() && use.agent().type().equals("ClusterMon")) {
+        found.add(use.resource() + " (" + use.agent() + ") runs crm_mon as a daemon");
       }
     }
     configuration.walk(element -> check(element, found));
