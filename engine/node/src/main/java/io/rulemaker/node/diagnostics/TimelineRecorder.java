@@ -19,11 +19,13 @@ import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
@@ -63,6 +65,9 @@ public final class TimelineRecorder implements AutoCloseable {
 
   /** The incidents that have been reported but are still ongoing, by ID. */
   private final Map<String, Incident> ongoing = new ConcurrentSkipListMap<>();
+
+  /** The final reports of the last split that could not be saved yet. */
+  private final Queue<Incidents> unsaved = new ArrayDeque<>();
 
   /** The CIB from when the cluster was last idle, before the current incident. */
   private Element lastIdleCib;
@@ -160,6 +165,9 @@ public final class TimelineRecorder implements AutoCloseable {
       synchronized (timeline) {
         timeline.forget(retention.cutoffMs());
       }
+      for (; !unsaved.isEmpty(); unsaved.remove()) {
+        publish(unsaved.element());
+      }
       checkpoint(retention);
     }
   }
@@ -175,14 +183,13 @@ public final class TimelineRecorder implements AutoCloseable {
     return new TimelineRetention(all, completeMs, incidents, unreported(incidents));
   }
 
-  /** Writes the final reports of the incidents in progress, and continues them as a new one. */
-  private void split(Timeline all, List<Incident> incidents) throws IOException {
+  /** Ends the incidents in progress, and continues them as a new one, even if the disk is full. */
+  private void split(Timeline all, List<Incident> incidents) {
     synchronized (timeline) {
-      timeline.split(all.toMs(), incidents); // This must not depend on free disk space.
+      timeline.split(all.toMs(), incidents);
     }
-    for (Incident incident : incidents) {
-      report(all, incident.asContinued());
-    }
+    unsaved.clear();
+    incidents.forEach(incident -> unsaved.add(reportOf(all, incident.asContinued())));
   }
 
   /** Saves the part of the timeline that later incident reports may need. */
@@ -254,7 +261,7 @@ public final class TimelineRecorder implements AutoCloseable {
       if (report == null) {
         return; // Try again after the next poll.
       }
-      report(now, report);
+      publish(reportOf(now, report));
     }
     if (past.toMs() <= quietMs
         && member.await(new Command.Query(), RESPONSE_TIMEOUT_MS) instanceof Reply.State state) {
@@ -264,11 +271,12 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Saves the report of an incident, and announces the incident if it is new or has ended. */
-  private void report(Timeline all, Incident incident) throws IOException {
-    store.save(new Incidents(excerpt(all, incident), List.of(incident)));
+  private void publish(Incidents report) throws IOException {
+    store.save(report);
+    Incident incident = report.incidents().get(0);
     Incident before =
         incident.ongoing() ? ongoing.put(incident.id(), incident) : ongoing.remove(incident.id());
-    if (before == null) {
+    if (incident.id().compareTo(newestIncidentId) > 0) {
       newestIncidentId = incident.id();
     }
     if (before == null || !incident.ongoing()) {
@@ -294,9 +302,10 @@ public final class TimelineRecorder implements AutoCloseable {
     return found;
   }
 
-  /** Returns the part of the timeline that covers an incident and the period just before it. */
-  private static Timeline excerpt(Timeline all, Incident incident) {
-    return all.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
+  /** Returns an incident with the part of the timeline that covers it and the time just before. */
+  private static Incidents reportOf(Timeline all, Incident incident) {
+    Timeline excerpt = all.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
+    return new Incidents(excerpt, List.of(incident));
   }
 
   /** Handles a request for the timeline or for incidents. */
@@ -345,7 +354,7 @@ public final class TimelineRecorder implements AutoCloseable {
   private Reply findIncident(String id, Timeline now, List<Incident> current) throws IOException {
     for (Incident incident : current) {
       if (incident.id().equals(id)) {
-        return new Reply.Analyzed(new Incidents(excerpt(now, incident), List.of(incident)));
+        return new Reply.Analyzed(reportOf(now, incident));
       }
     }
     Optional<Incidents> stored = store.find(id);

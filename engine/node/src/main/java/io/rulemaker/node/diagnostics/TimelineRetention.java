@@ -54,12 +54,15 @@ record TimelineRetention(
         && incidents.stream().noneMatch(incident -> incident.id().equals(continuationId));
   }
 
-  /** Moves a cutoff before the incidents that span it, whose remainder would look like new ones. */
+  /**
+   * Moves a cutoff before the incidents that span it, whose remainder would look like new ones. The
+   * run period that ends when an incident begins is kept, because it defines the outage.
+   */
   private long outsideIncidents(long atMs) {
     long cutoffMs = atMs;
     for (int i = incidents.size() - 1; i >= 0; i--) {
       if (incidents.get(i).toMs() >= cutoffMs) {
-        cutoffMs = Math.min(cutoffMs, incidents.get(i).fromMs());
+        cutoffMs = Math.min(cutoffMs, incidents.get(i).fromMs() - 1);
       }
     }
     return cutoffMs;

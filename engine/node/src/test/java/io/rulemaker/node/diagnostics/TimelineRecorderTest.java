@@ -247,6 +247,24 @@ class TimelineRecorderTest {
     }
   }
 
+  @Test
+  void savesSplitIncidentOnceDiskIsWritableAgain() throws Exception {
+    Path obstacle = Files.createFile(directory.resolve("incidents"));
+    lines.add(segmentStart(BEGIN_MS));
+    lines.add(lossOfN1());
+    addHarmlessEvents(TimelineRetention.MAX_INCIDENT_ENTRIES);
+    try (TimelineRecorder recorder = timelineRecorder()) {
+      recorder.start();
+      checkpointAt(BEGIN_MS + 100_000);
+      assertEquals(1, incidents(recorder, null).timeline().events().size());
+
+      Files.delete(obstacle);
+      checkpointAt(BEGIN_MS + 200_000);
+
+      assertEquals("n1 was lost", incidents(recorder, null).incidents().get(1).summary());
+    }
+  }
+
   private static List<String> servicesOf(Incident incident) {
     return incident.outages().stream().map(Outage::service).sorted().toList();
   }
