@@ -353,7 +353,11 @@ public final class NodeService {
   /** Starts a graceful shutdown: moves the resources to other nodes, then leaves the cluster. */
   public void leave() {
     shutdown.evacuate(
-        config.node(), loop, timers, reason -> onLeave(new MemberOutput.Leave(false, reason)));
+        config.node(),
+        loop,
+        timers,
+        current.shutdownEscalationMs(),
+        reason -> onLeave(new MemberOutput.Leave(false, reason)));
   }
 
   private void onView(ClusterView view) {

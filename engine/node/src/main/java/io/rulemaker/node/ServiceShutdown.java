@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 final class ServiceShutdown {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceShutdown.class);
 
-  /** How long the resources may take to stop before the node leaves anyway, in ms (L-2). */
-  private static final long ESCALATION_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(20);
+  /** The time that systemd allows for closing the components after the escalation, in ms. */
+  private static final long EXIT_MARGIN_MS = TimeUnit.MINUTES.toMillis(1);
 
   private static final long REQUEST_RETRY_INTERVAL_MS = 1_000;
 
@@ -44,12 +44,18 @@ final class ServiceShutdown {
    * Requests that the cluster move this node's resources away, and retries until the request is
    * accepted.
    *
+   * @param escalationMs how long the resources may take to stop (L-2)
    * @param onTimeout receives the reason if the resources do not stop in time
    */
-  void evacuate(String node, MemberLoop loop, NodeTimers timers, Consumer<String> onTimeout) {
+  void evacuate(
+      String node,
+      MemberLoop loop,
+      NodeTimers timers,
+      long escalationMs,
+      Consumer<String> onTimeout) {
     LOG.info("Shutdown requested; moving resources off this node first");
-    timers.after(
-        ESCALATION_TIMEOUT_MS, () -> onTimeout.accept("the local resources did not stop in time"));
+    manager.extendTimeout(escalationMs + EXIT_MARGIN_MS);
+    timers.after(escalationMs, () -> onTimeout.accept("the local resources did not stop in time"));
     requestShutdown(node, loop, timers, 1);
   }
 

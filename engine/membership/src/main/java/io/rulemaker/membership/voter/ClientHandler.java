@@ -22,7 +22,6 @@ import java.util.List;
 
 /** Answers the commands of this member's clients, or passes them to the leader. */
 final class ClientHandler {
-  private static final long DEFAULT_ESCALATION_MS = 20 * 60_000L;
   private static final String ISOLATED_MESSAGE =
       "this node is isolated: it cannot reach the message brokers";
 
@@ -85,7 +84,7 @@ final class ClientHandler {
     }
     self.requestShutdown();
     ClusterProperties options = self.options(disk.durable().cib());
-    out.timer(Timers.ESCALATION, options.durationMs("shutdown-escalation", DEFAULT_ESCALATION_MS));
+    out.timer(Timers.ESCALATION, options.shutdownEscalationMs());
     passToLeader(request, command);
   }
 

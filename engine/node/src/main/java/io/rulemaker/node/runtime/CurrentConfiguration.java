@@ -68,6 +68,13 @@ public final class CurrentConfiguration {
     return cib == null ? Optional.empty() : witness;
   }
 
+  /** Returns {@code shutdown-escalation} in ms; its default if no configuration is stored. */
+  public synchronized long shutdownEscalationMs() {
+    return cib == null
+        ? ClusterProperties.DEFAULT_SHUTDOWN_ESCALATION_MS
+        : ClusterProperties.of(cib, clock.nowSeconds()).shutdownEscalationMs();
+  }
+
   public synchronized List<PolicySource> policySources() {
     return ConfiguredPolicies.of(cib);
   }

@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,6 +60,11 @@ public final class ServiceManager {
 
   public void stopping() {
     sendNotification("STOPPING=1");
+  }
+
+  /** Asks systemd to wait at least this long, in ms, for the start or stop that is in progress. */
+  public void extendTimeout(long ms) {
+    sendNotification("EXTEND_TIMEOUT_USEC=" + TimeUnit.MILLISECONDS.toMicros(ms));
   }
 
   /** Sets the text that {@code systemctl status} shows. */

@@ -15,6 +15,9 @@ import java.util.Optional;
  * needs them outside of a decision.
  */
 public final class ClusterProperties {
+  /** The default of {@code shutdown-escalation}, in ms. */
+  public static final long DEFAULT_SHUTDOWN_ESCALATION_MS = 20 * 60_000L;
+
   private final Map<String, String> texts = new LinkedHashMap<>();
 
   private ClusterProperties() {}
@@ -59,5 +62,12 @@ public final class ClusterProperties {
   /** Returns a duration option in ms, or the given default if it is absent or invalid. */
   public long durationMs(String name, long otherwise) {
     return Durations.interval(texts.get(name)).orElse(otherwise);
+  }
+
+  /**
+   * Returns how long a node waits for its resources to stop before it leaves anyway, in ms (L-2).
+   */
+  public long shutdownEscalationMs() {
+    return durationMs("shutdown-escalation", DEFAULT_SHUTDOWN_ESCALATION_MS);
   }
 }

@@ -33,7 +33,7 @@ class SystemdLabTest {
       case $1 in
         start) setsid sleep infinity > /dev/null 2>&1 & echo $! > /run/web.pid ;;
         stop) [ -e /run/web.pid ] || exit 0
-              sleep 2; kill "$(cat /run/web.pid)" && echo web >> /shared/stopped; rm /run/web.pid ;;
+              sleep 5; kill "$(cat /run/web.pid)" && echo web >> /shared/stopped; rm /run/web.pid ;;
         status) [ -e /run/web.pid ] || exit 3 ;;
       esac
       """;
@@ -76,7 +76,11 @@ class SystemdLabTest {
   private static void start(LiveCluster cluster) throws LabException, IOException {
     Lab lab = cluster.lab();
     lab.useSystemd(HOST);
-    String unit = Files.readString(UNIT).replace("/usr/bin/rulemaker", "/usr/local/bin/rulemaker");
+    // Stopping web takes longer than this timeout, so the service must extend it.
+    String unit =
+        Files.readString(UNIT)
+            .replace("/usr/bin/rulemaker", "/usr/local/bin/rulemaker")
+            .replaceFirst("TimeoutStopSec=.*", "TimeoutStopSec=3s");
     lab.write(HOST, "/etc/systemd/system/rulemaker.service", "644", unit);
     lab.write(HOST, "/etc/systemd/system/db.service", "644", DATABASE_UNIT);
     lab.write(HOST, "/etc/init.d/web", "755", WEB_SCRIPT);
