@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.rulemaker.cib.Element;
 import java.util.List;
@@ -23,6 +24,8 @@ class SlowOperationsTest {
     ScriptedCluster cluster = start("<op id='m' name='monitor' interval='10s' start-delay='1h'/>");
     cluster.run(30_000);
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
+
+    assertFalse(cluster.machine("c").alerts.toString().contains("monitor"), "it has not run yet");
 
     cluster.machine("b").powerOff();
     cluster.run(10_000);

@@ -52,10 +52,12 @@ final class OperationHistoryWriter {
     this.history = new HistoryEffects(cib.status(), names, problems);
   }
 
-  /** Records an operation as pending. The entry remains if no result ever arrives. */
+  /**
+   * Records an operation as pending. The entry remains if no result ever arrives. It ignores {@code
+   * record-pending=false}, because a new leader would not know that a resource is starting.
+   */
   void recordPending(GraphAction action, TransitionKey key, long nowSeconds) {
-    if (!TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())
-        && !"false".equals(action.meta().get("record_pending"))) {
+    if (!TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())) {
       for (Element record :
           cib.status().histories(history.nodeState(action), action.primitive().id())) {
         cib.saveHistory(key, record);

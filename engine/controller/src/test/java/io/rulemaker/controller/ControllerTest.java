@@ -551,4 +551,38 @@ class ControllerTest extends ControllerSteps {
     assertTrue(tasks.containsAll(List.of("stop", "start")), tasks::toString);
     assertFalse(status().contains("started-otherwise"), status());
   }
+
+  /** The confirmation of a delayed monitor has no agent metadata from which to compute digests. */
+  @Test
+  void delayedMonitorDoesNotInheritOutdatedRestartDigest() {
+    AgentParameterTraits traits = new AgentParameterTraits(List.of("state"), List.of());
+    cluster(false);
+    while (!open.isEmpty()) {
+      answer(open.get(0), expected(open.get(0)).withTraits(traits));
+    }
+    parameter("state", "/other");
+    answer(open("stop", "db"), OperationResult.done(0).withTraits(traits));
+    answer(open("start", "db"), OperationResult.done(0).withTraits(traits));
+    answer(open("monitor", "db"), OperationResult.scheduled(0));
+
+    step(new Event.ClockStepped());
+
+    assertEquals(List.of(), open);
+  }
+
+  /** The pending entry is all that tells a new leader about a start in progress. */
+  @Test
+  void recordsPendingStartEvenIfRecordPendingIsFalse() {
+    cluster(false);
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    Element defaults = configuration.add(new Element("op_defaults")).add("meta_attributes", "d");
+    defaults.addPair("d1", "record-pending", "false");
+    step(new Event.ConfigurationChanged(configuration, "a default was set", null));
+    run();
+
+    step(lost("n1"));
+
+    assertTrue(status().contains("-1:193;" + open("start", "db").key()), status());
+  }
 }

@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.AgentParameterTraits;
 import io.rulemaker.scheduler.config.DigestedParameters;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -75,6 +76,11 @@ public record ParameterDigest(
   }
 
   void writeTo(Element entry) {
+    if (!Objects.equals(all, entry.get("op-digest"))) {
+      // The entry is reused, and its partial digests would make the new parameters look outdated.
+      entry.set("op-force-restart", null).set("op-restart-digest", null);
+      entry.set("op-secure-params", null).set("op-secure-digest", null);
+    }
     entry.set("op-digest", all);
     if (restartDigest != null) {
       entry.set("op-force-restart", restarting).set("op-restart-digest", restartDigest);

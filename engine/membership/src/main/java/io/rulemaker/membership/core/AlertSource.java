@@ -42,8 +42,8 @@ public final class AlertSource {
   }
 
   /**
-   * Reports an operation that completed on this node or on an executor, unless it was cancelled or
-   * is a probe with the expected result.
+   * Reports an operation that completed on this node or on an executor, unless it did not run or is
+   * a probe with the expected result.
    */
   public void operation(Event event) {
     if (event instanceof OperationFinished end && shouldReportResult(end)) {
@@ -54,7 +54,9 @@ public final class AlertSource {
   private static boolean shouldReportResult(OperationFinished end) {
     boolean probe = end.request().probes();
     boolean expected = probe && end.result().exitCode() == end.key().targetRc();
-    return !expected && end.result().status() != ExecutionStatus.CANCELLED;
+    boolean ran =
+        end.result().status() != ExecutionStatus.CANCELLED && !end.result().wasOnlyScheduled();
+    return ran && !expected;
   }
 
   /** Raises alerts for the changes in the view and the status. Called at the end of each step. */
