@@ -1,11 +1,14 @@
 package io.rulemaker.controller;
 
+import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.port.OperationRequest;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Estimates how long an action can wait on its node, which runs one operation of a resource at a
@@ -13,10 +16,14 @@ import java.util.Map;
  * timed out while it was waiting would get a healthy node fenced (L-14).
  */
 final class QueueTimes {
+  private static final List<String> ATTRIBUTE_SETS =
+      List.of("meta_attributes", "instance_attributes");
+
   /** The longest timeout of each primitive's operations, in ms. */
   private final Map<String, Long> longestMs = new HashMap<>();
 
   private Element configuration;
+  private CibDocument document;
 
   /**
    * Returns the time to add to the timer of an action, in ms. It is 0 for a resource with default
@@ -24,47 +31,62 @@ final class QueueTimes {
    */
   long extraMs(Element cib, String resource) {
     if (configuration != cib.child("configuration")) {
-      read(cib.child("configuration"));
+      read(cib);
     }
     long timeoutMs = longestMs.getOrDefault(InstanceIds.stripInstanceNumber(resource), 0L);
     return Math.max(0, timeoutMs - OperationRequest.DEFAULT_TIMEOUT_MS);
   }
 
-  private void read(Element newest) {
-    configuration = newest;
-    long defaultMs =
-        newest.children("op_defaults").stream()
-            .mapToLong(QueueTimes::longestTimeoutMs)
-            .reduce(0, Math::max);
+  private void read(Element cib) {
+    configuration = cib.child("configuration");
+    document = new CibDocument(cib);
+    long defaultMs = 0;
+    for (Element defaults : configuration.children("op_defaults")) {
+      defaultMs = Math.max(defaultMs, longestValueMs(defaults, "timeout"));
+    }
     Map<String, Long> templatesMs = new HashMap<>();
-    for (Element template : newest.descendants("template")) {
+    for (Element template : configuration.descendants("template")) {
       templatesMs.put(template.id(), longestOperationMs(template));
     }
     longestMs.clear();
-    for (Element primitive : newest.descendants("primitive")) {
+    for (Element primitive : configuration.descendants("primitive")) {
       long inheritedMs =
           Math.max(defaultMs, templatesMs.getOrDefault(primitive.get("template"), 0L));
       longestMs.put(primitive.id(), Math.max(inheritedMs, longestOperationMs(primitive)));
     }
   }
 
-  private static long longestOperationMs(Element resource) {
-    return resource.descendants("op").stream()
-        .mapToLong(op -> Math.max(parseMs(op.get("timeout")), longestTimeoutMs(op)))
-        .reduce(0, Math::max);
+  private long longestOperationMs(Element resource) {
+    long longest = longestValueMs(resource, "pcmk_monitor_timeout");
+    for (Element operations : resolved(resource, "operations")) {
+      for (Element op : operations.children("op")) {
+        longest = Math.max(longest, parseMs(op.get("timeout")));
+        longest = Math.max(longest, longestValueMs(op, "timeout"));
+      }
+    }
+    return longest;
   }
 
-  /**
-   * Returns the longest {@code timeout} in the attribute sets of an element, whatever their rules.
-   */
-  private static long longestTimeoutMs(Element owner) {
-    return owner.descendants("nvpair").stream()
-        .filter(pair -> "timeout".equals(pair.get("name")))
-        .mapToLong(pair -> parseMs(pair.get("value")))
-        .reduce(0, Math::max);
+  /** Returns the longest value of an attribute in the sets of an element, whatever their rules. */
+  private long longestValueMs(Element owner, String name) {
+    long longest = 0;
+    for (String tag : ATTRIBUTE_SETS) {
+      for (Element set : resolved(owner, tag)) {
+        for (Element pair : resolved(set, "nvpair")) {
+          longest =
+              Math.max(longest, name.equals(pair.get("name")) ? parseMs(pair.get("value")) : 0);
+        }
+      }
+    }
+    return longest;
   }
 
+  private List<Element> resolved(Element parent, String tag) {
+    return parent.children(tag).stream().map(document::resolve).filter(Objects::nonNull).toList();
+  }
+
+  /** Parses a timeout with the same upper limit as the scheduler; 0 if it is missing or invalid. */
   private static long parseMs(String timeout) {
-    return timeout == null ? 0 : Durations.timeout(timeout).orElse(0);
+    return timeout == null ? 0 : Math.min(Integer.MAX_VALUE, Durations.timeout(timeout).orElse(0));
   }
 }

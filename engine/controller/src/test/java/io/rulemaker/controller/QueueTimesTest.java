@@ -1,0 +1,42 @@
+package io.rulemaker.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QueueTimesTest {
+  private static final String CIB =
+      """
+      <cib><configuration><resources>
+        <template id="slow"><operations id="shared"><op id="s" timeout="80s"/></operations></template>
+        <primitive id="default"><operations><op id="d" timeout="20s"/></operations></primitive>
+        <primitive id="derived" template="slow"/>
+        <primitive id="referring"><operations id-ref="shared"/></primitive>
+        <primitive id="huge"><operations><op id="h" timeout="9999999999999999s"/></operations></primitive>
+        <primitive id="device"><instance_attributes id="i">
+          <nvpair id="i1" name="pcmk_monitor_timeout" value="120"/>
+          <nvpair id="i2" name="timeout" value="900"/>
+        </instance_attributes></primitive>
+        <clone id="clone"><primitive id="db"><operations><op id="m">
+          <meta_attributes id="a"><nvpair id="a1" name="timeout" value="1min"/></meta_attributes>
+        </op></operations></primitive></clone>
+      </resources></configuration></cib>
+      """;
+
+  @ParameterizedTest
+  @CsvSource({
+    "default, 0",
+    "deleted, 0",
+    "derived, 60000",
+    "referring, 60000",
+    "huge, 2147463647",
+    "device, 100000",
+    "db:1, 40000"
+  })
+  void addsExcessOfLongestOperationTimeout(String resource, long expectedMs) throws CibException {
+    assertEquals(expectedMs, new QueueTimes().extraMs(CibReader.parse(CIB, "test"), resource));
+  }
+}
