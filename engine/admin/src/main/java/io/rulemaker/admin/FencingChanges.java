@@ -12,9 +12,10 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import java.util.List;
+import io.rulemaker.membership.fencing.FencingHistory;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Changes that fence a node manually or confirm that it is down. */
 public final class FencingChanges {
@@ -45,18 +46,23 @@ public final class FencingChanges {
       String effective =
           action != null ? action : Cibs.observe(state.cib()).options().fencingAction;
       String description = "Fenced " + node + " (" + effective + ")";
+      Predicate<Reply.Fencing> recent =
+          entry -> entry.target().equals(node) && !state.fencings().contains(entry);
       Reply reply;
       try {
         reply = context.connection().ask(new Command.FenceNow(node, effective, tag));
       } catch (AdminException e) {
-        if (e.kind() != UNREACHABLE || !awaitPending(context, node, state.fencings())) {
+        Predicate<Reply.Fencing> requested =
+            entry ->
+                entry.action().equals(effective) && !entry.origin().equals(FencingHistory.CLUSTER);
+        if (e.kind() != UNREACHABLE || !awaitPending(context, recent.and(requested))) {
           throw e;
         }
         context.completed(description);
         return;
       }
       if (node.equals(state.leader()) && reply.isRefused(Reply.Kind.NO_LEADER)) {
-        awaitNewLeader(context, node, state.fencings());
+        awaitNewLeader(context, node, recent);
         context.completed(description);
       } else {
         context.accept(reply, description);
@@ -68,14 +74,13 @@ public final class FencingChanges {
    * Follows a fencing in the history, because it takes longer than a client waits for a reply.
    * Returns false if the history does not show its result.
    */
-  private static boolean awaitPending(
-      ChangeContext context, String node, List<Reply.Fencing> before) {
+  private static boolean awaitPending(ChangeContext context, Predicate<Reply.Fencing> own) {
     BooleanSupplier ended =
         () ->
             context.state().fencings().stream()
-                .noneMatch(each -> each.target().equals(node) && each.outcome().equals("pending"));
-    return ConvergenceWaiter.poll(PENDING_TIMEOUT_SECONDS, ended)
-        && isFenced(context.state(), node, before);
+                .filter(own)
+                .noneMatch(entry -> entry.outcome().equals("pending"));
+    return ConvergenceWaiter.poll(PENDING_TIMEOUT_SECONDS, ended) && isFenced(context.state(), own);
   }
 
   /**
@@ -83,9 +88,8 @@ public final class FencingChanges {
    * reply.
    */
   private static void awaitNewLeader(
-      ChangeContext context, String node, List<Reply.Fencing> before) {
-    BooleanSupplier fenced = () -> isFenced(context.state(), node, before);
-    if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, fenced)) {
+      ChangeContext context, String node, Predicate<Reply.Fencing> own) {
+    if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, () -> isFenced(context.state(), own))) {
       throw TRY_AGAIN.exception(
           "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker"
               + " fence history %1$s'.",
@@ -93,13 +97,12 @@ public final class FencingChanges {
     }
   }
 
-  private static boolean isFenced(Reply.State state, String node, List<Reply.Fencing> before) {
-    for (Reply.Fencing fencing : state.fencings()) {
-      boolean relevant = fencing.target().equals(node) && !before.contains(fencing);
-      if (relevant && fencing.outcome().equals("done")) {
+  private static boolean isFenced(Reply.State state, Predicate<Reply.Fencing> own) {
+    for (Reply.Fencing fencing : state.fencings().stream().filter(own).toList()) {
+      if (fencing.outcome().equals("done")) {
         return true;
-      } else if (relevant && fencing.outcome().equals("failed")) {
-        throw TRY_AGAIN.exception("Failed to fence %s: %s", node, fencing.detail());
+      } else if (fencing.outcome().equals("failed")) {
+        throw TRY_AGAIN.exception("Failed to fence %s: %s", fencing.target(), fencing.detail());
       }
     }
     return false;

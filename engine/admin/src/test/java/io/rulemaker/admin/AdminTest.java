@@ -19,6 +19,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.fencing.FencingHistory;
 import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.util.List;
@@ -236,8 +237,23 @@ class AdminTest {
   /** An SBD device or a watchdog can take longer than a client waits for one reply. */
   @Test
   void fencingWaitsForPendingResultAfterReplyTimeout() {
-    Reply.Fencing pending = new Reply.Fencing("n2", "off", "a client", 1, "pending", "by n1", 0);
-    Reply.Fencing done = new Reply.Fencing("n2", "off", "a client", 1, "done", "by n1", 2);
+    ChangeResult result = fenceSlowly(fencing("off", "a client", "done"));
+
+    assertTrue(result.toString().contains("Fenced n2 (off)"), result.toString());
+  }
+
+  @Test
+  void slowFencingDoesNotTakeResultOfAnotherRequest() {
+    Reply.Fencing unfenced = fencing("on", "a client", "done");
+    Reply.Fencing automatic = fencing("off", FencingHistory.CLUSTER, "done");
+    Reply.Fencing failed = fencing("off", "a client", "failed");
+
+    assertThrows(AdminException.class, () -> fenceSlowly(unfenced, automatic, failed));
+  }
+
+  /** Fences n2 on a cluster whose history shows the results only after the reply has timed out. */
+  private ChangeResult fenceSlowly(Reply.Fencing... results) {
+    Reply.Fencing pending = fencing("off", "a client", "pending");
     LiveConnection slow =
         command -> {
           if (command instanceof Command.FenceNow) {
@@ -245,13 +261,16 @@ class AdminTest {
             throw new AdminException(AdminException.Kind.UNREACHABLE, "did not respond in time");
           }
           Reply reply = cluster.ask(command);
-          cluster.fencings.replaceAll(entry -> done);
+          if (cluster.fencings.remove(pending)) {
+            cluster.fencings.addAll(List.of(results));
+          }
           return reply;
         };
 
-    ChangeResult result =
-        new Admin(slow, Caller.local()).apply(FencingChanges.fence("n2", "off"), FORCED);
+    return new Admin(slow, Caller.local()).apply(FencingChanges.fence("n2", "off"), FORCED);
+  }
 
-    assertTrue(result.toString().contains("Fenced n2 (off)"), result.toString());
+  private static Reply.Fencing fencing(String action, String origin, String outcome) {
+    return new Reply.Fencing("n2", action, origin, 1, outcome, "by n1", 0);
   }
 }
