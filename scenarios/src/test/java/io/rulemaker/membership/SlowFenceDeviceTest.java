@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.scheduler.status.RecordedEvent;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests fence devices that take longer than the controller waits for a result, which is 120 s. */
 class SlowFenceDeviceTest {
   private static final long FENCING_MS = 300_000;
+
+  private static final String BANNED_FROM_LEADER =
+      "<rsc_location id='ban' rsc='power' node='a' score='-INFINITY'/>";
 
   private static final String TIMEOUTS =
       """
@@ -41,13 +46,28 @@ class SlowFenceDeviceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "<rsc_location id='ban' rsc='power' node='a' score='-INFINITY'/>"})
+  @ValueSource(strings = {"", BANNED_FROM_LEADER})
   void fencesNodeOnceAndRecoversAsSoonAsDeviceResponds(String constraints) {
     ScriptedCluster cluster = start(constraints);
 
     cluster.machine("c").powerOff();
 
     assertRecoversAfterOneFencing(cluster);
+  }
+
+  /** The leader sends a fencing again if its result has not arrived, but may be on its way. */
+  @Test
+  void followerIgnoresRepetitionOfCompletedFencing() {
+    ScriptedCluster cluster = start(BANNED_FROM_LEADER);
+    cluster.machine("c").powerOff();
+    cluster.run(FENCING_MS + 5_000);
+    Effect.FenceNode completed = cluster.fenced.get(cluster.fenced.size() - 1);
+    cluster.fenced.clear();
+
+    cluster.machine("b").step(new MemberInput.MessageReceived("a", completed));
+    cluster.run(1_000);
+
+    assertEquals(List.of(), cluster.fenced);
   }
 
   @Test

@@ -21,6 +21,13 @@ public final class DuplicateFilter {
   }
 
   /**
+   * Records a fencing, and returns whether it is new. That of a client has no key, and always is.
+   */
+  public boolean isNew(Effect.FenceNode action) {
+    return action.key() == null || add(action.term() + " " + action.key());
+  }
+
+  /**
    * Records a forwarded command, and returns whether it is new. A command with a negative ID always
    * counts as new, because its sender repeats it deliberately.
    */

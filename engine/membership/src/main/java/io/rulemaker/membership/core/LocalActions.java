@@ -43,10 +43,10 @@ public final class LocalActions {
 
   /**
    * Passes an action to the fencer, which uses the devices of the proposed CIB, or of the stored
-   * CIB if {@code proposed} is null. Ignores a duplicate of the controller's action in progress.
+   * CIB if {@code proposed} is null. Ignores a duplicate of the controller's action.
    */
   public void fence(FenceNode action, Element proposed) {
-    if (action.key() != null && fencings.stream().anyMatch(each -> each.action().equals(action))) {
+    if (!received.isNew(action)) {
       return;
     }
     fencings.add(new StartedFencing(action, view.instanceOf(action.request().target())));
