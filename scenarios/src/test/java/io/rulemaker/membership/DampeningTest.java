@@ -23,7 +23,7 @@ class DampeningTest {
 
   private String value(String node) {
     for (Element state :
-        cluster.machine("a").state().cib().child("status").children("node_state")) {
+        cluster.machine("c").state().cib().child("status").children("node_state")) {
       if (node.equals(state.get("uname"))) {
         return StatusDocument.transientAttribute(state, "pingd");
       }
@@ -118,5 +118,20 @@ class DampeningTest {
     assertNull(value("c"));
     cluster.run(2 * DELAY_MS);
     assertEquals("0", value("c"));
+  }
+
+  @Test
+  void appliesChangeForExecutorThatRegistersDuringDelay() {
+    cluster.addExecutor("x").start();
+    cluster.settle();
+    cluster.cut("x", "b");
+    cluster.machine("a").powerOff();
+    cluster.until(() -> "b".equals(cluster.machine("b").state().leader()));
+
+    ask("b", "x", "0");
+    cluster.heal();
+    cluster.run(2 * DELAY_MS);
+
+    assertEquals("0", value("x"));
   }
 }

@@ -143,7 +143,7 @@ final class LocalResources {
    * resources that become active later, until {@link #resumeControl} is called.
    */
   void shutDown(Shutdown what) {
-    shutdown = what;
+    shutdown = shutdown == Shutdown.STOP_ALL ? shutdown : what; // A demotion replaces no stop.
     running.values().forEach(this::shutDownFirst);
     performNextLocally();
   }

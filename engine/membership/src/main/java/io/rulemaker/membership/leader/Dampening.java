@@ -114,7 +114,8 @@ final class Dampening {
     List<Event> events = new ArrayList<>();
     for (PendingChange pending : due.values()) {
       AttributeChanged change = Attributes.evaluated(pending.change(), control.cib());
-      boolean restarted = !Objects.equals(pending.instance(), term.instance(change.node()));
+      boolean restarted =
+          pending.instance() != null && !pending.instance().equals(term.instance(change.node()));
       if (!restarted
           && !Objects.equals(change.value(), Attributes.currentValue(change, control.cib()))) {
         events.add(change);

@@ -8,6 +8,7 @@ import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** Retries a change during an election, because an agent would treat the error as a failure. */
@@ -39,15 +40,16 @@ public final class Retry {
    * an election, because it has no status of its own.
    */
   public static LiveConnection queries(LiveConnection connection) {
+    AtomicInteger refusals = new AtomicInteger(); // One limit applies to all queries of a call.
     return command -> {
-      for (int attempt = 1; ; attempt++) {
-        Reply reply = connection.ask(command);
-        boolean refused = command instanceof Command.Query && reply.isRefused(Reply.Kind.NO_LEADER);
-        if (!refused || attempt == MAX_ATTEMPTS) {
-          return reply;
-        }
+      Reply reply = connection.ask(command);
+      while (command instanceof Command.Query
+          && reply.isRefused(Reply.Kind.NO_LEADER)
+          && refusals.incrementAndGet() < MAX_ATTEMPTS) {
         pause();
+        reply = connection.ask(command);
       }
+      return reply;
     };
   }
 
