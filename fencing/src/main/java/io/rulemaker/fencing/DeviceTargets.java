@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class DeviceTargets {
   private static final long CACHE_TTL_MS = 60_000;
-  private static final long QUERY_TIMEOUT_MS = 20_000;
+  private static final long QUERY_TIMEOUT_MS = 60_000;
 
   private final DeviceActions actions;
   private final Clock clock;

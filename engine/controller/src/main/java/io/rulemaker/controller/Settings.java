@@ -1,6 +1,7 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Options;
@@ -50,7 +51,9 @@ record Settings(Options options) {
   }
 
   int maxFencingAttempts() {
-    return number("fencing-max-attempts", number("stonith-max-attempts", MAX_FENCING_ATTEMPTS));
+    String older = options.texts.get("stonith-max-attempts");
+    return Score.parse(options.texts.getOrDefault("fencing-max-attempts", older))
+        .orElse(MAX_FENCING_ATTEMPTS);
   }
 
   ConcurrencyLimits limits() {
