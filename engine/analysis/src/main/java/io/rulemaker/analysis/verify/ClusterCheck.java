@@ -1,19 +1,28 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.List;
 
 /** Checks the CIB version, and the cluster properties for unsafe settings. */
 record ClusterCheck(Cluster cluster) {
 
+  /** The durations that only a running cluster reads, so that the scheduler does not check them. */
+  private static final List<String> RUNTIME_DURATIONS =
+      List.of("cluster-recheck-interval", "dc-deadtime", "shutdown-escalation", "transition-delay");
+
   void check() {
     checkVersion();
-    checkFencing(cluster.document.section("crm_config"));
+    Element section = cluster.document.section("crm_config");
+    checkFencing(section);
+    checkUnsupportedOptions(section);
+    RUNTIME_DURATIONS.forEach(name -> checkDuration(section, name));
     TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
   }
 
@@ -50,7 +59,41 @@ record ClusterCheck(Cluster cluster) {
           section,
           "no-quorum-policy 'ignore' with more than two nodes: every partition keeps"
               + " running resources (split brain)",
-          "use stop, freeze or fence");
+          "use stop or freeze");
+    }
+  }
+
+  /** Reports the options that the scheduler implements, but a running cluster does not. */
+  private void checkUnsupportedOptions(Element section) {
+    Options options = cluster.options();
+    if (options.shutdownLock) {
+      cluster.warn(
+          section,
+          "shutdown-lock is not implemented in a running cluster: resources move once their node has left",
+          "disable the resources before the shutdown, or restrict them with location constraints");
+    }
+    String policy = options.texts.getOrDefault("no-quorum-policy", "");
+    if (options.fencingEnabled && policy.matches("(?i)fence|suicide")) {
+      cluster.warn(
+          section,
+          "no-quorum-policy 'fence' is not implemented for members: they only stop their resources",
+          "use stop, with watchdog fencing if an isolated member must be reset");
+    }
+    if (!options.startupProbes) {
+      cluster.warn(
+          section,
+          "probes are disabled: a resource can be started twice after a leader change (split brain)",
+          "remove enable-startup-probes, or use resource-discovery on location constraints");
+    }
+  }
+
+  private void checkDuration(Element section, String name) {
+    String value = cluster.options().texts.get(name);
+    if (value != null && Durations.interval(value).isEmpty()) {
+      cluster.warn(
+          section,
+          "option " + name + " '" + value + "' is invalid; the default applies",
+          "use a duration such as 60s");
     }
   }
 }

@@ -10,6 +10,8 @@ import io.rulemaker.scheduler.model.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that each mistake is reported once, with its element, and that a valid configuration has no
@@ -176,6 +178,21 @@ class ConfigurationVerifierTest {
         problems(twoOptions, dummy("a"), "")
             .toString()
             .contains("no-quorum-policy 'suicide' requires fencing; using stop"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "shutdown-lock, true, shutdown-lock is not implemented",
+        "no-quorum-policy, suicide, no-quorum-policy 'fence' is not implemented",
+        "enable-startup-probes, false, can be started twice",
+        "cluster-recheck-interval, 1d, cluster-recheck-interval '1d' is invalid",
+        "shutdown-escalation, long, shutdown-escalation 'long' is invalid"
+      })
+  void warnsAboutOptionThatRunningClusterDoesNotHonor(String name, String value, String warning) {
+    String found = problems(options(name, value), FENCE + dummy("a"), "").toString();
+    assertTrue(found.contains(warning), found);
   }
 
   @Test
