@@ -31,9 +31,11 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
     PerformOperation start = x.dispatch("start", "db");
     x.isolate();
-    assertEquals(List.of("stop ip"), x.requested());
+    assertEquals(List.of(), x.requested(), "db may need ip");
     x.complete(start, ExitCode.OK);
-    assertEquals(List.of("stop ip", "stop db"), x.requested());
+    assertEquals(List.of("stop db"), x.requested());
+    x.complete(x.next(), ExitCode.OK);
+    assertEquals(List.of("stop ip"), x.requested());
   }
 
   @Test
@@ -95,7 +97,17 @@ class ExecutorAloneTest {
     x.isolate();
     x.acceptLeader(LoneExecutor.TERM + 64);
     x.complete(start, ExitCode.OK);
-    assertEquals(List.of("stop ip"), x.requested());
+    assertEquals(List.of(), x.requested());
+  }
+
+  @Test
+  void stopsNoFurtherResourceAfterLeaderReturns() {
+    LoneExecutor x = new LoneExecutor("stop").runs("ip").runs("db");
+    x.isolate();
+    assertEquals(List.of("stop db"), x.requested());
+    x.acceptLeader(LoneExecutor.TERM + 64);
+    x.complete(x.next(), ExitCode.OK);
+    assertEquals(List.of(), x.requested());
     assertNotEquals("x#1", x.instance(), "a new instance makes the leader probe the local changes");
     assertTrue(x.startedProbeRequested, "resources that are no longer configured are probed too");
   }
