@@ -293,6 +293,26 @@ class DecisionFailureTest {
   }
 
   @Test
+  void burstOfAttributeChangesDelaysRecoveryByFewDecisions() {
+    ScriptedCluster cluster = three();
+    String node = cluster.nodesOf("db").iterator().next();
+    cluster.virtual.setDecisionDuration(500);
+    cluster.decidedWith.clear();
+    for (int i = 0; i < 100; i++) {
+      cluster
+          .machine("b")
+          .ask(new Command.SubmitEvent(new Event.AttributeChanged("b", "load", "" + i)));
+    }
+    cluster
+        .machine("b")
+        .ask(new Command.SubmitEvent(new Event.AttributeChanged(node, "standby", "on")));
+
+    cluster.until(() -> !cluster.nodesOf("db").contains(node));
+
+    assertEquals(3, cluster.decidedWith.size());
+  }
+
+  @Test
   void convergesAfterNodeRebootsDuringLongDecision() {
     ScriptedCluster cluster = three();
     String place = cluster.nodesOf("db").iterator().next();

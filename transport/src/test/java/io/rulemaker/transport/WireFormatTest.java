@@ -94,6 +94,7 @@ class WireFormatTest {
         new Event.RemoteLost("box1", true),
         new Event.ClockStepped(),
         new Event.PoliciesChanged(),
+        new Event.DecisionsPaused(true),
         new Event.TimerFired(new ControllerTimer(ControllerTimer.Kind.ACTION, 2, 5, 3)),
         new Effect.PerformOperation(KEY, 4, "web1", REQUEST),
         new Effect.FenceNode(KEY, 4, FENCING),

@@ -60,6 +60,7 @@ public final class Controller {
   private final Set<String> leaving = new LinkedHashSet<>();
   private long transitions;
   private boolean decisionDue;
+  private boolean paused;
 
   /** Whether this transition only retries actions that a dependency cycle left unexecuted. */
   private boolean isRetryForUnexecutedActions;
@@ -193,7 +194,7 @@ public final class Controller {
 
   /** Returns whether no transition is in progress and no decision is due or pending. */
   public boolean idle() {
-    return transition == null && !decisionDue && pendingDecision == null;
+    return transition == null && !decisionDue && pendingDecision == null && !paused;
   }
 
   public boolean decides() {
@@ -266,6 +267,8 @@ public final class Controller {
   private void handle(Event event, Step step) {
     if (event instanceof Event.TimerFired fired) {
       handleTimer(fired.timer(), step);
+    } else if (event instanceof Event.DecisionsPaused change) {
+      paused = change.paused();
     } else {
       events.handle(event, step);
     }
@@ -329,7 +332,7 @@ public final class Controller {
         }
         end(step);
       }
-      if (pendingDecision != null || !decisionDue || !timer.mayDecide(settings, step)) {
+      if (pendingDecision != null || !decisionDue || paused || !timer.mayDecide(settings, step)) {
         return;
       }
       decide(step);

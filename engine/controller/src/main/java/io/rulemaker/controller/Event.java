@@ -265,6 +265,12 @@ public sealed interface Event extends Message {
   /** The leader's wall clock was stepped. */
   record ClockStepped() implements Event {}
 
+  /**
+   * The leader begins or ends processing a backlog of events. No decision is made in between, so
+   * that the whole backlog needs only one.
+   */
+  record DecisionsPaused(boolean paused) implements Event {}
+
   /** A timer set by the controller has expired. */
   record TimerFired(ControllerTimer timer) implements Event {
     public TimerFired {

@@ -22,6 +22,9 @@ public final class LeaseGuard {
   private boolean frozen;
   private boolean deciding;
 
+  /** Whether the last call to {@link #catchUp} left work behind because a decision began. */
+  private boolean backlog;
+
   /** Applies the requested decision; null until the decision has arrived. */
   private Runnable applyDecision;
 
@@ -81,6 +84,9 @@ public final class LeaseGuard {
    * Deferred events about lost nodes are processed first. If there are any, a decision that
    * completed in the meantime is discarded, because it assumed that those nodes were up.
    *
+   * <p>Each piece of work may cause a decision, which defers the rest again. After the first such
+   * decision, the rest is run with decisions paused, or it could grow faster than it is processed.
+   *
    * @param run receives the deferred events
    * @return whether all deferred work has been done
    */
@@ -98,10 +104,19 @@ public final class LeaseGuard {
     } else if (continuation != null) {
       continuation.run();
     }
-    while (!isLeaseInDoubt() && !deciding && !deferredWork.isEmpty()) {
+    if (backlog && canRunNext()) {
+      deferredWork.addFirst(() -> run.accept(List.of(new Event.DecisionsPaused(true))));
+      deferredWork.addLast(() -> run.accept(List.of(new Event.DecisionsPaused(false))));
+    }
+    while (canRunNext()) {
       deferredWork.remove().run();
     }
+    backlog = deciding && !deferredWork.isEmpty();
     return hasNoDeferredWork();
+  }
+
+  private boolean canRunNext() {
+    return !isLeaseInDoubt() && !deciding && !deferredWork.isEmpty();
   }
 
   void discardDeferredWork() {
