@@ -9,6 +9,7 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effect.SetTimer;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Objects;
 
@@ -111,6 +112,9 @@ final class ActionStarter {
    */
   private void clearFailures(GraphAction action) {
     String resource = action.primitive().id();
+    cib.status()
+        .histories(state(action), resource)
+        .forEach(HistoryWriter::markEntriesBeforeFailure);
     boolean failed = FailCountAttributes.forget(cib.status(), state(action), resource);
     cib.statusChanged();
     if (failed) {

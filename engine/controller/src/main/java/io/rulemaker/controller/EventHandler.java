@@ -26,7 +26,7 @@ final class EventHandler {
     this.history = controller.history();
   }
 
-  /** Handles any event except a timer event. */
+  /** Handles any event except those that control the timing of decisions. */
   void handle(Event event, Step step) {
     if (event instanceof Event.MembershipChanged e) {
       changeMembership(e, step);
@@ -97,7 +97,7 @@ final class EventHandler {
     for (String node : event.left()) {
       results.abandon(node);
       history.nodeLeft(node);
-      cib.markNodeDown(cib.nodeState(node));
+      cib.markNodeLeft(node);
       controller.abortAndDecide(node + " left");
     }
     for (String node : event.joined()) {

@@ -94,14 +94,20 @@ final class HistoryCleaner {
 
   /**
    * Marks a resource as running if it is no longer configured and its history is empty, so that the
-   * scheduler stops it. No probe would ever find such a resource.
+   * scheduler stops it. No probe would ever find such a resource. On a node that is down, such a
+   * history is left over from a shutdown lock, and is removed.
    *
    * @param nowSeconds the time, in epoch seconds
    */
   void stopUnprobed(long nowSeconds) {
     for (Element state : status.nodeStates()) {
       for (Element history : StatusDocument.historiesOf(state)) {
-        if (history.child("lrm_rsc_op") == null && !isConfigured(history.id())) {
+        if (history.child("lrm_rsc_op") != null || isConfigured(history.id())) {
+          continue;
+        }
+        if ("down".equals(state.get("join")) && "down".equals(state.get("expected"))) {
+          status.removeResourceHistory(state, history.id());
+        } else {
           recordAsRunning(state, history, nowSeconds);
         }
       }
@@ -112,6 +118,7 @@ final class HistoryCleaner {
     OperationRecord.Ending found = OperationRecord.Ending.simulated(ExitCode.OK, "", nowSeconds);
     OperationRecord probe = OperationRecord.of(history, Task.MONITOR, state.get("uname"), found);
     new HistoryWriter(status).record(state, history.id(), probe);
+    history.children("lrm_rsc_op").forEach(entry -> entry.set(HistoryWriter.UNCONFIRMED, "true"));
   }
 
   private static boolean isFailedStop(Element operation) {
@@ -133,6 +140,7 @@ final class HistoryCleaner {
         operation.detach();
       } else if (isFailedStop(operation)) {
         HistoryWriter.rewriteAsSuccess(operation, resource, Task.MONITOR);
+        operation.set(HistoryWriter.UNCONFIRMED, "true");
       }
     }
   }

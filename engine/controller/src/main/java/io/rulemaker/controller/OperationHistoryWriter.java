@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.controller.status.HistoryEffects;
 import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.OperationRecord.Ending;
 import io.rulemaker.controller.status.ParameterDigest;
@@ -57,14 +58,19 @@ final class OperationHistoryWriter {
    * record-pending=false}, because a new leader would not know that a resource is starting.
    */
   void recordPending(GraphAction action, TransitionKey key, long nowSeconds) {
-    if (!TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())) {
-      for (Element record :
-          cib.status().histories(history.nodeState(action), action.primitive().id())) {
-        cib.saveHistory(key, record);
-      }
-      history.record(action, action.expectedExitCode(), Ending.pending(key.toString(), nowSeconds));
-      cib.statusChanged();
+    if (TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())) {
+      return;
     }
+    Element state = history.nodeState(action);
+    LockedHistories.updateAgent(cib.status(), state, action.primitive());
+    for (Element record : cib.status().histories(state, action.primitive().id())) {
+      cib.saveHistory(key, record);
+    }
+    history.record(action, action.expectedExitCode(), Ending.pending(key.toString(), nowSeconds));
+    if (action.expectedExitCode() != ExitCode.NOT_RUNNING) {
+      LockedHistories.unlock(cib.status(), state, action.primitive().id());
+    }
+    cib.statusChanged();
   }
 
   /** Records the result of an action, using the request that the executor actually ran. */
@@ -94,9 +100,19 @@ final class OperationHistoryWriter {
         int expected = expected(action, result);
         long atSeconds = MigrationOrder.timeOf(cib.status(), event.request(), nowSeconds);
         history.record(action, expected, ending(event.key(), result, atSeconds));
+        unlockUnlessStopped(cib, state, event);
+        if (action.is(Task.STOP) && isExpectedResult(ExitCode.OK, result)) {
+          LockedHistories.lock(cib.status(), state, action);
+        }
       }
     }
     cib.statusChanged();
+  }
+
+  private static void unlockUnlessStopped(WorkingCib cib, Element state, OperationFinished event) {
+    if (!isExpectedResult(ExitCode.NOT_RUNNING, event.result())) {
+      LockedHistories.unlock(cib.status(), state, event.request().resource());
+    }
   }
 
   /** Returns the expected exit code. For a probe, any conclusive code counts as expected. */
@@ -156,6 +172,7 @@ final class OperationHistoryWriter {
   private static void restoreReplacedEntry(Element record, Element pending, Element before) {
     int index = record.children().indexOf(pending);
     pending.detach();
+    LockedHistories.copyLock(before, record);
     List<Element> earlier = before.children("lrm_rsc_op");
     Element restored =
         earlier.stream().filter(entry -> pending.id().equals(entry.id())).findFirst().orElse(null);
@@ -255,6 +272,7 @@ final class OperationHistoryWriter {
             request.meta().get("notify_operation"),
             ending(event.key(), event.result(), nowSeconds));
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
+    unlockUnlessStopped(cib, state, event);
     if (!request.recurring()) {
       cib.status().operations(state, request.resource()).stream()
           .filter(entry -> event.key().toString().equals(entry.get("transition-key")))

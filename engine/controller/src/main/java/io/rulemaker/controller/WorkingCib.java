@@ -6,10 +6,12 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.status.HistoryEffects;
+import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.StatusDocument;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -172,10 +174,12 @@ final class WorkingCib {
   boolean join(String node, Element history, long nowSeconds) {
     Element state = member(node);
     boolean previouslySeen = state.has("in_ccm");
+    List<Element> locks = LockedHistories.of(state);
     status.forget(state);
     if (history != null) {
       status.restoreHistory(state, history);
     }
+    restoreLocks(state, locks);
     // Across a leader change, a member keeps its original join time.
     String known = history == null || previouslySeen ? "" : history.get("in_ccm", "");
     boolean wasMember = known.matches("[1-9]\\d+");
@@ -191,13 +195,22 @@ final class WorkingCib {
    */
   void remoteJoined(String node) {
     Element state = status.nodeState(node, node);
+    List<Element> locks = LockedHistories.of(state);
     status.forget(state);
+    restoreLocks(state, locks);
     state.set("expected", null); // The node may have been fenced earlier, but it is no longer down.
     if (state.has("node_fenced")) {
       state.set("node_fenced", "0");
     }
     clearHistory(new Event.HistoryCleared(node, null, true));
     status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
+  }
+
+  private void restoreLocks(Element state, List<Element> locks) {
+    HistoryCleaner cleaner = new HistoryCleaner(cib, status);
+    locks.stream()
+        .filter(lock -> cleaner.isConfigured(lock.id()))
+        .forEach(lock -> LockedHistories.restore(status, state, lock));
   }
 
   /** Discards the operation history and the transient attributes of a node. */
@@ -235,7 +248,15 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Records that a node shut down gracefully or is known to be running no resources. */
+  /** Records that a node shut down gracefully. It keeps its shutdown locks. */
+  void markNodeLeft(String node) {
+    Element state = nodeState(node);
+    List<Element> locks = LockedHistories.of(state);
+    markNodeDown(state);
+    restoreLocks(state, locks);
+  }
+
+  /** Records that a node is known to be running no resources, and discards its history. */
   void markNodeDown(Element state) {
     HistoryEffects.markNodeDown(status, state);
     state.set("in_ccm", "0").set("crmd", "0");

@@ -54,6 +54,12 @@ record ClusterCheck(Cluster cluster) {
           "fencing is enabled without any fence device: no resource will be started",
           FenceDeviceCoverage.NO_DEVICE_REMEDY);
     }
+    if (cluster.options().shutdownLock && !cluster.options().fencingEnabled) {
+      cluster.warn(
+          section,
+          "shutdown-lock without fencing: the resources of a lost node are not recovered",
+          "enable fencing, or remove shutdown-lock");
+    }
     if (cluster.noQuorumPolicy() == QuorumPolicy.IGNORE && cluster.nodes.size() > 2) {
       cluster.warn(
           section,
@@ -66,12 +72,6 @@ record ClusterCheck(Cluster cluster) {
   /** Reports the options that the scheduler implements, but a running cluster does not. */
   private void checkUnsupportedOptions(Element section) {
     Options options = cluster.options();
-    if (options.shutdownLock) {
-      cluster.warn(
-          section,
-          "shutdown-lock is not implemented in a running cluster: resources move once their node has left",
-          "disable the resources before the shutdown, or restrict them with location constraints");
-    }
     String policy = options.texts.getOrDefault("no-quorum-policy", "");
     if (options.fencingEnabled && policy.matches("(?i)fence|suicide")) {
       cluster.warn(

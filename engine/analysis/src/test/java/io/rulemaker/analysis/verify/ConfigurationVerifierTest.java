@@ -180,11 +180,19 @@ class ConfigurationVerifierTest {
             .contains("no-quorum-policy 'suicide' requires fencing; using stop"));
   }
 
+  @Test
+  void warnsAboutShutdownLockWithoutFencing() {
+    String options =
+        options("stonith-enabled", "false")
+            .replace("</cluster", "<nvpair id='l' name='shutdown-lock' value='true'/></cluster");
+    String found = problems(options, dummy("a"), "").toString();
+    assertTrue(found.contains("resources of a lost node are not recovered"), found);
+  }
+
   @ParameterizedTest
   @CsvSource(
       quoteCharacter = '"',
       value = {
-        "shutdown-lock, true, shutdown-lock is not implemented",
         "no-quorum-policy, suicide, no-quorum-policy 'fence' is not implemented",
         "enable-startup-probes, false, can be started twice",
         "cluster-recheck-interval, 1d, cluster-recheck-interval '1d' is invalid",

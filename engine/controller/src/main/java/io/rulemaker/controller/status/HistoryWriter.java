@@ -8,6 +8,12 @@ import java.util.List;
 
 /** Writes operations to the operation history of resources (SO-33 steps 2 to 7). */
 public final class HistoryWriter {
+  /**
+   * Marks an entry that is no evidence of a resource's state: no agent reported it, or a later
+   * failure has expired. It affects no decision.
+   */
+  public static final String UNCONFIRMED = "unconfirmed";
+
   private static final String TRANSITION_ID = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
   private final StatusDocument document;
@@ -86,6 +92,16 @@ public final class HistoryWriter {
     entry.set("transition-magic", "0:0;" + entry.get("transition-key"));
   }
 
+  /** Marks the entries that precede the last failure of a history as {@link #UNCONFIRMED}. */
+  public static void markEntriesBeforeFailure(Element history) {
+    Element failure = history.child("lrm_rsc_op", "id", history.id() + "_last_failure_0");
+    for (Element entry : history.children("lrm_rsc_op")) {
+      if (failure != null && !isPending(entry) && callId(entry) < callId(failure)) {
+        entry.set(UNCONFIRMED, "true");
+      }
+    }
+  }
+
   /** Returns the call id of a history entry, or 0 if it is missing or invalid. */
   public static long callId(Element entry) {
     try {
@@ -153,6 +169,7 @@ public final class HistoryWriter {
         .set("exec-time", Long.toString(ending.execTimeMs()))
         .set("queue-time", "0")
         .set(RunningSince.ATTRIBUTE, runningSince)
+        .set(UNCONFIRMED, null)
         .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, null);
     if (operation.migrationSource() != null) {
       entry.set("migrate_source", operation.migrationSource());

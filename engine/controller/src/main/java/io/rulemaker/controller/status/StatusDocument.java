@@ -234,8 +234,8 @@ public final class StatusDocument {
   public void clearOperationHistory(Element nodeState, String resource) {
     for (Element history : histories(nodeState, resource)) {
       List.copyOf(history.children()).forEach(Element::detach);
-      history.set("shutdown-lock", null);
     }
+    LockedHistories.unlock(this, nodeState, resource);
   }
 
   /** Returns all node states in CIB order. */

@@ -6,6 +6,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -65,10 +66,10 @@ public final class Takeover {
   private final List<Element> events;
 
   /**
-   * The newest status produced by a leader with quorum. This is the best source of executor state,
-   * because executors accept only leaders with quorum.
+   * The newest status produced by a leader with quorum, or else {@link #newest}. This is the best
+   * source of executor state, because executors accept only leaders with quorum.
    */
-  private final StatusSnapshot executorStatusCopy;
+  private final StatusSnapshot newestQuorate;
 
   public Takeover(MemberContext member, Election won) {
     this.self = member.self();
@@ -85,7 +86,7 @@ public final class Takeover {
         .filter(Objects::nonNull)
         .forEach(sources::add);
     this.newest = newest(source -> true).orElseThrow();
-    this.executorStatusCopy = newest(Takeover::isQuorate).orElse(newest);
+    this.newestQuorate = newest(Takeover::isQuorate).orElse(newest);
     this.events = EventReplica.mostAuthoritative(sources);
     mergeFollower(
         self.name(),
@@ -173,12 +174,12 @@ public final class Takeover {
   private boolean isRelevant(StatusSnapshot source, NodeSnapshot copy) {
     boolean irrelevant = isIrrelevant(quorum, document.cib(), source, copy.name());
     if (view.isMember(copy.name())) {
-      return source == executorStatusCopy || !(isQuorate(executorStatusCopy) && irrelevant);
+      return source == newestQuorate || !(isQuorate(newestQuorate) && irrelevant);
     }
     // The node is an executor or a removed member. A removed member can appear in the status of a
     // minority that did not know of the removal.
     boolean removedMember = !Booleans.isTrue(copy.head().get("remote_node"));
-    return source == executorStatusCopy && !(removedMember && irrelevant);
+    return source == newestQuorate && !(removedMember && irrelevant);
   }
 
   /**
@@ -293,6 +294,15 @@ public final class Takeover {
                 : UndeliveredActions.without(copy, key -> false));
       }
     }
+    for (NodeSnapshot copy : newestQuorate.nodes()) {
+      // A member that returns from a graceful shutdown has no status of its own.
+      if (follows(copy.name()) && "down".equals(copy.head().get("join"))) {
+        Element state = StatusReplica.stateOf(copy);
+        if (!LockedHistories.of(state).isEmpty()) {
+          status.add(state);
+        }
+      }
+    }
     if (newest.tickets() != null) {
       status.add(newest.tickets().copy());
     }
@@ -320,7 +330,7 @@ public final class Takeover {
 
   /** Returns, for each executor, the last report that an earlier leader acknowledged. */
   public List<ReportAck> acknowledgedExecutorReports() {
-    return executorStatusCopy.acknowledgements().stream()
+    return newestQuorate.acknowledgements().stream()
         .filter(each -> !view.isMember(each.node()))
         .toList();
   }

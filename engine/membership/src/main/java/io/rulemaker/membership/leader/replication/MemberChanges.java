@@ -5,6 +5,8 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Members.State;
 import io.rulemaker.controller.Voters;
+import io.rulemaker.controller.status.LockedHistories;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
@@ -151,7 +153,8 @@ public final class MemberChanges {
    * Advances the removal of a member. Call only when no voter change is in progress.
    *
    * @return an event that asks the controller to shut the member down, if it is a follower and is
-   *     not already shutting down; otherwise empty
+   *     not already shutting down, or to release its shutdown locks once it is down; otherwise
+   *     empty
    */
   public Optional<Event> advanceRemoval(String name) {
     if (quorum.voters().memberNames().contains(name)) {
@@ -161,10 +164,19 @@ public final class MemberChanges {
       return Optional.of(new Event.ShutdownRequested(name));
     }
     if (!term.followers().has(name) && !isStateUncertain(name)) {
+      if (holdsShutdownLocks(name)) {
+        return Optional.of(new Event.HistoryCleared(null, name, false));
+      }
       String what = "member " + name + " was removed";
       replication.changeMembers(
           all -> all.all().size() > 1 ? all.without(name) : all, what, reply -> {});
     }
     return Optional.empty();
+  }
+
+  private boolean holdsShutdownLocks(String name) {
+    return StatusDocument.stateOf(control.cib(), name)
+        .filter(state -> !LockedHistories.of(state).isEmpty())
+        .isPresent();
   }
 }
