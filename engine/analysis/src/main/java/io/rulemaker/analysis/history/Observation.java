@@ -9,6 +9,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.status.HistoryWriter;
 
 /**
  * The state of a resource on a node, as inferred from an operation result.
@@ -44,7 +45,7 @@ record Observation(State service, State promoted) {
   static Observation of(Element entry) {
     Task task = Task.of(entry.get("operation", ""));
     ExecutionStatus status = ExecutionStatus.ofCode(Integers.parse(entry.get("op-status"), 0));
-    return task == Task.MIGRATE_TO
+    return task == Task.MIGRATE_TO || entry.has(HistoryWriter.UNCONFIRMED)
         ? UNKNOWN
         : of(task, status, Integers.parse(entry.get("rc-code"), ExitCode.ERROR));
   }

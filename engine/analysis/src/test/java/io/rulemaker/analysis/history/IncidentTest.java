@@ -329,6 +329,14 @@ class IncidentTest {
   }
 
   @Test
+  void doesNotShowDeletedResourceAsRunningIfThatIsOnlyAssumed() throws CibException {
+    String probe = "operation='monitor' last-rc-change='%d' unconfirmed='true'";
+    joinWithEntry(builder, 60_000, probe.formatted(seconds(30_000)));
+
+    assertEquals(List.of(), builder.build().runPeriods());
+  }
+
+  @Test
   void failureFoundByFirstMonitorMayHaveOccurredAtAnyTimeSinceTheStart() {
     operation(1_000, "start", "web", "s1", 0, 10);
     operation(60_000, "monitor", "web", "s1", 7, 5);
