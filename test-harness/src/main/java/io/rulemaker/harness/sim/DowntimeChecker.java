@@ -179,9 +179,14 @@ final class DowntimeChecker {
       boolean began = real.fromMs() > fromMs - marginMs;
       boolean ended = real.toMs() < toMs + marginMs;
       // The operation history has only the last operation, and a lost node reports nothing.
-      boolean missedStart = began && hasGap(real.fromMs() - marginMs, toMs + marginMs);
+      boolean missedStart =
+          began
+              && (hasGap(real.fromMs() - marginMs, toMs + marginMs)
+                  || truth.resumedMs(node, toMs + skewMs) > real.fromMs());
       boolean followed =
-          ended ? wasObserved(fromMs - marginMs, real.toMs()) : node.equals(outage.to());
+          ended
+              ? wasObserved(fromMs - marginMs, real.toMs())
+              : node.equals(outage.to()) && !lostHistory(node, toMs);
       if (real.state() == UP && upMs > marginMs && !missedStart && followed) {
         throw violation(outage, "ran on " + node + " for " + upMs + " ms of that", fromMs, toMs);
       }
@@ -189,11 +194,25 @@ final class DowntimeChecker {
   }
 
   /**
-   * Returns whether all nodes were connected, and the leader was responsive, throughout a period.
+   * Returns whether a node is an executor whose result arrived during a gap in the recording. An
+   * executor keeps no history, so nothing shows what it ran before that result.
+   */
+  private boolean lostHistory(String node, long resultMs) {
+    return !cluster.machine(node).votes() && wasMissed(resultMs);
+  }
+
+  /**
+   * Returns whether all nodes were connected throughout a period, and the leader was responsive at
+   * its end. A leader that has just resumed needs one failure timeout to notice earlier failures.
    */
   private boolean wasObserved(long fromMs, long toMs) {
     return truth.wasConnected(fromMs, toMs)
-        && !confirmedMs.subSet(toMs - TimelineBuilder.POLL_INTERVAL_MS, toMs).isEmpty();
+        && wasConfirmedJustBefore(toMs)
+        && wasConfirmedJustBefore(toMs - detectionMs);
+  }
+
+  private boolean wasConfirmedJustBefore(long atMs) {
+    return !confirmedMs.subSet(atMs - TimelineBuilder.POLL_INTERVAL_MS, atMs).isEmpty();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberInput;
@@ -41,7 +42,7 @@ final class ServiceTruth implements Watcher {
   private final Map<List<String>, Integer> changing = new HashMap<>();
 
   private final Map<String, Long> lastStepMs = new HashMap<>();
-  private final Map<String, Long> resumedMs = new HashMap<>();
+  private final Map<String, TreeSet<Long>> resumedMs = new HashMap<>();
   private final Map<String, Long> poweredOffMs = new HashMap<>();
 
   /** When a resource was probed or an operation on it failed, by resource and node. */
@@ -49,6 +50,9 @@ final class ServiceTruth implements Watcher {
 
   /** The instances whose last operation was a failed recurring monitor, by resource and node. */
   private final Set<List<String>> failing = new HashSet<>();
+
+  /** The instances with a monitor that was canceled since the last agent call. */
+  private final Set<List<String>> canceled = new HashSet<>();
 
   /** When a resource was promoted or demoted, by resource and node. */
   private final Map<List<String>, TreeSet<Long>> roleChanges = new HashMap<>();
@@ -62,6 +66,7 @@ final class ServiceTruth implements Watcher {
 
   @Override
   public void called(String node, OperationRequest request) {
+    canceled.remove(List.of(request.resource(), node));
     for (String service : changedBy(request)) {
       changing.merge(List.of(service, node), 1, Integer::sum);
       if (!request.is(Task.STOP) || state(service, node) != State.DOWN) {
@@ -82,14 +87,16 @@ final class ServiceTruth implements Watcher {
     }
     recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    // A silent failure is not detected by a notification, or by a monitor or probe that began
-    // before the failure.
+    // A silent failure is not detected by a notification, by a monitor or probe that began before
+    // the failure, or by a monitor whose result is ignored because it was canceled.
     boolean passed =
         request.recurring()
             ? !request.isUnexpectedExitCode(result.exitCode())
             : request.probes() && isActive(result) && !isUp(request.resource(), node);
+    boolean ignored = request.recurring() && canceled.contains(List.of(request.resource(), node));
     boolean undetected =
-        request.is(Task.NOTIFY) || (passed && state(request.resource(), node) == State.EITHER);
+        request.is(Task.NOTIFY)
+            || ((passed || ignored) && state(request.resource(), node) == State.EITHER);
     if (!"stonith".equals(request.agent().standard()) && !undetected) {
       sample(request.resource(), node);
     }
@@ -209,16 +216,26 @@ final class ServiceTruth implements Watcher {
 
   @Override
   public void stepped(String node, MemberInput input) {
+    if (input instanceof MemberInput.LocalEvent local
+        && local.event() instanceof Event.OperationFinished end
+        && end.request().is(Task.CANCEL)) {
+      canceled.add(List.of(end.request().resource(), node));
+    }
     long nowMs = cluster.time().nowMs();
     Long beforeMs = lastStepMs.put(node, nowMs);
     if (beforeMs == null || nowMs - beforeMs > PAUSE_MS) {
-      resumedMs.put(node, nowMs);
+      resumedMs.computeIfAbsent(node, key -> new TreeSet<>(Set.of(0L))).add(nowMs);
     }
   }
 
   /** Returns when the service on a node last started or resumed after a pause. */
   long resumedMs(String node) {
-    return resumedMs.getOrDefault(node, 0L);
+    return resumedMs(node, Long.MAX_VALUE);
+  }
+
+  /** Returns the same as {@link #resumedMs(String)}, as of the given time. */
+  long resumedMs(String node, long atMs) {
+    return resumedMs.containsKey(node) ? resumedMs.get(node).floor(Math.max(0, atMs)) : 0;
   }
 
   Set<String> services() {

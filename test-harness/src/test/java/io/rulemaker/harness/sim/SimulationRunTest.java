@@ -45,6 +45,18 @@ class SimulationRunTest {
   }
 
   @Test
+  void timelineDoesNotMistakeEditedHistoryForEvidence() {
+    assertClean(LongStream.of(1013440, 1131265), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void checkerAcceptsDowntimeBoundsThatNoNodeCanImprove() {
+    assertClean(
+        LongStream.of(931779, 941561, 944246, 1020060, 1023903),
+        seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void operatorRepeatsLostRequestForInitialConfiguration() {
     assertClean(LongStream.of(1021132), seed -> SimulationRun.run(seed, null));
   }
