@@ -221,9 +221,7 @@ class TimelineRecorderTest {
 
   @Test
   void continuesOversizedIncidentInNewReport() throws Exception {
-    lines.add(segmentStart(BEGIN_MS));
-    lines.add(lossOfN1());
-    addHarmlessEvents(TimelineRetention.MAX_INCIDENT_ENTRIES);
+    addOversizedIncident();
     try (TimelineRecorder recorder = timelineRecorder()) {
       recorder.start();
       checkpointAt(BEGIN_MS + 100_000);
@@ -250,9 +248,7 @@ class TimelineRecorderTest {
   @Test
   void savesSplitIncidentOnceDiskIsWritableAgain() throws Exception {
     Path obstacle = Files.createFile(directory.resolve("incidents"));
-    lines.add(segmentStart(BEGIN_MS));
-    lines.add(lossOfN1());
-    addHarmlessEvents(TimelineRetention.MAX_INCIDENT_ENTRIES);
+    addOversizedIncident();
     try (TimelineRecorder recorder = timelineRecorder()) {
       recorder.start();
       checkpointAt(BEGIN_MS + 100_000);
@@ -263,6 +259,12 @@ class TimelineRecorderTest {
 
       assertEquals("n1 was lost", incidents(recorder, null).incidents().get(1).summary());
     }
+  }
+
+  private void addOversizedIncident() {
+    lines.add(segmentStart(BEGIN_MS));
+    lines.add(lossOfN1());
+    addHarmlessEvents(TimelineRetention.MAX_INCIDENT_ENTRIES);
   }
 
   private static List<String> servicesOf(Incident incident) {
