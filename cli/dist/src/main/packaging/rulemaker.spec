@@ -5,6 +5,7 @@ Summary: Cluster resource manager with rule-based policies
 License: not stated
 AutoReqProv: no
 Requires: bash coreutils grep /usr/bin/perl perl(strict) util-linux
+Requires: glibc >= %{glibc}
 Requires: libstdc++.so.6()(64bit) libz.so.1()(64bit)
 Recommends: resource-agents fence-agents
 %global _buildhost localhost
