@@ -111,6 +111,22 @@ class SlowFenceDeviceTest {
   }
 
   @Test
+  void doesNotRetryFailedFencingOnAnotherNodeAfterTargetHasRebooted() {
+    ScriptedCluster cluster = start("");
+    cluster.fencingWorks(false);
+    cluster.machine("c").powerOff();
+    cluster.run(10_000);
+    cluster.machine("c").start();
+    cluster.run(10_000);
+    cluster.fenced.clear();
+
+    cluster.run(4 * FENCING_MS);
+
+    assertEquals(List.of(), cluster.fenced);
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
+  @Test
   void startsResourcesAfterSlowUnfencing() {
     String meta =
         "<meta_attributes id='q'><nvpair id='q1' name='provides' value='unfencing'/></meta_attributes>";

@@ -288,10 +288,12 @@ public final class FencingCoordinator {
     lastFailed.remove(node);
     markOutdated(node);
     for (PendingFencing fencing : running) {
-      boolean other = !instance.equals(fencing.targetInstance);
-      fencing.targetRestarted |= other && fencing.target().equals(node);
-      if (other && fencing.target().equals(node) && fencing.waitsForWatchdog()) {
-        fencing.noRetry = true;
+      if (instance.equals(fencing.targetInstance) || !fencing.target().equals(node)) {
+        continue;
+      }
+      fencing.targetRestarted = true;
+      fencing.noRetry |= !fencing.request().unfences(); // A retry would hit the new instance.
+      if (fencing.waitsForWatchdog()) {
         quarantine.recordRestart(node, self.nowMs());
         out.add(new MemberOutput.EndWatchdogWait(node));
       }
