@@ -15,8 +15,9 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * The operation queue of one resource on this node. Operations run one at a time in request order.
- * Callers must hold the lock of the owning {@link LocalExecutor}.
+ * The operation queue of one resource on this node. Operations run one at a time in request order,
+ * and before the repeat runs of recurring operations. Callers must hold the lock of the owning
+ * {@link LocalExecutor}.
  */
 final class ResourceQueue {
   /** Operations that do not change the resource. */
@@ -95,7 +96,10 @@ final class ResourceQueue {
 
   private void next() {
     while (!busy && !waiting.isEmpty()) {
-      Entry entry = waiting.remove();
+      // The leader's timer for an action allows for only one operation ahead of it.
+      Entry entry =
+          waiting.stream().filter(each -> !each.isRepeatRun()).findFirst().orElse(waiting.peek());
+      waiting.remove(entry);
       if (entry.series != null && entry.series.cancelled) {
         continue;
       }

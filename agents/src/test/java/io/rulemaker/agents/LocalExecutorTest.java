@@ -156,6 +156,21 @@ class LocalExecutorTest {
   }
 
   @Test
+  void stopWaitsOnlyForTheMonitorThatIsRunning() {
+    dispatch("web", "monitor", 10_000, Map.of());
+    answer(0);
+    dispatch("web", "monitor", 20_000, Map.of());
+    answer(0);
+    called.clear();
+    advance(20_000);
+
+    dispatch("web", "stop", 0, Map.of());
+    answer(0);
+
+    assertEquals(List.of("web_monitor_10000", "web_stop_0"), called);
+  }
+
+  @Test
   void stopCancelsOnlyMonitorsOfSameResource() {
     dispatch("web", "monitor", 10_000, Map.of());
     answer(0);

@@ -7,7 +7,9 @@ import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
@@ -17,13 +19,22 @@ import java.util.function.Consumer;
  * used for fencing without being started.
  */
 public final class DeviceExecutor implements Executor {
+  /**
+   * How long a monitor may wait for a device that is busy, for example with a fencing that hangs.
+   * This is half the default {@code cluster-delay}. A stop waits for the monitor, and the node is
+   * fenced if the leader gets no result for that stop.
+   */
+  private static final long MAX_WAIT_MS = 30_000;
+
   private final FenceAgents agents;
   private final DeviceActions actions;
   private final Clock clock;
+  private final TaskTimer timers;
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
 
-  public DeviceExecutor(FenceAgents agents, DeviceActions actions, Clock clock) {
+  public DeviceExecutor(FenceAgents agents, DeviceActions actions, Clock clock, TaskTimer timers) {
     this.clock = clock;
+    this.timers = timers;
     this.agents = agents;
     this.actions = actions;
   }
@@ -84,6 +95,19 @@ public final class DeviceExecutor implements Executor {
   private void monitor(OperationRequest request, Consumer<OperationResult> whenDone) {
     FenceDevice device = device(request);
     long startedMs = clock.nowMs();
+    CompletableFuture<OperationResult> answer = new CompletableFuture<>();
+    String reason = "device '" + device.id() + "' is busy with another action";
+    TaskTimer.Timer deadline =
+        timers.after(
+            device.timeoutMs("monitor", request.timeoutMs()) + MAX_WAIT_MS,
+            () ->
+                answer.complete(
+                    OperationResult.failed(ExitCode.ERROR, ExecutionStatus.TIMEOUT, reason)));
+    answer.thenAccept(
+        result -> {
+          deadline.cancel();
+          whenDone.accept(result.after(clock.nowMs() - startedMs));
+        });
     actions
         .offers(device, device.actionName("monitor"))
         .thenCompose(
@@ -95,6 +119,6 @@ public final class DeviceExecutor implements Executor {
                     ? OperationResult.done(ExitCode.OK)
                     : OperationResult.failed(
                         ExitCode.ERROR, ExecutionStatus.ERROR, result.reason()))
-        .thenAccept(result -> whenDone.accept(result.after(clock.nowMs() - startedMs)));
+        .thenAccept(answer::complete);
   }
 }

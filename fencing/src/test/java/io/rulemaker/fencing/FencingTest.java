@@ -14,6 +14,7 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * files.
  */
 class FencingTest {
+  private static final TaskTimer NEVER = (delayMs, task) -> () -> {};
+
   @TempDir Path power;
 
   private final ProcessRunner processes = new ProcessRunner(200, 3);
@@ -184,7 +187,7 @@ class FencingTest {
 
   @Test
   void deviceResourceIsRunningOnlyBetweenStartAndStop() {
-    DeviceExecutor executor = new DeviceExecutor(agents, actions, () -> 0);
+    DeviceExecutor executor = new DeviceExecutor(agents, actions, () -> 0, NEVER);
     assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
     assertEquals(0, operation(executor, "fence_test", "start").exitCode());
     assertEquals(0, operation(executor, "fence_test", "monitor").exitCode());
@@ -196,8 +199,25 @@ class FencingTest {
   @Test
   void startReportsHowLongTheAgentTook() {
     Iterator<Long> timesMs = List.of(1_000L, 1_250L).iterator();
-    DeviceExecutor executor = new DeviceExecutor(agents, actions, timesMs::next);
+    DeviceExecutor executor = new DeviceExecutor(agents, actions, timesMs::next, NEVER);
     assertEquals(250, operation(executor, "fence_test", "start").execTimeMs());
+  }
+
+  @Test
+  void startTimesOutWhileFencingOccupiesDevice() {
+    agents.metadata("fence_test").join();
+    CompletableFuture<?> fencing = actions.perform(device("hang", "off"), "off", "n1", 5_000);
+    TaskTimer hundredTimesFaster =
+        (delayMs, task) -> {
+          CompletableFuture.delayedExecutor(delayMs / 100, TimeUnit.MILLISECONDS).execute(task);
+          return () -> {};
+        };
+    DeviceExecutor executor = new DeviceExecutor(agents, actions, () -> 0, hundredTimesFaster);
+
+    OperationResult result = operation(executor, "fence_test", "start");
+
+    assertEquals("device 'power' is busy with another action", result.exitReason());
+    fencing.join();
   }
 
   @Test
@@ -205,7 +225,8 @@ class FencingTest {
     power = power.resolve("missing");
     assertEquals(
         1,
-        operation(new DeviceExecutor(agents, actions, () -> 0), "fence_test", "start").exitCode());
+        operation(new DeviceExecutor(agents, actions, () -> 0, NEVER), "fence_test", "start")
+            .exitCode());
   }
 
   private OperationResult operation(DeviceExecutor executor, String agent, String task) {

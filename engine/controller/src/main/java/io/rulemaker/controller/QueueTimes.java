@@ -5,10 +5,13 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.StatusDocument;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Estimates how long an action can wait on its node, which runs one operation of a resource at a
@@ -19,7 +22,10 @@ final class QueueTimes {
   private static final List<String> ATTRIBUTE_SETS =
       List.of("meta_attributes", "instance_attributes");
 
-  /** The longest timeout of each primitive's operations, in ms. */
+  /**
+   * The longest timeout of each primitive's operations, in ms. While a resource has a history, this
+   * includes its earlier definitions, because their operations may still be running.
+   */
   private final Map<String, Long> longestMs = new HashMap<>();
 
   private Element configuration;
@@ -48,12 +54,23 @@ final class QueueTimes {
     for (Element template : configuration.descendants("template")) {
       templatesMs.put(template.id(), longestOperationMs(template));
     }
-    longestMs.clear();
+    longestMs.values().removeIf(ms -> ms <= OperationRequest.DEFAULT_TIMEOUT_MS);
+    if (!longestMs.isEmpty()) {
+      longestMs.keySet().retainAll(resourcesWithHistory(cib));
+    }
     for (Element primitive : configuration.descendants("primitive")) {
       long inheritedMs =
           Math.max(defaultMs, templatesMs.getOrDefault(primitive.get("template"), 0L));
-      longestMs.put(primitive.id(), Math.max(inheritedMs, longestOperationMs(primitive)));
+      long ownMs = longestOperationMs(primitive);
+      longestMs.merge(primitive.id(), Math.max(inheritedMs, ownMs), Math::max);
     }
+  }
+
+  private static Set<String> resourcesWithHistory(Element cib) {
+    return StatusDocument.statesOf(cib).stream()
+        .flatMap(state -> StatusDocument.historiesOf(state).stream())
+        .map(history -> InstanceIds.stripInstanceNumber(history.id()))
+        .collect(Collectors.toSet());
   }
 
   private long longestOperationMs(Element resource) {

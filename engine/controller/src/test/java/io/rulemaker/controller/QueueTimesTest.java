@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,5 +39,16 @@ class QueueTimesTest {
   })
   void addsExcessOfLongestOperationTimeout(String resource, long expectedMs) throws CibException {
     assertEquals(expectedMs, new QueueTimes().extraMs(CibReader.parse(CIB, "test"), resource));
+  }
+
+  @Test
+  void remembersTimeoutOfDeletedResourceWhileItHasHistory() throws CibException {
+    String deleted = "<cib><configuration/><status><node_state>%s</node_state></status></cib>";
+    String history = "<lrm><lrm_resources><lrm_resource id='db:1'/></lrm_resources></lrm>";
+    QueueTimes times = new QueueTimes();
+    times.extraMs(CibReader.parse(CIB, "test"), "default");
+
+    assertEquals(40_000, times.extraMs(CibReader.parse(deleted.formatted(history), "test"), "db"));
+    assertEquals(0, times.extraMs(CibReader.parse(deleted.formatted(""), "test"), "db"));
   }
 }

@@ -78,7 +78,7 @@ public final class LocalWorker implements AutoCloseable {
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions =
         new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, this::clusterState));
-    Executor devices = new DeviceExecutor(fenceAgents, actions, clock);
+    Executor devices = new DeviceExecutor(fenceAgents, actions, clock, timers);
     Path tools = config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath();
     AgentSettings settings =
         AgentSettings.standard().withEnvironment(AgentTools.environment(tools));
