@@ -55,7 +55,12 @@ public final class FencingChanges {
         Predicate<Reply.Fencing> requested =
             entry ->
                 entry.action().equals(effective) && !entry.origin().equals(FencingHistory.CLUSTER);
-        if (e.kind() != UNREACHABLE || !awaitPending(context, recent.and(requested))) {
+        // The history cannot distinguish this request from an equal one that began before it.
+        boolean ambiguous =
+            state.fencings().stream()
+                .filter(entry -> entry.target().equals(node) && entry.outcome().equals("pending"))
+                .anyMatch(requested);
+        if (e.kind() != UNREACHABLE || ambiguous || !awaitPending(context, recent.and(requested))) {
           throw e;
         }
         context.completed(description);

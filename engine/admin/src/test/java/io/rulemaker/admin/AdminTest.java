@@ -251,6 +251,13 @@ class AdminTest {
     assertThrows(AdminException.class, () -> fenceSlowly(unfenced, automatic, failed));
   }
 
+  @Test
+  void slowFencingDoesNotTakeResultOfRequestThatWasAlreadyPending() {
+    cluster.fencings.add(new Reply.Fencing("n2", "off", "a client", 0, "pending", "by n1", 0));
+
+    assertThrows(AdminException.class, () -> fenceSlowly(fencing("off", "a client", "done")));
+  }
+
   /** Fences n2 on a cluster whose history shows the results only after the reply has timed out. */
   private ChangeResult fenceSlowly(Reply.Fencing... results) {
     Reply.Fencing pending = fencing("off", "a client", "pending");
