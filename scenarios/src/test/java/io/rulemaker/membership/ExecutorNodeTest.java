@@ -254,8 +254,10 @@ class ExecutorNodeTest {
     cluster.fencingWorks(false);
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS - 1_000);
     assertEquals(Set.of(host.name), cluster.nodesOf("db"));
+    assertTrue(host.answer(new Command.Query()).isRefused(Reply.Kind.NO_LEADER));
     cluster.run(3_000);
     assertEquals(Set.of(), cluster.nodesOf("db"), "no-quorum-policy is stop");
+    assertTrue(host.answer(new Command.Query()).isRefused(Reply.Kind.ISOLATED));
     cluster.heal();
     cluster.until(() -> cluster.nodesOf("db").size() == 1);
     cluster.settle();

@@ -46,6 +46,8 @@ public sealed interface Reply extends Message {
     NO_QUORUM,
     /** There is no leader, or it was lost; the command may or may not have been executed. */
     NO_LEADER,
+    /** An executor has had no leader for {@code without-leader}, so a retry is pointless. */
+    ISOLATED,
     /** The request is invalid, or failed with an internal error. */
     INVALID,
     /** The user lacks permission (L-37). */

@@ -97,6 +97,7 @@ public final class AdminException extends RuntimeException {
     Kind kind =
         switch (refused.kind()) {
           case CONFLICT, NO_LEADER -> Kind.TRY_AGAIN;
+          case ISOLATED -> Kind.UNREACHABLE;
           case NO_QUORUM -> Kind.NO_QUORUM;
           case INVALID -> Kind.INVALID_INPUT;
           case DENIED -> Kind.DENIED;

@@ -424,16 +424,18 @@ public final class ExecutorNode implements Participant {
 
   private void handleClientRequest(long request, Command command) {
     String executor = "executor '" + settings.node() + "' ";
+    boolean isolated = nowMs - lastHeartbeatMs >= timeoutMs;
     if (leader != null && registered) {
       requests.forward(request, command, leader);
-    } else if (command.requestsShutdownOf(settings.node())
-        && nowMs - lastHeartbeatMs >= timeoutMs) {
+    } else if (isolated && command.requestsShutdownOf(settings.node())) {
       String what = executor + "has no leader; stopping its resources and shutting down";
       requests.reply(request, new Reply.Done(what));
       leaveAlone();
     } else {
       String reason = executor + "is not connected to a quorate leader; connected nodes: " + view;
-      requests.reply(request, new Reply.Refused(Reply.Kind.NO_LEADER, reason));
+      // An agent that waited for a leader would use up the timeout of its stop.
+      Reply.Kind kind = isolated ? Reply.Kind.ISOLATED : Reply.Kind.NO_LEADER;
+      requests.reply(request, new Reply.Refused(kind, reason));
     }
   }
 
