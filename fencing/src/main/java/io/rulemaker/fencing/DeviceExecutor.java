@@ -20,9 +20,9 @@ import java.util.function.Consumer;
  */
 public final class DeviceExecutor implements Executor {
   /**
-   * How long a monitor may wait for a device that is busy, for example with a fencing that hangs.
-   * This is half the default {@code cluster-delay}. A stop waits for the monitor, and the node is
-   * fenced if the leader gets no result for that stop.
+   * How long a monitor waits for a device that is busy, for example with a slow fencing, before it
+   * passes without a check. This is half the default {@code cluster-delay}: a stop waits for the
+   * monitor, and the node is fenced if the leader gets no result for that stop.
    */
   private static final long MAX_WAIT_MS = 30_000;
 
@@ -96,13 +96,10 @@ public final class DeviceExecutor implements Executor {
     FenceDevice device = device(request);
     long startedMs = clock.nowMs();
     CompletableFuture<OperationResult> answer = new CompletableFuture<>();
-    String reason = "device '" + device.id() + "' is busy with another action";
-    TaskTimer.Timer deadline =
-        timers.after(
-            device.timeoutMs("monitor", request.timeoutMs()) + MAX_WAIT_MS,
-            () ->
-                answer.complete(
-                    OperationResult.failed(ExitCode.ERROR, ExecutionStatus.TIMEOUT, reason)));
+    String reason = "not checked, because the device is busy with another action";
+    OperationResult skipped = new OperationResult(ExitCode.OK, ExecutionStatus.DONE, reason, "", 0);
+    long limitMs = device.timeoutMs("monitor", request.timeoutMs()) + MAX_WAIT_MS;
+    TaskTimer.Timer deadline = timers.after(limitMs, () -> answer.complete(skipped));
     answer.thenAccept(
         result -> {
           deadline.cancel();

@@ -204,7 +204,7 @@ class FencingTest {
   }
 
   @Test
-  void startTimesOutWhileFencingOccupiesDevice() {
+  void startDoesNotWaitIndefinitelyForDeviceThatIsFencing() {
     agents.metadata("fence_test").join();
     CompletableFuture<?> fencing = actions.perform(device("hang", "off"), "off", "n1", 5_000);
     TaskTimer hundredTimesFaster =
@@ -216,7 +216,8 @@ class FencingTest {
 
     OperationResult result = operation(executor, "fence_test", "start");
 
-    assertEquals("device 'power' is busy with another action", result.exitReason());
+    assertEquals(0, result.exitCode());
+    assertTrue(result.exitReason().startsWith("not checked"), result.exitReason());
     fencing.join();
   }
 

@@ -23,8 +23,8 @@ final class QueueTimes {
       List.of("meta_attributes", "instance_attributes");
 
   /**
-   * The longest timeout of each primitive's operations, in ms. While a resource has a history, this
-   * includes its earlier definitions, because their operations may still be running.
+   * The longest timeout of each primitive's operations, in ms. A deleted resource is kept while it
+   * has a history, because its monitor may still be running.
    */
   private final Map<String, Long> longestMs = new HashMap<>();
 
@@ -61,8 +61,7 @@ final class QueueTimes {
     for (Element primitive : configuration.descendants("primitive")) {
       long inheritedMs =
           Math.max(defaultMs, templatesMs.getOrDefault(primitive.get("template"), 0L));
-      long ownMs = longestOperationMs(primitive);
-      longestMs.merge(primitive.id(), Math.max(inheritedMs, ownMs), Math::max);
+      longestMs.put(primitive.id(), Math.max(inheritedMs, longestOperationMs(primitive)));
     }
   }
 

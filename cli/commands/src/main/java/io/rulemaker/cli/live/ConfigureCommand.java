@@ -244,11 +244,11 @@ public final class ConfigureCommand extends ClusterChangeCommand {
         session.apply(DocumentChanges.saveEdited(objects, edited));
       }
     } catch (AdminException e) {
-      if (e.kind() != TRY_AGAIN) {
+      if (e.kind() != TRY_AGAIN && e.kind() != AdminException.Kind.UNREACHABLE) {
         throw e;
       }
       Path saved = Editor.keep(edited.text(), suffix);
-      throw TRY_AGAIN.exception(e, "%s Your text is saved in %s", e.getMessage(), saved);
+      throw e.kind().exception(e, "%s Your text is saved in %s", e.getMessage(), saved);
     }
   }
 

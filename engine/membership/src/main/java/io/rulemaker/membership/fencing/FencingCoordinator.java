@@ -321,7 +321,14 @@ public final class FencingCoordinator {
 
   /** Returns the overall result of a fencing that several nodes may have attempted. */
   public static FencingResult resultOf(PendingFencing fencing, FencingFinished event) {
-    return event.result().succeeded() ? event.result().after(fencing.worst) : fencing.worst;
+    if (event.result().succeeded()) {
+      return event.result().after(fencing.worst);
+    }
+    // The controller gives up if there is no device, but the other fencers have not been tried.
+    boolean untried = fencing.targetRestarted && fencing.worst.outcome() == Outcome.NO_DEVICE;
+    return untried
+        ? new FencingResult(Outcome.FAILED, "'" + fencing.target() + "' has rejoined", null)
+        : fencing.worst;
   }
 
   private PendingFencing find(String fencer, FencingFinished event) {
