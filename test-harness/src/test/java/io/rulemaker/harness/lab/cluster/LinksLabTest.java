@@ -108,7 +108,7 @@ class LinksLabTest {
         "the link is up again", () -> isUp("node2", "node1", 1) && isUp("node1", "node2", 1));
 
     cluster.settle();
-    assertEquals(leader, leader());
+    assertEquals(leader, leader(), cluster.diagnostics());
     assertEquals(Set.of("node1"), cluster.nodesOf("r"));
     assertEquals(powered, cluster.lab().powerLog().size());
 
