@@ -9,11 +9,13 @@ import io.rulemaker.harness.lab.LabPlan;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests hosts with two network links: a host is considered failed only when both links are down.
  */
+@Tag("long") // Another lab on the same cores can delay heartbeats beyond the failure timeout.
 class LinksLabTest {
   private static LiveCluster cluster;
 
