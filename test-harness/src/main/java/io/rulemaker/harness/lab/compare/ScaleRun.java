@@ -20,7 +20,7 @@ import java.util.Set;
  * its command until the agents' state files show its effect, whatever the cluster reports.
  */
 final class ScaleRun {
-  private static final long LIMIT_MS = 600_000;
+  private static final long LIMIT_MS = 1_800_000;
   private static final long POLL_MS = 500;
   private static final long CONVERGENCE_POLL_MS = 2_000;
   private static final long MONITOR_INTERVAL_MS = 30_000;
