@@ -32,11 +32,11 @@ final class ScaleRun {
   private static final int SETTLING_SECONDS = 60;
 
   /**
-   * Both stacks run the same number of agents at a time. Pacemaker must not throttle itself because
-   * of the load average, which here includes the load of all other hosts.
+   * Both stacks have the same limit for concurrent agents. Pacemaker keeps its default {@code
+   * load-threshold}: without that throttle, its CIB manager falls behind and is restarted.
    */
   private static final Map<String, Object> PROPERTIES =
-      Map.of("stonith-enabled", false, "node-action-limit", 4, "load-threshold", "10000%");
+      Map.of("stonith-enabled", false, "node-action-limit", 4);
 
   private static final String RESOURCE =
       """
