@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.agents.AgentEnvironment;
+import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.scenarios.virtual.ActualState.Service;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -291,6 +295,41 @@ class ExecutorNodeTest {
 
     assertEquals(List.of("db", "fs"), stoppedOn(cluster, "x"));
     assertEquals(Set.of(), cluster.machine("x").running());
+  }
+
+  @Test
+  void allowsConfiguredTimeForStopWhileIsolated() {
+    String slow =
+        """
+        <primitive id="slow" class="ocf" provider="heartbeat" type="Dummy"><operations>
+        <op id="slow-start" name="start" interval="0" timeout="30s"/>
+        <op id="slow-stop" name="stop" interval="0" timeout="300s"/>
+        </operations></primitive></resources>
+        """;
+    String cib =
+        ScriptedCluster.cib(true)
+            .replace("</resources>", slow)
+            .replace("<constraints/>", ONLY_EXECUTORS.replace("\"db\"", "\"slow\""));
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.until(() -> cluster.nodesOf("slow").contains("x"));
+    cluster.settle();
+    cluster.fencingWorks(false);
+
+    cluster.partition(List.of("a", "b", "c"), List.of("x"));
+    cluster.until(() -> stoppedOn(cluster, "x").contains("slow"));
+
+    OperationRequest stop =
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .filter(request -> request.key().equals("slow_stop_0"))
+            .findFirst()
+            .orElseThrow();
+    assertEquals(300_000, stop.timeoutMs());
+    Map<String, String> environment = AgentEnvironment.ocf(AgentSettings.standard(), stop);
+    assertEquals("300000", environment.get("OCF_RESKEY_CRM_meta_timeout"));
+    assertEquals("stop", environment.get("OCF_RESKEY_CRM_meta_name"));
   }
 
   private static List<String> stoppedOn(ScriptedCluster cluster, String node) {

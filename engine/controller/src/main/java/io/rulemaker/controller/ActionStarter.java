@@ -18,7 +18,7 @@ final class ActionStarter {
   private final Controller controller;
   private final WorkingCib cib;
   private final long term;
-  private final QueueTimes queueTimes = new QueueTimes();
+  private final OperationTimeouts timeouts = new OperationTimeouts();
 
   ActionStarter(Controller controller) {
     this.controller = controller;
@@ -79,6 +79,10 @@ final class ActionStarter {
   private void perform(GraphAction action, Step step) {
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
+    long longestMs = timeouts.longestMs(cib.element(), request.resource());
+    if (!action.executor().equals(action.node()) && longestMs > request.timeoutMs()) {
+      request = request.withLongestTimeout(longestMs);
+    }
     controller.records().recordPending(action, key, step.nowSeconds());
     step.add(new PerformOperation(key, term, action.executor(), request));
     if ("true".equals(action.meta().get("op_no_wait"))) {
@@ -86,7 +90,9 @@ final class ActionStarter {
     } else {
       // A node confirms a delayed recurring operation at once.
       long delayMs = request.recurring() ? 0 : request.startDelayMs();
-      long queueMs = queueTimes.extraMs(cib.element(), request.resource());
+      // The action may wait for a running operation of its resource, and a stop that timed out
+      // would get a healthy node fenced. The default timeout is covered by cluster-delay (L-14).
+      long queueMs = longestMs - OperationRequest.DEFAULT_TIMEOUT_MS;
       expectResponse(action, delayMs + queueMs + request.timeoutMs(), step);
     }
   }

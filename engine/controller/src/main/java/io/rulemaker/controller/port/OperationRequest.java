@@ -1,9 +1,12 @@
 package io.rulemaker.controller.port;
 
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Task;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A request to execute one agent operation.
@@ -33,6 +36,11 @@ public record OperationRequest(
   /** The default operation timeout in ms (L-24). */
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
+  private static final String LONGEST_TIMEOUT = "longest_timeout";
+
+  /** The meta-attributes that repeat a field of this record. */
+  private static final Set<String> DERIVED_META = Set.of("name", "interval", "timeout");
+
   /** Returns whether the exit code differs from the one expected for this operation. */
   public boolean isUnexpectedExitCode(int exitCode) {
     // Operators can set op_target_rc, so it is not necessarily a number.
@@ -61,9 +69,26 @@ public record OperationRequest(
         resource, other, task, intervalMs, node, parameters, meta, timeoutMs, startDelayMs);
   }
 
-  /** Returns a non-recurring request for another task with the same parameters. */
+  /**
+   * Adds the longest timeout among the resource's operations, in ms. An executor has no
+   * configuration, and needs it to stop the resource without a leader.
+   */
+  public OperationRequest withLongestTimeout(long ms) {
+    Map<String, String> extended = new TreeMap<>(meta);
+    extended.put(LONGEST_TIMEOUT, Long.toString(ms));
+    return with(agent, parameters, extended);
+  }
+
+  /**
+   * Returns a non-recurring request for another task with the same parameters. It has the
+   * {@linkplain #withLongestTimeout longest timeout} if that is known, and otherwise the same
+   * timeout.
+   */
   public OperationRequest withTask(String other) {
-    return new OperationRequest(resource, agent, other, 0, node, parameters, meta, timeoutMs, 0);
+    long ms = Math.max(timeoutMs, Integers.parse(meta.get(LONGEST_TIMEOUT), 0));
+    Map<String, String> kept = new TreeMap<>(meta);
+    kept.keySet().removeAll(DERIVED_META);
+    return new OperationRequest(resource, agent, other, 0, node, parameters, kept, ms, 0);
   }
 
   /** Returns whether the other request has the same agent and parameters. */

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class QueueTimesTest {
+class OperationTimeoutsTest {
   private static final String CIB =
       """
       <cib><configuration><resources>
@@ -29,26 +29,28 @@ class QueueTimesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "default, 0",
-    "deleted, 0",
-    "derived, 60000",
-    "referring, 60000",
-    "huge, 2147463647",
-    "device, 100000",
-    "db:1, 40000"
+    "default, 20000",
+    "deleted, 20000",
+    "derived, 80000",
+    "referring, 80000",
+    "huge, 2147483647",
+    "device, 120000",
+    "db:1, 60000"
   })
-  void addsExcessOfLongestOperationTimeout(String resource, long expectedMs) throws CibException {
-    assertEquals(expectedMs, new QueueTimes().extraMs(CibReader.parse(CIB, "test"), resource));
+  void findsLongestOperationTimeout(String resource, long expectedMs) throws CibException {
+    assertEquals(
+        expectedMs, new OperationTimeouts().longestMs(CibReader.parse(CIB, "test"), resource));
   }
 
   @Test
   void remembersTimeoutOfDeletedResourceWhileItHasHistory() throws CibException {
     String deleted = "<cib><configuration/><status><node_state>%s</node_state></status></cib>";
     String history = "<lrm><lrm_resources><lrm_resource id='db:1'/></lrm_resources></lrm>";
-    QueueTimes times = new QueueTimes();
-    times.extraMs(CibReader.parse(CIB, "test"), "default");
+    OperationTimeouts timeouts = new OperationTimeouts();
+    timeouts.longestMs(CibReader.parse(CIB, "test"), "default");
 
-    assertEquals(40_000, times.extraMs(CibReader.parse(deleted.formatted(history), "test"), "db"));
-    assertEquals(0, times.extraMs(CibReader.parse(deleted.formatted(""), "test"), "db"));
+    assertEquals(
+        60_000, timeouts.longestMs(CibReader.parse(deleted.formatted(history), "test"), "db"));
+    assertEquals(20_000, timeouts.longestMs(CibReader.parse(deleted.formatted(""), "test"), "db"));
   }
 }

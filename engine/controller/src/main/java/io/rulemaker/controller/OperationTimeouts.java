@@ -13,12 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Estimates how long an action can wait on its node, which runs one operation of a resource at a
- * time. The running operation may be a monitor, or an action of an earlier leader. A stop that
- * timed out while it was waiting would get a healthy node fenced (L-14).
- */
-final class QueueTimes {
+/** Finds the longest timeout among the operations of each resource. */
+final class OperationTimeouts {
   private static final List<String> ATTRIBUTE_SETS =
       List.of("meta_attributes", "instance_attributes");
 
@@ -31,16 +27,13 @@ final class QueueTimes {
   private Element configuration;
   private CibDocument document;
 
-  /**
-   * Returns the time to add to the timer of an action, in ms. It is 0 for a resource with default
-   * timeouts, which {@code cluster-delay} covers.
-   */
-  long extraMs(Element cib, String resource) {
+  /** Returns the longest timeout of a resource in ms, which is at least the default timeout. */
+  long longestMs(Element cib, String resource) {
     if (configuration != cib.child("configuration")) {
       read(cib);
     }
     long timeoutMs = longestMs.getOrDefault(InstanceIds.stripInstanceNumber(resource), 0L);
-    return Math.max(0, timeoutMs - OperationRequest.DEFAULT_TIMEOUT_MS);
+    return Math.max(timeoutMs, OperationRequest.DEFAULT_TIMEOUT_MS);
   }
 
   private void read(Element cib) {
