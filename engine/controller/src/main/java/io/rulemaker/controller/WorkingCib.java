@@ -174,12 +174,14 @@ final class WorkingCib {
   boolean join(String node, Element history, long nowSeconds) {
     Element state = member(node);
     boolean previouslySeen = state.has("in_ccm");
-    List<Element> locks = LockedHistories.of(state);
-    status.forget(state);
-    if (history != null) {
-      status.restoreHistory(state, history);
-    }
-    restoreLocks(state, locks);
+    keepingLocks(
+        state,
+        () -> {
+          status.forget(state);
+          if (history != null) {
+            status.restoreHistory(state, history);
+          }
+        });
     // Across a leader change, a member keeps its original join time.
     String known = history == null || previouslySeen ? "" : history.get("in_ccm", "");
     boolean wasMember = known.matches("[1-9]\\d+");
@@ -195,9 +197,7 @@ final class WorkingCib {
    */
   void remoteJoined(String node) {
     Element state = status.nodeState(node, node);
-    List<Element> locks = LockedHistories.of(state);
-    status.forget(state);
-    restoreLocks(state, locks);
+    keepingLocks(state, () -> status.forget(state));
     state.set("expected", null); // The node may have been fenced earlier, but it is no longer down.
     if (state.has("node_fenced")) {
       state.set("node_fenced", "0");
@@ -206,7 +206,10 @@ final class WorkingCib {
     status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
   }
 
-  private void restoreLocks(Element state, List<Element> locks) {
+  /** Keeps a node's shutdown locks across a change that discards or replaces its history. */
+  private void keepingLocks(Element state, Runnable change) {
+    List<Element> locks = LockedHistories.of(state);
+    change.run();
     HistoryCleaner cleaner = new HistoryCleaner(cib, status);
     locks.stream()
         .filter(lock -> cleaner.isConfigured(lock.id()))
@@ -251,9 +254,7 @@ final class WorkingCib {
   /** Records that a node shut down gracefully. It keeps its shutdown locks. */
   void markNodeLeft(String node) {
     Element state = nodeState(node);
-    List<Element> locks = LockedHistories.of(state);
-    markNodeDown(state);
-    restoreLocks(state, locks);
+    keepingLocks(state, () -> markNodeDown(state));
   }
 
   /** Records that a node is known to be running no resources, and discards its history. */
