@@ -108,7 +108,8 @@ class ConfigurationTest {
     String before = version(leader.state().cib());
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trialCommand =
-        new Command.ChangeConfiguration(before, changed, "a trial", "the test", 600, null, false);
+        new Command.ChangeConfiguration(
+            before, changed, "a trial", "the test", 600, null, false, false);
     assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
     assertInstanceOf(
         Reply.Refused.class, leader.answer(trialCommand), "only one change may be unconfirmed");

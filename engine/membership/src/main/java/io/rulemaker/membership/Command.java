@@ -78,6 +78,8 @@ public sealed interface Command extends Message {
    *     different configuration with the same version number.
    * @param forced whether the change overrides the validation of the admin API. The cluster's own
    *     checks still apply.
+   * @param skipAnalysis whether the node replies without analyzing the effect on fault tolerance,
+   *     which takes seconds
    */
   record ChangeConfiguration(
       String expected,
@@ -86,7 +88,8 @@ public sealed interface Command extends Message {
       String origin,
       long undoAfterMs,
       String written,
-      boolean forced)
+      boolean forced,
+      boolean skipAnalysis)
       implements Command {
     /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
     public static final long REVERTS_UNCONFIRMED = -1;
@@ -108,20 +111,27 @@ public sealed interface Command extends Message {
 
     /** Creates a permanent change. */
     public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
-      this(expected, configuration, what, origin, 0, null, false);
+      this(expected, configuration, what, origin, 0, null, false, false);
     }
 
     /** Creates a change that is based on the CIB that a client has read. */
     public static ChangeConfiguration of(
         Element cib, Element configuration, String what, String origin, long undoAfterMs) {
       String expected = CibVersion.of(cib).configuration();
+      String written = cib.get(CibVersion.WRITTEN);
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, cib.get(CibVersion.WRITTEN), false);
+          expected, configuration, what, origin, undoAfterMs, written, false, false);
     }
 
     public ChangeConfiguration withForced(boolean value) {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, value);
+          expected, configuration, what, origin, undoAfterMs, written, value, skipAnalysis);
+    }
+
+    /** Returns a copy that is neither validated by the admin API nor analyzed. */
+    public ChangeConfiguration unvalidated() {
+      return new ChangeConfiguration(
+          expected, configuration, what, origin, undoAfterMs, written, true, true);
     }
 
     /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */
@@ -130,8 +140,9 @@ public sealed interface Command extends Message {
         return this;
       }
       String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
+      String named = who + " (" + claimed + ")";
       return new ChangeConfiguration(
-          expected, configuration, what, who + " (" + claimed + ")", undoAfterMs, written, forced);
+          expected, configuration, what, named, undoAfterMs, written, forced, skipAnalysis);
     }
 
     private static String line(String text, String field) {

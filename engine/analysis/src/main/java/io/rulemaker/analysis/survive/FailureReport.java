@@ -126,7 +126,7 @@ public final class FailureReport {
    *
    * @param before the report for the same cluster at the same time, without the change
    * @param limit the maximum number of failures to simulate
-   * @param inTime checked before each simulation; once it returns {@code false}, the remaining
+   * @param inTime checked before each failure; once it returns {@code false}, the remaining
    *     failures are skipped
    */
   public List<FailureForecast> findRegressions(
@@ -134,9 +134,9 @@ public final class FailureReport {
     Map<String, FailureCase> known = new HashMap<>();
     before.scenarios.all().forEach(failure -> known.put(failure.name(), failure));
     return scenarios.all().stream()
+        .takeWhile(failure -> inTime.getAsBoolean())
         .filter(failure -> !isUnaffectedByChange(failure, before))
         .limit(limit)
-        .takeWhile(failure -> inTime.getAsBoolean())
         .map(this::forecast)
         .filter(now -> !now.survived())
         .map(

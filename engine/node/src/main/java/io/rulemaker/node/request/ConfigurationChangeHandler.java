@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Tests a client's configuration change with a {@link TrialDecision}, and passes it to the member
  * if the trial succeeds. If the trial cannot start, the change is applied untested, unless ACLs
  * restrict the user. The reply has a warning for each failure that the cluster would no longer
- * survive. No method blocks.
+ * survive, unless the client skips that analysis. No method blocks.
  */
 record ConfigurationChangeHandler(MemberClient member, Worker worker) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationChangeHandler.class);
@@ -54,11 +54,14 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
   }
 
   private void handle(Command command, Reply.State before, Consumer<Reply> callback) {
-    Element configuration = ((ChangeConfiguration) unwrap(command)).configuration();
+    ChangeConfiguration change = (ChangeConfiguration) unwrap(command);
+    Element configuration = change.configuration();
     OnBehalfOf user = command instanceof OnBehalfOf wrapper ? wrapper : null;
     // The warnings could reveal resources that the ACLs hide from the user.
     Consumer<Reply> replies =
-        user != null ? callback : reply -> addWarnings(reply, before, configuration, callback);
+        user != null || change.skipAnalysis()
+            ? callback
+            : reply -> addWarnings(reply, before, configuration, callback);
     trial(new TrialDecision(before.cib(), configuration, user))
         .whenComplete(
             (rejection, failure) -> {

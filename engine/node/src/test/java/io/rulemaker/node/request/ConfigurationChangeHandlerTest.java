@@ -1,9 +1,13 @@
 package io.rulemaker.node.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.membership.Command;
@@ -21,7 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Tests configuration changes on a node whose worker process cannot start. */
+/** Tests configuration changes with and without a usable worker process. */
 @Timeout(300)
 class ConfigurationChangeHandlerTest {
   private static final String CIB =
@@ -34,7 +38,7 @@ class ConfigurationChangeHandlerTest {
               <nvpair id="maintenance" name="maintenance-mode" value="%s"/>
             </cluster_property_set>
           </crm_config>
-          <nodes/><resources/><constraints/>
+          <nodes><node id="1" uname="a"/></nodes><resources/><constraints/>
         </configuration>
         <status/>
       </cib>
@@ -48,25 +52,27 @@ class ConfigurationChangeHandlerTest {
         new ByteArrayInputStream(xml), "cib.xml", ClusterReader.Status.NODES_UP);
   }
 
-  /** Requests maintenance mode as a user, or as root if the user is null. */
-  private Reply change(String user, boolean acls) throws Exception {
+  private MemberClient member(boolean acls) throws Exception {
     Reply state =
         new Reply.State("a", "a", 1, true, List.of(), true, cib(acls, false), List.of(), List.of());
-    MemberClient member =
-        (command, callback) -> {
-          if (command instanceof Command.Query) {
-            callback.accept(state);
-          } else {
-            forwarded.add(command);
-            callback.accept(new Reply.Done("changed", List.of()));
-          }
-        };
+    return (command, callback) -> {
+      if (command instanceof Command.Query) {
+        callback.accept(state);
+      } else {
+        forwarded.add(command);
+        callback.accept(new Reply.Done("changed", List.of()));
+      }
+    };
+  }
+
+  /** Requests maintenance mode as a user, or as root if the user is null. */
+  private Reply change(String user, boolean acls) throws Exception {
     Command change =
         new Command.ChangeConfiguration(null, cib(acls, true).child("configuration"), "x", "test");
     WorkerLimits tooSmall = new WorkerLimits(1, ManualTimers.TIMEOUT_MS);
     try (Worker worker = new Worker(WorkerKind.REQUESTS, tooSmall, new ManualTimers())) {
       CompletableFuture<Reply> reply = new CompletableFuture<>();
-      new ConfigurationChangeHandler(member, worker)
+      new ConfigurationChangeHandler(member(acls), worker)
           .handle(
               user == null ? change : new Command.OnBehalfOf(user, List.of(), change),
               reply::complete);
@@ -88,6 +94,35 @@ class ConfigurationChangeHandlerTest {
   @Test
   void appliesAnyUsersChangeWithoutWorkerIfAclsAreDisabled() throws Exception {
     assertAppliedWithWarning(change("bob", false));
+  }
+
+  /** An agent or a DRBD handler must not wait for a warning that it never sees. */
+  @Test
+  void answersUnvalidatedEditWithoutStartingWorker() throws Exception {
+    WorkerLimits limits = new WorkerLimits(256, ManualTimers.TIMEOUT_MS);
+    try (Worker worker = new Worker(WorkerKind.REQUESTS, limits, new ManualTimers())) {
+      MemberClient member = member(false);
+      ConfigurationChangeHandler handler = new ConfigurationChangeHandler(member, worker);
+      MemberClient router =
+          (command, callback) ->
+              (ConfigurationChangeHandler.handles(command)
+                      ? (MemberClient) handler::handle
+                      : member)
+                  .ask(command, callback);
+
+      new Admin(router.connection(), Caller.local())
+          .apply(
+              context ->
+                  context.editUnvalidated(
+                      (edit, state) -> {
+                        edit.nodeAttribute("a", "data-status", "LATEST");
+                        return "Set an attribute";
+                      }),
+              ChangeOptions.DEFAULT);
+
+      assertEquals(1, forwarded.size());
+      assertFalse(worker.isRunning());
+    }
   }
 
   @Test
