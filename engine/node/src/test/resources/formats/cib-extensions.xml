@@ -31,5 +31,14 @@
       <event type="demotion" time="11" node="n1" term="65"/>
       <event type="recovery" time="12" node="n1" term="65"/>
     </events>
+    <node_state id="1">
+      <lrm id="1">
+        <lrm_resources>
+          <lrm_resource id="web">
+            <lrm_rsc_op id="web_last_0" unconfirmed="true" started-otherwise="true"/>
+          </lrm_resource>
+        </lrm_resources>
+      </lrm>
+    </node_state>
   </status>
 </cib>

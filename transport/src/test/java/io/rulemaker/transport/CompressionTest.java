@@ -6,14 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.fixtures.GoldenFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** Tests the size limits for compressed messages. */
+/** Tests the format and the size limits of compressed messages. */
 class CompressionTest {
   @Test
   void compressesOnlyLargeMessages() throws IOException {
@@ -24,6 +26,14 @@ class CompressionTest {
     byte[] compressed = Compression.compress(large);
     assertTrue(compressed.length < large.length / 10);
     assertArrayEquals(large, Compression.decompress(compressed));
+  }
+
+  @Test
+  void readsGoldenMessage() throws IOException {
+    byte[] json = Compression.decompress(new GoldenFile("compressed-message.hex").bytes());
+
+    String expected = new GoldenFile("messages.jsonl").text().lines().findFirst().orElseThrow();
+    assertEquals(expected, new String(json, StandardCharsets.UTF_8));
   }
 
   @Test

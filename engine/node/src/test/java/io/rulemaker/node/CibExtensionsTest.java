@@ -11,9 +11,11 @@ import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.scheduler.policy.PolicyRecord;
+import io.rulemaker.scheduler.status.ConfigurationChanges;
 import io.rulemaker.scheduler.status.RecordedEvent;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,14 @@ class CibExtensionsTest {
     Integration.of(stored).forEach(it -> it.putInto(configuration));
     ConsoleSettings.of(stored.child("configuration")).writeTo(configuration);
     RecordedEvent.in(stored).forEach(it -> events.add(it.toElement()));
+    cib.child("status")
+        .add("node_state", "1")
+        .add("lrm", "1")
+        .getOrCreateChild("lrm_resources")
+        .add("lrm_resource", "web")
+        .add("lrm_rsc_op", "web_last_0")
+        .set(HistoryWriter.UNCONFIRMED, "true")
+        .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, "true");
 
     golden.assertMatches(CibWriter.write(cib));
   }
