@@ -1,6 +1,7 @@
 package io.rulemaker.transport;
 
 import io.rulemaker.fixtures.ChildJvm;
+import io.rulemaker.fixtures.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -59,10 +60,7 @@ final class PeerProcess extends Peer {
 
   @Override
   void signal(String signal) throws IOException, InterruptedException {
-    new ProcessBuilder("kill", "-" + signal, String.valueOf(process.pid()))
-        .inheritIO()
-        .start()
-        .waitFor();
+    Signals.send(signal, process.pid());
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Checks whether this machine can run a lab. */
 public final class LabRequirements {
   private static final List<String> PROGRAMS =
-      List.of("ip", "unshare", "nsenter", "setsid", "flock", "mount", "bash");
+      List.of("ip", "unshare", "nsenter", "setsid", "flock", "mount", "bash", "kill");
   private static final List<String> PATH = List.of("/usr/sbin", "/usr/bin", "/sbin", "/bin");
 
   private LabRequirements() {}
@@ -28,7 +28,7 @@ public final class LabRequirements {
       return Optional.of(
           "the lab needs programs that are not installed: "
               + String.join(", ", missing)
-              + " (packages iproute2, util-linux, bash)");
+              + " (packages iproute2, util-linux, bash, procps)");
     }
     return findClassPathProblem().or(LabRequirements::findNamespaceProblem);
   }

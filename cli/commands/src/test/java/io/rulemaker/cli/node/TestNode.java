@@ -7,6 +7,7 @@ import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.fixtures.ClassArchive;
 import io.rulemaker.fixtures.FreePorts;
+import io.rulemaker.fixtures.Signals;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.LiveClient;
@@ -110,8 +111,7 @@ final class TestNode {
 
   /** Sends a signal, such as {@code STOP}. */
   void signal(String signal) throws IOException, InterruptedException {
-    String pid = String.valueOf(process.pid());
-    assertEquals(0, new ProcessBuilder("kill", "-" + signal, pid).start().waitFor());
+    Signals.send(signal, process.pid());
   }
 
   /** Sends SIGTERM. */

@@ -11,6 +11,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.fixtures.Signals;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.node.worker.ManualTimers;
@@ -111,10 +112,6 @@ class DecisionRunnerTest {
     }
   }
 
-  private static void signal(String signal, long pid) throws Exception {
-    assertEquals(0, new ProcessBuilder("kill", "-" + signal, "" + pid).start().waitFor());
-  }
-
   @Test
   void decisionReflectsCibChangesSincePreviousDecision() throws Exception {
     assertNull(RUNNER.warmUp(List.of()).get());
@@ -138,10 +135,10 @@ class DecisionRunnerTest {
   void replacesProcessThatIsKilledDuringDecision() throws Exception {
     decide();
     long pid = workerPid();
-    signal("STOP", pid);
+    Signals.send("STOP", pid);
     begin();
     TIMERS.tick();
-    signal("KILL", pid);
+    Signals.send("KILL", pid);
     assertEquals(
         "the decision failed: its worker process was killed by signal 9", awaitFailure().reason());
 
@@ -175,12 +172,12 @@ class DecisionRunnerTest {
   void discardsTheResultOfASupersededRequest() throws Exception {
     decide();
     long pid = workerPid();
-    signal("STOP", pid);
+    Signals.send("STOP", pid);
     begin();
     TIMERS.tick();
     loseNode();
     begin();
-    signal("CONT", pid);
+    Signals.send("CONT", pid);
     awaitPlan();
   }
 }

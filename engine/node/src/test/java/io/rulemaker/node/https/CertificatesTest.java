@@ -3,6 +3,7 @@ package io.rulemaker.node.https;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,9 @@ class CertificatesTest {
   }
 
   private String run(String command) throws Exception {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "command -v openssl").start().waitFor() == 0,
+        "openssl is not installed");
     Process process =
         new ProcessBuilder("sh", "-ec", command)
             .directory(directory.toFile())
