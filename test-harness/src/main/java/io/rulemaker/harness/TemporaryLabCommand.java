@@ -2,6 +2,8 @@ package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,7 +29,17 @@ abstract class TemporaryLabCommand extends HarnessCommand implements Callable<In
       throw new ParameterException(
           command, "--lab does not apply, because this command creates its own lab");
     }
+    // An interrupted command must not leave its hosts running.
+    Runtime.getRuntime().addShutdownHook(new Thread(this::removeLabs));
     return execute();
+  }
+
+  private void removeLabs() {
+    try {
+      Lab.removeOwn();
+    } catch (LabException e) {
+      console.error(e.getMessage() + "; the next lab command removes the lab");
+    }
   }
 
   private static boolean namesLab(CommandLine command) {

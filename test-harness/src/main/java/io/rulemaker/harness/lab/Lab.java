@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * A set of simulated hosts on one machine. Each host has its own processes, network and files, and
@@ -81,12 +82,21 @@ public final class Lab implements AutoCloseable {
 
   /** Removes the labs whose owner process died without cleaning up, and returns their names. */
   public static List<String> removeAbandoned() throws LabException {
+    return removeIfOwner(process -> ProcessHandle.of(process).isEmpty());
+  }
+
+  /** Removes the labs that this process owns. */
+  public static void removeOwn() throws LabException {
+    removeIfOwner(process -> process == ProcessHandle.current().pid());
+  }
+
+  private static List<String> removeIfOwner(LongPredicate matches) throws LabException {
     List<String> removed = new ArrayList<>();
     for (String name : names()) {
       Path owner = LABS_DIRECTORY.resolve(name).resolve("owner");
       try {
         long process = Files.exists(owner) ? Long.parseLong(Files.readString(owner).strip()) : 0;
-        if (process != 0 && ProcessHandle.of(process).isEmpty()) {
+        if (process != 0 && matches.test(process)) {
           LabTeardown.remove(LABS_DIRECTORY.resolve(name));
           removed.add(name);
         }
