@@ -117,7 +117,8 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
         continue;
       }
       try (Writer file = Files.newBufferedWriter(cib)) {
-        CibWriter.write(size.cluster(), file);
+        // Only crm_simulate would validate the input against the schema.
+        CibWriter.write(size.cluster().set("validate-with", "none"), file);
       }
       List<String> arguments =
           List.of("-x", cib.toString(), "-Q", "-G", directory.resolve("graph.xml").toString());
