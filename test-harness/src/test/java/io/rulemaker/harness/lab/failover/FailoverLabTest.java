@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rulemaker.fixtures.ClassArchive;
 import io.rulemaker.harness.lab.GuestImage;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabRequirements;
@@ -49,7 +50,9 @@ class FailoverLabTest {
     FailoverTestRun.Options options =
         new FailoverTestRun.Options(
             GuestImage.build(packages),
-            List.of(CHECKOUT.resolve("rulemaker").toString()),
+            ClassArchive.program(
+                System.getProperty(
+                    "surefire.test.class.path", System.getProperty("java.class.path"))),
             faults,
             fencing,
             Path.of("target", "evidence"));
