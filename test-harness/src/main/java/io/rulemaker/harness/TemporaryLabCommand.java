@@ -36,7 +36,7 @@ abstract class TemporaryLabCommand extends HarnessCommand implements Callable<In
 
   private void removeLabs() {
     try {
-      Lab.removeOwn();
+      Lab.removeOwnOnExit();
     } catch (LabException e) {
       console.error(e.getMessage() + "; the next lab command removes the lab");
     }

@@ -28,6 +28,8 @@ public final class Lab implements AutoCloseable {
   private static final Path LABS_DIRECTORY = Path.of("/run/rulemaker-lab");
   private static final Duration LIMIT = Duration.ofSeconds(120);
 
+  private static volatile boolean exiting;
+
   private final LabPlan plan;
   private final Path dir;
 
@@ -41,6 +43,9 @@ public final class Lab implements AutoCloseable {
    * does not exist yet.
    */
   public static Lab create(LabPlan plan) throws LabException {
+    if (exiting) {
+      throw new LabException("cannot create a lab, because this process is exiting");
+    }
     if (Files.exists(LABS_DIRECTORY.resolve(plan.name()))) {
       throw new LabException(
           "lab '%s' is already running: remove it with 'rulemaker lab down', or choose another name"
@@ -85,8 +90,9 @@ public final class Lab implements AutoCloseable {
     return removeIfOwner(process -> ProcessHandle.of(process).isEmpty());
   }
 
-  /** Removes the labs that this process owns. */
-  public static void removeOwn() throws LabException {
+  /** Removes the labs that this process owns, and prevents it from creating more. */
+  public static void removeOwnOnExit() throws LabException {
+    exiting = true;
     removeIfOwner(process -> process == ProcessHandle.current().pid());
   }
 

@@ -15,7 +15,8 @@ final class LabTeardown {
 
   private LabTeardown() {}
 
-  static void remove(Path directory) throws LabException {
+  /** Removes one lab at a time, because a shutdown hook may try to remove the same one. */
+  static synchronized void remove(Path directory) throws LabException {
     try {
       stopPowerSwitch(directory);
       for (Path host : LabFiles.list(directory.resolve("hosts"))) {

@@ -136,7 +136,7 @@ public final class ChangeContext {
     update(edit, true, true);
   }
 
-  /** Like {@link #edit}, but skips the slow validation and fault tolerance analysis. */
+  /** Like {@link #edit}, but skips the slow validation. */
   public void editUnvalidated(Change.Edit edit) throws EditException {
     update(edit, false, options.await());
   }
@@ -164,10 +164,10 @@ public final class ChangeContext {
             .validate(edit.result(), attempt == 1, connection.isOnThisMachine());
       }
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
-      Command.ChangeConfiguration request =
+      Command command =
           Command.ChangeConfiguration.of(
-              state.cib(), edit.result(), description, origin, options.undoAfterMs());
-      Command command = validate ? request.withForced(options.force()) : request.unvalidated();
+                  state.cib(), edit.result(), description, origin, options.undoAfterMs())
+              .withForced(options.force() || !validate);
       if (showsPlan && !options.dryRun()) {
         reportPlan(state, command);
       }
