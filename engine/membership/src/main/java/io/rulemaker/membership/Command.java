@@ -128,10 +128,9 @@ public sealed interface Command extends Message {
           expected, configuration, what, origin, undoAfterMs, written, value, skipAnalysis);
     }
 
-    /** Returns a copy that is neither validated by the admin API nor analyzed. */
-    public ChangeConfiguration unvalidated() {
+    public ChangeConfiguration withoutAnalysis() {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, true, true);
+          expected, configuration, what, origin, undoAfterMs, written, forced, true);
     }
 
     /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */

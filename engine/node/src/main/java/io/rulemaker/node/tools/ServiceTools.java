@@ -4,6 +4,7 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.connection.ToolConnection;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
@@ -61,8 +62,8 @@ public final class ServiceTools implements ToolServer.Handler {
     Caller caller = person.orAgent(process::variable);
     LiveConnection connection =
         caller.equals(person) ? member.connection() : Retry.queries(member.connection());
-    LiveCluster live =
-        new LocalMember(new Admin(connection, caller, analyzer), node, user, member, updates);
+    Admin admin = new Admin(new ToolConnection(connection), caller, analyzer);
+    LiveCluster live = new LocalMember(admin, node, user, member, updates);
     return Tools.run(new Invocation(words.get(0), arguments, process, live));
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.connection.ToolConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.membership.Command;
@@ -98,7 +99,7 @@ class ConfigurationChangeHandlerTest {
 
   /** An agent or a DRBD handler must not wait for a warning that it never sees. */
   @Test
-  void answersUnvalidatedEditWithoutStartingWorker() throws Exception {
+  void answersToolWithoutStartingWorker() throws Exception {
     WorkerLimits limits = new WorkerLimits(256, ManualTimers.TIMEOUT_MS);
     try (Worker worker = new Worker(WorkerKind.REQUESTS, limits, new ManualTimers())) {
       MemberClient member = member(false);
@@ -110,7 +111,7 @@ class ConfigurationChangeHandlerTest {
                       : member)
                   .ask(command, callback);
 
-      new Admin(router.connection(), Caller.local())
+      new Admin(new ToolConnection(router.connection()), Caller.local())
           .apply(
               context ->
                   context.editUnvalidated(
