@@ -21,12 +21,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Injects random faults into the cluster of each library policy, which has a group, a clone and a
- * fence device. {@code -Drulemaker.library.runs=N} changes the number of runs for each policy; 500
- * take several hours in total.
+ * fence device. {@code -Drulemaker.library.runs=N} changes the number of runs for each policy.
  */
 @Tag("long")
 class LibraryExplorationTest {
-  private static final int RUNS = Integer.getInteger("rulemaker.library.runs", 25);
+  private static final int RUNS = Integer.getInteger("rulemaker.library.runs", 500);
   private static final Explorer.Options OPTIONS =
       new Explorer.Options(1, EnumSet.allOf(Fault.class), 10, null);
 
