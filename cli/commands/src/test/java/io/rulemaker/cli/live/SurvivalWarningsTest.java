@@ -3,6 +3,7 @@ package io.rulemaker.cli.live;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,28 @@ class SurvivalWarningsTest extends LiveConnectionTest {
     assertTrue(errors.contains("would stop if node n1 loses power"), errors);
     ok("resource", "stop", "web", "--dry-run");
     assertEquals("", errors, "a deliberately stopped service needs no survival warning");
+  }
+
+  @Test
+  void reportsThatFailuresRemainUnchecked() {
+    addResources(120);
+    ok("configure", "rsc_defaults", "migration-threshold=5");
+    assertTrue(errors.contains("too many failures to check them all"), errors);
+  }
+
+  @Test
+  void reportsThatLargeClusterIsNotChecked() {
+    addResources(500);
+    ok("resource", "meta", "web", "priority=5");
+    assertTrue(errors.contains("not checked for changes with more than 500 resources"), errors);
+  }
+
+  private void addResources(int count) {
+    Element resources = cluster.cib.child("configuration").child("resources");
+    for (int i = 0; i < count; i++) {
+      Element primitive = resources.add("primitive", "r" + i);
+      primitive.set("class", "ocf").set("provider", "heartbeat").set("type", "Dummy");
+    }
   }
 
   /**

@@ -15,7 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Finds the failures that a cluster no longer survives after a change. The result lists the first
- * few failures whose impact is worse than before, and counts the rest.
+ * few failures whose impact is worse than before, and counts the rest. It also reports if a limit
+ * left failures unchecked, because the lack of a warning would suggest that the change is safe.
  *
  * @param state the cluster state before the change
  * @param configuration the new {@code configuration} element
@@ -30,10 +31,19 @@ public record SurvivalWarnings(Reply.State state, Element configuration)
 
   private static final long MAX_SIMULATION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** With more resources, a committed change would wait many seconds for the first simulation. */
+  private static final int MAX_RESOURCES = 500;
+
   private static final int MAX_LINES = 3;
+  private static final String SEE_FULL_REPORT = "; see 'rulemaker survive --live'";
 
   @Override
   public List<String> run() {
+    if (configuration.descendants("primitive").size() > MAX_RESOURCES) {
+      return List.of(
+          "fault tolerance is not checked for changes with more than %s resources%s"
+              .formatted(MAX_RESOURCES, SEE_FULL_REPORT));
+    }
     return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
   }
 
@@ -48,20 +58,23 @@ public record SurvivalWarnings(Reply.State state, Element configuration)
   }
 
   private static List<String> regressions(Reply.State state, Element changed) {
-    long begin = System.nanoTime();
     long now = Cibs.nowSeconds();
     FailureReport after = report(state, changed, now, EffectivePolicies.after(state, changed));
     PolicySet active = EffectivePolicies.of(state.policies());
     FailureReport before = report(state, Cibs.upgraded(state.cib()), now, active);
-    List<FailureForecast> worse =
+    long begin = System.nanoTime();
+    FailureReport.Regressions found =
         after.findRegressions(
             before, MAX_SIMULATED_FAILURES, () -> System.nanoTime() - begin < MAX_SIMULATION_NANOS);
+    List<FailureForecast> worse = found.forecasts();
     List<String> lines =
         new ArrayList<>(worse.stream().limit(MAX_LINES).map(SurvivalWarnings::line).toList());
     if (worse.size() > MAX_LINES) {
       int omitted = worse.size() - MAX_LINES;
-      lines.add(
-          omitted + " more failures would have a worse impact; see 'rulemaker survive --live'");
+      lines.add(omitted + " more failures would have a worse impact" + SEE_FULL_REPORT);
+    }
+    if (!found.complete()) {
+      lines.add("this change affects too many failures to check them all" + SEE_FULL_REPORT);
     }
     return lines;
   }

@@ -120,33 +120,50 @@ public final class FailureReport {
   }
 
   /**
-   * Returns the forecasts that a configuration change has made worse, node failures first. Each
-   * forecast lists only the newly affected services. Services that were not running before the
-   * change are excluded.
+   * The failures that a configuration change has made worse.
+   *
+   * @param forecasts node failures first. Each lists only the newly affected services, without
+   *     those that were not running before the change.
+   * @param complete false if a limit ended the search, so that there may be more
+   */
+  public record Regressions(List<FailureForecast> forecasts, boolean complete) {}
+
+  /**
+   * Simulates the failures that a configuration change can affect, before and after the change.
    *
    * @param before the report for the same cluster at the same time, without the change
    * @param limit the maximum number of failures to simulate
    * @param inTime checked before each failure; once it returns {@code false}, the remaining
    *     failures are skipped
    */
-  public List<FailureForecast> findRegressions(
-      FailureReport before, int limit, BooleanSupplier inTime) {
+  public Regressions findRegressions(FailureReport before, int limit, BooleanSupplier inTime) {
     Map<String, FailureCase> known = new HashMap<>();
     before.scenarios.all().forEach(failure -> known.put(failure.name(), failure));
-    return scenarios.all().stream()
-        .takeWhile(failure -> inTime.getAsBoolean())
-        .filter(failure -> !isUnaffectedByChange(failure, before))
-        .limit(limit)
-        .map(this::forecast)
-        .filter(now -> !now.survived())
-        .map(
-            now -> {
-              FailureCase then = known.getOrDefault(now.failure(), FailureCase.NOTHING);
-              return now.restrictedToServices(before.services.keySet())
-                  .beyond(before.forecast(then));
-            })
-        .filter(now -> !now.survived())
-        .toList();
+    List<FailureForecast> worse = new ArrayList<>();
+    int simulated = 0;
+    for (FailureCase failure : scenarios.all()) {
+      if (!inTime.getAsBoolean()) {
+        return new Regressions(worse, false);
+      }
+      if (!isUnaffectedByChange(failure, before)) {
+        if (simulated++ == limit) {
+          return new Regressions(worse, false);
+        }
+        regression(failure, before, known).ifPresent(worse::add);
+      }
+    }
+    return new Regressions(worse, true);
+  }
+
+  private Optional<FailureForecast> regression(
+      FailureCase failure, FailureReport before, Map<String, FailureCase> known) {
+    FailureForecast now = forecast(failure);
+    if (now.survived()) {
+      return Optional.empty();
+    }
+    FailureForecast then = before.forecast(known.getOrDefault(now.failure(), FailureCase.NOTHING));
+    return Optional.of(now.restrictedToServices(before.services.keySet()).beyond(then))
+        .filter(added -> !added.survived());
   }
 
   /**
