@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.membership.Reply;
@@ -59,8 +60,7 @@ class ExecutorServiceTest {
   private void bootstrap(BusType bus) throws Exception {
     boolean brokers = bus == BusType.KAFKA;
     if (brokers) {
-      String jars =
-          System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+      String jars = ChildJvm.testClassPath();
       broker = new LocalBroker(Files.createDirectories(directory.resolve("broker")), jars);
     }
     for (String name : List.of("v1", "v2", "x1", "x2")) {

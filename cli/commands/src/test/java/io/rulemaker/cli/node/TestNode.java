@@ -68,9 +68,7 @@ final class TestNode {
   }
 
   private static List<String> program(String... arguments) {
-    List<String> command =
-        ClassArchive.program(
-            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
+    List<String> command = ClassArchive.program();
     command.addAll(List.of(arguments));
     return command;
   }

@@ -2,6 +2,7 @@ package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Scenario;
@@ -48,7 +49,7 @@ class EveryBusTest {
     }
     RulemakerStack stack =
         bus == Bus.KAFKA
-            ? new RulemakerStack(LiveCluster.testClassPath(), 1).failureTimeout(KAFKA_TIMEOUT)
+            ? new RulemakerStack(ChildJvm.testClassPath(), 1).failureTimeout(KAFKA_TIMEOUT)
             : new RulemakerStack();
     try (LiveCluster cluster =
         LiveCluster.start(

@@ -106,14 +106,9 @@ final class LiveCluster implements AutoCloseable {
 
   /** Returns the command that runs Rulemaker from the test class path, with its usual logging. */
   static List<String> program() {
-    List<String> command = ClassArchive.program(testClassPath());
+    List<String> command = ClassArchive.program();
     command.add(1, "-Dlogback.configurationFile=logback.xml");
     return command;
-  }
-
-  /** Returns the test class path, which includes Kafka's server jars. */
-  static String testClassPath() {
-    return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
   /** Replaces Pacemaker's and Corosync's tools on a host with those of its running service. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.membership.Command;
@@ -44,7 +45,7 @@ class NodeKeysLabTest {
   @ValueSource(strings = {"jgroups", "kafka"})
   void rotatesKeysUnderLoadAndRejectsRemovedHost(String bus) throws Exception {
     boolean kafka = bus.equals("kafka");
-    stack = kafka ? new RulemakerStack(LiveCluster.testClassPath(), 1) : new RulemakerStack();
+    stack = kafka ? new RulemakerStack(ChildJvm.testClassPath(), 1) : new RulemakerStack();
     String agent = "/usr/lib/ocf/resource.d/heartbeat/IPaddr2";
     try (LiveCluster started =
         LiveCluster.start("keys", stack, WebCluster.hosts(3), "apache2", agent)) {

@@ -50,9 +50,7 @@ class FailoverLabTest {
     FailoverTestRun.Options options =
         new FailoverTestRun.Options(
             GuestImage.build(packages),
-            ClassArchive.program(
-                System.getProperty(
-                    "surefire.test.class.path", System.getProperty("java.class.path"))),
+            ClassArchive.program(),
             faults,
             fencing,
             Path.of("target", "evidence"));
