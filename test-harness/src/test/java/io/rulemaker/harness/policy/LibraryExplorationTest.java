@@ -1,55 +1,75 @@
 package io.rulemaker.harness.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.UserPolicies;
-import io.rulemaker.scenarios.explore.Explorer;
-import io.rulemaker.scenarios.explore.Fault;
-import io.rulemaker.scenarios.explore.Finding;
-import io.rulemaker.scenarios.explore.StartingPoint;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.TestFactory;
 
 /**
  * Injects random faults into the cluster of each library policy, which has a group, a clone and a
  * fence device. {@code -Drulemaker.library.runs=N} changes the number of runs for each policy.
+ *
+ * <p>The searches run as {@code rulemaker explore}, one for each core. A test JVM would take hours,
+ * because it has no optimizing compiler and measures coverage.
  */
 @Tag("long")
 class LibraryExplorationTest {
   private static final int RUNS = Integer.getInteger("rulemaker.library.runs", 500);
-  private static final Explorer.Options OPTIONS =
-      new Explorer.Options(1, EnumSet.allOf(Fault.class), 10, null);
+  private static final Path RESULTS = Path.of("target", "library-exploration");
 
-  @ParameterizedTest
-  @MethodSource("io.rulemaker.harness.policy.LibraryTest#policies")
-  void libraryPolicyViolatesNoInvariant(Path directory, @TempDir Path temporary) throws Exception {
-    String scenario = Files.readString(directory.resolve("replay/scenario.yaml"));
-    Path withoutSteps =
+  @TestFactory
+  List<DynamicTest> libraryPolicyViolatesNoInvariant() throws IOException {
+    ExecutorService cores =
+        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Path policy : LibraryTest.policies().toList()) {
+      Future<JsonNode> report = cores.submit(() -> explore(policy));
+      tests.add(dynamicTest(policy.getFileName().toString(), () -> assertPassed(report.get())));
+    }
+    cores.shutdown();
+    return tests;
+  }
+
+  private static void assertPassed(JsonNode report) {
+    assertTrue(report.path("passed").asBoolean(), report::toPrettyString);
+    assertEquals(RUNS, report.path("runs").asInt(), report::toPrettyString);
+  }
+
+  private static JsonNode explore(Path policy) throws IOException, InterruptedException {
+    Path directory = Files.createDirectories(RESULTS.resolve(policy.getFileName()));
+    String scenario = Files.readString(policy.resolve("replay/scenario.yaml"));
+    String withoutSteps =
+        scenario
+            .substring(0, scenario.indexOf("\nsteps:"))
+            .replace("../policy.drl", policy.resolve("policy.drl").toAbsolutePath().toString());
+    Path start =
         Files.writeString(
-            temporary.resolve("cluster.yaml"),
-            scenario.substring(0, scenario.indexOf("\nsteps:")) + "\nsteps: [{wait: 1s}]\n");
-    UserPolicies policy =
-        UserPolicies.compile(PolicySource.read(List.of(directory.resolve("policy.drl"))));
-
-    Explorer.Result result =
-        new Explorer(
-                StartingPoint.ofScenario(withoutSteps, null),
-                PolicySet.builtIn().with(policy),
-                OPTIONS,
-                (runs, findings) -> runs < RUNS && findings == 0)
-            .search();
-
-    assertEquals(
-        "", result.findings().stream().map(Finding::toString).collect(Collectors.joining()));
-    assertEquals(RUNS, result.runs());
+            directory.resolve("cluster.yaml"), withoutSteps + "\nsteps: [{wait: 1s}]\n");
+    Path report = directory.resolve("report.json");
+    new ProcessBuilder(
+            "../rulemaker",
+            "explore",
+            start.toString(),
+            "--runs=" + RUNS,
+            "--out=" + directory,
+            "--json")
+        .redirectOutput(report.toFile())
+        .redirectError(directory.resolve("errors.log").toFile())
+        .start()
+        .waitFor();
+    return new ObjectMapper().readTree(report.toFile());
   }
 }
