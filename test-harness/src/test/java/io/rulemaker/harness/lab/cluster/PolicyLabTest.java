@@ -3,12 +3,10 @@ package io.rulemaker.harness.lab.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -130,12 +128,9 @@ class PolicyLabTest {
         () -> !cluster.command(one, "status").contains("REJECTED"));
   }
 
+  /** Requires an otherwise idle machine, because shadow policies run only on idle CPU time. */
   @Test
   void showsEffectOfShadowPoliciesBeforeActivation() throws Exception {
-    double busy = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
-    assumeTrue(
-        busy < 2 * Runtime.getRuntime().availableProcessors(),
-        "the machine is too busy: shadow policies run only on idle CPU time");
     String home = cluster.nodesOf("any").iterator().next();
     load("p1", home, "--shadow");
     cluster.command("p1", "node", "attribute", "p1", "rack=7");
