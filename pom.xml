@@ -47,6 +47,8 @@
     <!-- The number of JVMs that share the test classes of a module. Modules whose tests mostly
          wait for real processes raise it. -->
     <test.processes>1</test.processes>
+    <!-- Most test JVMs are too short-lived for the optimizing compiler (4) to repay its CPU time. -->
+    <test.jit.level>1</test.jit.level>
     <!-- Set by JaCoCo in the coverage profile. -->
     <argLine/>
   </properties>
@@ -399,8 +401,7 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.processes}</forkCount>
-          <!-- Test JVMs are too short-lived for the optimizing compiler to repay its CPU time. -->
-          <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
           <systemPropertyVariables>
             <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
             <!-- The test JVMs of all modules share the policies that they compile. -->

@@ -10,9 +10,7 @@
   <name>Rulemaker test-harness</name>
 
   <properties>
-    <!-- The long lab tests need the machine to themselves, so the check script sets 1 for them. -->
-    <lab.processes>2</lab.processes>
-    <test.processes>${lab.processes}</test.processes>
+    <test.processes>2</test.processes>
   </properties>
 
   <dependencies>
