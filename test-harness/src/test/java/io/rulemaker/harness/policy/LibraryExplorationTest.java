@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestFactory;
  * Injects random faults into the cluster of each library policy, which has a group, a clone and a
  * fence device. {@code -Drulemaker.library.runs=N} changes the number of runs for each policy.
  *
- * <p>The searches run as {@code rulemaker explore}, one for each core. A test JVM would take hours,
- * because it has no optimizing compiler and measures coverage.
+ * <p>The searches run as {@code rulemaker explore}, one for each core, so that measuring coverage
+ * does not slow them down.
  */
 @Tag("long")
 class LibraryExplorationTest {
