@@ -2,6 +2,9 @@ package io.rulemaker.cib;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +18,11 @@ public final class CibWriter {
    */
   private static final int MAX_INDENTED_LEVELS = 20;
 
+  private static final int BATCH_SIZE = 2_000;
+
+  /** Enough characters for a typical synapse or operation history. */
+  private static final int INITIAL_CAPACITY = 768;
+
   private CibWriter() {}
 
   /** Returns the element as XML text, with a trailing newline and no XML declaration. */
@@ -24,14 +32,26 @@ public final class CibWriter {
 
   /**
    * Returns an element as consecutive parts of XML text, with the given children instead of its
-   * own. The children can be created on demand, so that a large document is never in memory.
+   * own. The children are created in batches as the parts are consumed, so that a large document is
+   * never in memory.
+   *
+   * @param count the number of children
+   * @param child creates the child with an index from 0; it is called by several threads at once
    */
-  public static Stream<String> parts(Element element, Stream<Element> children) {
+  public static Stream<String> parts(Element element, int count, IntFunction<Element> child) {
+    Stream<String> children =
+        Stream.iterate(0, first -> first < count, first -> first + BATCH_SIZE)
+            .flatMap(first -> batch(first, Math.min(first + BATCH_SIZE, count), child).stream());
     return Stream.concat(
-        Stream.concat(
-            Stream.of(text(out -> openTag(element, out)), ">\n"),
-            children.map(child -> text(out -> write(child, 1, out)))),
+        Stream.concat(Stream.of(text(out -> openTag(element, out)), ">\n"), children),
         Stream.of("</" + element.name() + ">\n"));
+  }
+
+  private static List<String> batch(int first, int end, IntFunction<Element> child) {
+    return IntStream.range(first, end)
+        .parallel()
+        .mapToObj(index -> text(out -> write(child.apply(index), 1, out)))
+        .toList();
   }
 
   private interface Content {
@@ -39,7 +59,7 @@ public final class CibWriter {
   }
 
   private static String text(Content content) {
-    StringBuilder out = new StringBuilder();
+    StringBuilder out = new StringBuilder(INITIAL_CAPACITY);
     try {
       content.appendTo(out);
     } catch (IOException e) {
@@ -86,19 +106,17 @@ public final class CibWriter {
   private static void escape(String value, Appendable out) throws IOException {
     int written = 0;
     for (int i = 0; i < value.length(); i++) {
-      String replacement = replacement(value.charAt(i));
-      if (replacement != null) {
-        out.append(value, written, i).append(replacement);
+      char c = value.charAt(i);
+      if (c < ' ' || c == '"' || c == '&' || c == '<' || c == '>' || c >= '\uFFFE') {
+        out.append(value, written, i).append(replacement(c));
         written = i + 1;
       }
     }
     out.append(value.substring(written));
   }
 
-  /** Returns the text that replaces a character in an attribute value; null if none is needed. */
+  /** Returns the text that replaces a character that an attribute value cannot contain. */
   private static String replacement(char c) {
-    // Agent output, such as an exit reason, may contain characters that are invalid in XML.
-    String ifInvalid = c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? "?" : null;
     return switch (c) {
       case '&' -> "&amp;";
       case '<' -> "&lt;";
@@ -107,7 +125,8 @@ public final class CibWriter {
       case '\t' -> "&#9;";
       case '\n' -> "&#10;";
       case '\r' -> "&#13;";
-      default -> ifInvalid;
+      // Agent output, such as an exit reason, may contain characters that are invalid in XML.
+      default -> "?";
     };
   }
 }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Converts transition graphs to and from XML (OG-42 to OG-45). */
@@ -24,7 +23,10 @@ public final class GraphXml {
 
   public static Element write(TransitionGraph graph) {
     Element root = write(graph.options());
-    synapses(graph).forEach(root::add);
+    List<Synapse> synapses = graph.synapses();
+    for (int id = 0; id < synapses.size(); id++) {
+      root.add(write(synapses.get(id), id));
+    }
     return root;
   }
 
@@ -36,14 +38,10 @@ public final class GraphXml {
   /** Returns {@link #text} in consecutive parts, which are created as they are consumed. */
   public static Stream<String> parts(TransitionGraph graph) {
     Element root = write(graph.options());
-    return graph.synapses().isEmpty()
-        ? Stream.of(CibWriter.write(root))
-        : CibWriter.parts(root, synapses(graph));
-  }
-
-  private static Stream<Element> synapses(TransitionGraph graph) {
     List<Synapse> synapses = graph.synapses();
-    return IntStream.range(0, synapses.size()).mapToObj(id -> write(synapses.get(id), id));
+    return synapses.isEmpty()
+        ? Stream.of(CibWriter.write(root))
+        : CibWriter.parts(root, synapses.size(), id -> write(synapses.get(id), id));
   }
 
   private static Element write(Options options) {
