@@ -43,14 +43,14 @@ class SurvivalWarningsTest extends LiveConnectionTest {
   void reportsThatFailuresRemainUnchecked() {
     addResources(120);
     ok("configure", "rsc_defaults", "migration-threshold=5");
-    assertTrue(errors.contains("too many failures to check them all"), errors);
+    assertTrue(errors.contains("checked for only some failures"), errors);
   }
 
   @Test
   void reportsThatLargeClusterIsNotChecked() {
     addResources(500);
     ok("resource", "meta", "web", "priority=5");
-    assertTrue(errors.contains("not checked for changes with more than 500 resources"), errors);
+    assertTrue(errors.contains("not checked in clusters with more than 500 resources"), errors);
   }
 
   private void addResources(int count) {

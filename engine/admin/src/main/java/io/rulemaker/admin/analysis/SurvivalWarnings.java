@@ -41,7 +41,7 @@ public record SurvivalWarnings(Reply.State state, Element configuration)
   public List<String> run() {
     if (configuration.descendants("primitive").size() > MAX_RESOURCES) {
       return List.of(
-          "fault tolerance is not checked for changes with more than %s resources%s"
+          "fault tolerance is not checked in clusters with more than %s resources%s"
               .formatted(MAX_RESOURCES, SEE_FULL_REPORT));
     }
     return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
@@ -74,7 +74,7 @@ public record SurvivalWarnings(Reply.State state, Element configuration)
       lines.add(omitted + " more failures would have a worse impact" + SEE_FULL_REPORT);
     }
     if (!found.complete()) {
-      lines.add("this change affects too many failures to check them all" + SEE_FULL_REPORT);
+      lines.add("fault tolerance was checked for only some failures" + SEE_FULL_REPORT);
     }
     return lines;
   }
