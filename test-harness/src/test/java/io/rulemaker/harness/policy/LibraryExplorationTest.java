@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 @Tag("long")
 class LibraryExplorationTest {
   private static final int RUNS = Integer.getInteger("rulemaker.library.runs", 500);
+  private static final long TIMEOUT_SECONDS = 300 + 10L * RUNS;
   private static final Path RESULTS = Path.of("target", "library-exploration");
 
   @TestFactory
@@ -59,17 +61,24 @@ class LibraryExplorationTest {
         Files.writeString(
             directory.resolve("cluster.yaml"), withoutSteps + "\nsteps: [{wait: 1s}]\n");
     Path report = directory.resolve("report.json");
-    new ProcessBuilder(
-            "../rulemaker",
-            "explore",
-            start.toString(),
-            "--runs=" + RUNS,
-            "--out=" + directory,
-            "--json")
-        .redirectOutput(report.toFile())
-        .redirectError(directory.resolve("errors.log").toFile())
-        .start()
-        .waitFor();
+    Path errors = directory.resolve("errors.log");
+    Process search =
+        new ProcessBuilder(
+                "../rulemaker",
+                "explore",
+                start.toString(),
+                "--runs=" + RUNS,
+                "--out=" + directory,
+                "--json")
+            .redirectOutput(report.toFile())
+            .redirectError(errors.toFile())
+            .start();
+    try {
+      assertTrue(search.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "the search did not finish");
+    } finally {
+      search.destroyForcibly();
+    }
+    assertTrue(Files.size(report) > 0, "the search failed: " + Files.readString(errors));
     return new ObjectMapper().readTree(report.toFile());
   }
 }
