@@ -6,6 +6,7 @@ import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.compare.Comparison;
+import io.rulemaker.harness.lab.compare.Comparison.SaveMode;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +53,13 @@ final class LabCompareCommand extends TemporaryLabCommand {
   private boolean noSave;
 
   @Option(
+      names = "--append",
+      description =
+          "Add the runs to the recorded ones instead of replacing them, to measure a slow"
+              + " benchmark in parts. All parts must run on the same kind of machine.")
+  private boolean append;
+
+  @Option(
       names = "--show-logs",
       description = "Print the log lines and agent calls of each failover in order of time.")
   private boolean showLogs;
@@ -65,7 +73,8 @@ final class LabCompareCommand extends TemporaryLabCommand {
   @Override
   int execute() throws CommandFailure {
     Comparison comparison = Comparison.select(only);
-    checks.onlyIf(!list, "without --list", "--runs", "--no-save", "--show-logs");
+    checks.onlyIf(!list, "without --list", "--runs", "--no-save", "--append", "--show-logs");
+    checks.exclusive("--no-save", "--append");
     checks.onlyIf(comparison.hasFailovers(), "to the failover benchmarks", "--show-logs");
     if (runs < 1) {
       throw new CommandFailure(
@@ -78,6 +87,13 @@ final class LabCompareCommand extends TemporaryLabCommand {
     requireLab(false);
     failIfPresent(comparison.unmetRequirement());
     Lab.removeAbandoned();
-    return exitCode(comparison.run(launcher(), runs, showLogs, !noSave, this::print));
+    return exitCode(comparison.run(launcher(), runs, showLogs, saveMode(), this::print));
+  }
+
+  private SaveMode saveMode() {
+    if (noSave) {
+      return SaveMode.NONE;
+    }
+    return append ? SaveMode.APPEND : SaveMode.REPLACE;
   }
 }

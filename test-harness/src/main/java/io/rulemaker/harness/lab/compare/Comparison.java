@@ -19,6 +19,16 @@ import java.util.stream.Stream;
 
 /** A selection of benchmarks, which are measured one after the other. */
 public final class Comparison {
+  /** How the results file and the performance page are updated after each benchmark. */
+  public enum SaveMode {
+    /** No file is changed. */
+    NONE,
+    /** The new runs replace the recorded runs of the benchmark. */
+    REPLACE,
+    /** The new runs are added to the recorded runs of the benchmark. */
+    APPEND
+  }
+
   private final List<Benchmark> benchmarks;
 
   private Comparison(List<Benchmark> benchmarks) {
@@ -74,25 +84,21 @@ public final class Comparison {
    * Measures the benchmarks, and continues after one has failed.
    *
    * @param launcher the {@code rulemaker} script of the checkout
-   * @param save whether to update the results file and the page after each benchmark
    * @return whether all runs completed within their time limits
    */
   public boolean run(
-      String launcher, int runs, boolean showLogs, boolean save, Consumer<String> report) {
+      String launcher, int runs, boolean showLogs, SaveMode mode, Consumer<String> report) {
     Settings settings = new Settings(launcher, runs, showLogs, report);
-    Path checkout = Path.of(launcher).getParent();
+    PerformancePage page = new PerformancePage(Path.of(launcher).getParent());
     boolean completed = true;
     for (Benchmark benchmark : benchmarks) {
       report.accept(benchmark.id());
       try {
-        Conditions conditions = Conditions.before(checkout);
-        List<Run> measured = benchmark.measure(settings);
-        Series series = new Series(conditions.after(), measured);
+        Series series = measure(benchmark, settings, page, mode);
         report.accept("  median: " + medians(series));
-        completed &= measured.stream().allMatch(run -> run.timedOut() == null);
-        if (save) {
-          LabIo.run(
-              "save the results", () -> new PerformancePage(checkout).save(benchmark.id(), series));
+        completed &= series.runs().stream().allMatch(run -> run.timedOut() == null);
+        if (mode != SaveMode.NONE) {
+          LabIo.run("save the results", () -> page.save(benchmark.id(), series));
         }
       } catch (LabException e) {
         report.accept("  FAILED: " + e.getMessage());
@@ -100,6 +106,23 @@ public final class Comparison {
       }
     }
     return completed;
+  }
+
+  /** Returns the new runs of a benchmark, after the recorded ones if they are kept. */
+  private static Series measure(
+      Benchmark benchmark, Settings settings, PerformancePage page, SaveMode mode)
+      throws LabException {
+    Conditions conditions = Conditions.before(page.checkout());
+    Optional<Series> kept =
+        mode == SaveMode.APPEND
+            ? LabIo.get("read the results", page::results).of(benchmark)
+            : Optional.empty();
+    if (kept.isPresent()) {
+      conditions.requireSameMachine(kept.get().conditions());
+    }
+    List<Run> runs = benchmark.measure(settings);
+    Series added = new Series(conditions.after(), runs);
+    return kept.map(recorded -> recorded.followedBy(added)).orElse(added);
   }
 
   private static String medians(Series series) {

@@ -12,7 +12,8 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 
 /**
- * The conditions under which a series was measured.
+ * The conditions under which a series was measured. A series that was measured in several parts
+ * lists all of their dates and commits, and has their highest load.
  *
  * @param date the day, in UTC
  * @param commit the measured commit, with a {@code +} if its code was modified
@@ -40,6 +41,29 @@ record Conditions(
   Conditions after() throws LabException {
     long percent = Math.max(otherCpuPercent, sampleCpuPercent());
     return new Conditions(date, commit, machine, loadAverage, percent);
+  }
+
+  /** Fails unless runs under these conditions can be added to a recorded series. */
+  void requireSameMachine(Conditions recorded) throws LabException {
+    if (!machine.equals(recorded.machine)) {
+      throw new LabException(
+          "Cannot add runs from %s to a series from %s. Omit --append to replace the series."
+              .formatted(machine, recorded.machine));
+    }
+  }
+
+  /** Combines the conditions of two parts of a series. It is busy if either part was. */
+  Conditions followedBy(Conditions later) {
+    return new Conditions(
+        appendIfChanged(date, later.date),
+        appendIfChanged(commit, later.commit),
+        machine,
+        Math.max(loadAverage, later.loadAverage),
+        Math.max(otherCpuPercent, later.otherCpuPercent));
+  }
+
+  private static String appendIfChanged(String list, String value) {
+    return list.endsWith(value) ? list : list + ", " + value;
   }
 
   /** Returns whether other processes competed with the lab for the CPUs. */

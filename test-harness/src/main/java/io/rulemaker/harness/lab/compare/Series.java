@@ -4,9 +4,17 @@ import io.rulemaker.harness.lab.cluster.DurationStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The repeated runs of one benchmark, and the conditions under which they were measured. */
 record Series(Conditions conditions, List<Run> runs) {
+  /** Returns this series with later runs from the same machine. */
+  Series followedBy(Series later) {
+    return new Series(
+        conditions.followedBy(later.conditions),
+        Stream.concat(runs.stream(), later.runs.stream()).toList());
+  }
+
   /** Returns the median of the runs in which a metric is known; empty if there are none. */
   Optional<Long> median(Metric metric) {
     List<Long> values = values(metric);

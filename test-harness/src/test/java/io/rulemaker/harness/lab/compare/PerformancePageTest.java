@@ -1,8 +1,10 @@
 package io.rulemaker.harness.lab.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.harness.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +45,26 @@ class PerformancePageTest {
     assertPageContains("| Rulemaker, defaults (1 s) | 120 ms | 100 ms to 300 ms | 3 |");
     assertPageContains("| Pacemaker, defaults | 70 ms (busy) | 70 ms to 70 ms | 1 |");
     assertPageContains("| failover | 2030-01-02 | abc | a machine | 2 | 0.5 to 4.0 | 1 |");
+  }
+
+  @Test
+  void seriesMeasuredInPartsShowsAllRunsAndConditions() throws IOException {
+    Conditions nextDay = new Conditions("2030-01-03", "abc", "a machine", 4, 90);
+    Series series =
+        series(QUIET, Metric.DOWNTIME_MS, 300)
+            .followedBy(series(nextDay, Metric.DOWNTIME_MS, 100))
+            .followedBy(series(nextDay, Metric.DOWNTIME_MS, 120));
+    emptyPage().save("failover/move/rulemaker", series);
+
+    assertPageContains("| 120 ms (busy) | 100 ms to 300 ms | 3 |");
+    assertPageContains("| failover | 2030-01-02, 2030-01-03 | abc | a machine | 1 |");
+  }
+
+  @Test
+  void runsFromAnotherMachineCannotBeAppended() {
+    Conditions other = new Conditions("2030-01-02", "abc", "another machine", 0.5, 3);
+    LabException error = assertThrows(LabException.class, () -> other.requireSameMachine(QUIET));
+    assertTrue(error.getMessage().contains("Omit --append"), error.getMessage());
   }
 
   @Test
