@@ -204,7 +204,7 @@ class FencingTest {
   }
 
   @Test
-  void startDoesNotWaitIndefinitelyForDeviceThatIsFencing() {
+  void startDoesNotWaitIndefinitelyForDeviceThatIsFencing() throws IOException {
     agents.metadata("fence_test").join();
     CompletableFuture<?> fencing = actions.perform(device("hang", "off"), "off", "n1", 5_000);
     TaskTimer hundredTimesFaster =
@@ -219,6 +219,11 @@ class FencingTest {
     assertEquals(0, result.exitCode());
     assertTrue(result.exitReason().startsWith("not checked"), result.exitReason());
     fencing.join();
+    // The queued monitor still runs and writes to the log. Wait for an action queued behind it.
+    assertTrue(actions.perform(device(), "status", "n1", 5_000).join().succeeded());
+    assertEquals(
+        List.of("off", "monitor", "status"),
+        Files.readAllLines(power.resolve("log")).stream().map(line -> line.split(" ")[0]).toList());
   }
 
   @Test
