@@ -24,7 +24,6 @@ import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,21 +190,24 @@ class LossyLinksTest {
     assertEquals(views, nodes.stream().map(node -> node.views.size()).toList());
   }
 
-  @Test
-  void reportsDeadLinkUntilItRecoversWithoutChangingView() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void reportsDeadLinkUntilItRecoversWithoutChangingView(int link) throws Exception {
     start(7);
     List<Integer> views = nodes.stream().map(node -> node.views.size()).toList();
-    nodes.get(0).cut(0, true);
-    nodes.get(EXECUTOR).cut(1, true);
-    await("the link failure", () -> isUp(1, 0, 0) == 0 && isUp(2, 0, 0) == 0);
-    await("the state of the executor's link", () -> isUp(0, 2, 1) == 0 && isUp(1, 2, 1) == 0);
-    assertEquals(1, isUp(0, 2, 0));
+    nodes.get(0).cut(link, true);
+    nodes.get(EXECUTOR).cut(link, true);
+    await("the link failure", () -> isUp(1, 0, link) == 0 && isUp(2, 0, link) == 0);
+    await("the executor's link failure", () -> isUp(0, 2, link) == 0 && isUp(1, 2, link) == 0);
+    // Keep the link down while its silent connections are closed and opened several times.
+    Thread.sleep(3 * LOSS_DETECTION_MS);
+    assertEquals(1, isUp(0, 2, 1 - link));
     nodes.get(0).sendToOthers(1, 4);
     await("the message", () -> nodes.get(2).received.equals(List.of("n0 1")));
-    nodes.get(0).cut(0, false);
-    nodes.get(EXECUTOR).cut(1, false);
-    await("the link recovery", () -> isUp(1, 0, 0) == 1 && isUp(2, 0, 0) == 1);
-    await("the state of the executor's link", () -> isUp(0, 2, 1) == 1 && isUp(1, 2, 1) == 1);
+    nodes.get(0).cut(link, false);
+    nodes.get(EXECUTOR).cut(link, false);
+    await("the link recovery", () -> isUp(1, 0, link) == 1 && isUp(2, 0, link) == 1);
+    await("the executor's link recovery", () -> isUp(0, 2, link) == 1 && isUp(1, 2, link) == 1);
     assertEquals(views, nodes.stream().map(node -> node.views.size()).toList());
   }
 
