@@ -1,9 +1,9 @@
 package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.common.DaemonThread;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -29,8 +29,8 @@ final class PeriodicLinkChecker {
   private final Runnable beforeCheck;
   private final Consumer<List<LinkFailureDetector.Link>> statusListener;
 
-  /** The time at which each connection was first found silent. */
-  private final Map<Connection, Long> silentSince = new ConcurrentHashMap<>();
+  /** The time at which each connection of a link that is down was first found silent. */
+  private Map<Connection, Long> silentSince = Map.of();
 
   private List<LinkFailureDetector.Link> latest = List.of();
   private ScheduledExecutorService timer;
@@ -85,9 +85,7 @@ final class PeriodicLinkChecker {
   private void check() {
     try {
       beforeCheck.run();
-      List<LinkFailureDetector.Link> silent = detector.checkLinks(nowMs());
-      silent.forEach(link -> closeIfSilent(link, nowMs()));
-      silentSince.keySet().removeIf(Connection::isClosed);
+      closeSilentConnections(nowMs());
       reportIfChanged();
       servers.retryFailedBinds();
     } catch (RuntimeException e) { // An uncaught exception would cancel all later checks.
@@ -96,18 +94,23 @@ final class PeriodicLinkChecker {
     }
   }
 
-  private void closeIfSilent(LinkFailureDetector.Link link, long nowMs) {
-    Address member = link.member();
-    Connection connection = servers.connection(member, link.number());
-    if (connection == null) {
-      return;
+  /** Closes each connection whose link has been down, without interruption, for one timeout. */
+  void closeSilentConnections(long nowMs) {
+    Map<Connection, Long> stillSilent = new HashMap<>();
+    for (LinkFailureDetector.Link link : detector.checkLinks(nowMs)) {
+      Connection connection = servers.connection(link.member(), link.number());
+      if (connection == null) {
+        continue;
+      }
+      // A new connection has one full timeout to deliver data.
+      long sinceMs = silentSince.getOrDefault(connection, nowMs);
+      if (nowMs - sinceMs >= detector.silenceMs()) {
+        servers.discard(link.member(), link.number());
+      } else {
+        stillSilent.put(connection, sinceMs);
+      }
     }
-    Long since = silentSince.putIfAbsent(connection, nowMs);
-    // Give a new connection one full timeout to deliver data.
-    if (since != null && nowMs - since >= detector.silenceMs()) {
-      silentSince.remove(connection);
-      servers.discard(member, link.number());
-    }
+    silentSince = stillSilent;
   }
 
   synchronized void reportIfChanged() {
