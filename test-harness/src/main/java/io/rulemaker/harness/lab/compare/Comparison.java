@@ -84,7 +84,7 @@ public final class Comparison {
    * Measures the benchmarks, and continues after one has failed.
    *
    * @param launcher the {@code rulemaker} script of the checkout
-   * @return whether all runs completed within their time limits
+   * @return whether all new runs completed within their time limits
    */
   public boolean run(
       String launcher, int runs, boolean showLogs, SaveMode mode, Consumer<String> report) {
@@ -94,9 +94,14 @@ public final class Comparison {
     for (Benchmark benchmark : benchmarks) {
       report.accept(benchmark.id());
       try {
-        Series series = measure(benchmark, settings, page, mode);
+        Conditions conditions = Conditions.before(page.checkout());
+        Optional<Series> kept =
+            mode == SaveMode.APPEND ? recorded(benchmark, page, conditions) : Optional.empty();
+        List<Run> measured = benchmark.measure(settings);
+        completed &= measured.stream().allMatch(run -> run.timedOut() == null);
+        Series added = new Series(conditions.after(), measured);
+        Series series = kept.map(earlier -> earlier.followedBy(added)).orElse(added);
         report.accept("  median: " + medians(series));
-        completed &= series.runs().stream().allMatch(run -> run.timedOut() == null);
         if (mode != SaveMode.NONE) {
           LabIo.run("save the results", () -> page.save(benchmark.id(), series));
         }
@@ -108,21 +113,14 @@ public final class Comparison {
     return completed;
   }
 
-  /** Returns the new runs of a benchmark, after the recorded ones if they are kept. */
-  private static Series measure(
-      Benchmark benchmark, Settings settings, PerformancePage page, SaveMode mode)
-      throws LabException {
-    Conditions conditions = Conditions.before(page.checkout());
-    Optional<Series> kept =
-        mode == SaveMode.APPEND
-            ? LabIo.get("read the results", page::results).of(benchmark)
-            : Optional.empty();
-    if (kept.isPresent()) {
-      conditions.requireSameMachine(kept.get().conditions());
+  /** Returns the recorded runs of a benchmark; fails if they are from another kind of machine. */
+  private static Optional<Series> recorded(
+      Benchmark benchmark, PerformancePage page, Conditions conditions) throws LabException {
+    Optional<Series> series = LabIo.get("read the results", page::results).of(benchmark);
+    if (series.isPresent()) {
+      conditions.requireSameMachine(series.get().conditions());
     }
-    List<Run> runs = benchmark.measure(settings);
-    Series added = new Series(conditions.after(), runs);
-    return kept.map(recorded -> recorded.followedBy(added)).orElse(added);
+    return series;
   }
 
   private static String medians(Series series) {
