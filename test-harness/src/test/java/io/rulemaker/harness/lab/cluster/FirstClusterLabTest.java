@@ -125,6 +125,19 @@ class FirstClusterLabTest {
               + " host%n",
           what, typed, seconds, client.longestOutage(off).orElseThrow().milliseconds() / 1e3);
       assertTrue(lab.isOn(HOSTS.get(host.equals("s1") ? 1 : 0).name()));
+    } catch (LabException e) {
+      throw new LabException(e.getMessage() + journals(), e);
     }
+  }
+
+  private String journals() throws LabException {
+    StringBuilder text = new StringBuilder();
+    for (LabHost host : HOSTS) {
+      if (lab.isOn(host.name())) {
+        text.append("\nJournal of ").append(host.name()).append(":\n");
+        text.append(lab.run(host.name(), "journalctl", "--no-pager", "--lines=100"));
+      }
+    }
+    return text.toString();
   }
 }
