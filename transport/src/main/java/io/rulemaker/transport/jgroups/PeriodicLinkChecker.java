@@ -9,7 +9,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jgroups.Address;
 import org.jgroups.blocks.cs.Connection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
