@@ -43,10 +43,18 @@ final class LinkFailureDetector {
     }
   }
 
-  /** Sets the members to watch. {@code counts} maps each member to its number of links. */
+  /**
+   * Sets the members to watch. {@code counts} maps each member to its number of links, which grows
+   * if the member is watched before its addresses are known.
+   */
   void watch(Map<Address, Integer> counts, long nowMs) {
     members.keySet().retainAll(counts.keySet());
-    counts.forEach((member, count) -> members.computeIfAbsent(member, m -> fresh(count, nowMs)));
+    counts.forEach(
+        (member, count) ->
+            members.compute(
+                member,
+                (m, links) ->
+                    links != null && links.length == count ? links : fresh(count, nowMs)));
   }
 
   private static State[] fresh(int count, long nowMs) {

@@ -75,4 +75,18 @@ class LinkFailureDetectorTest {
     assertFalse(watch.isUp(s2, 0));
     assertEquals(List.of(), watch.links());
   }
+
+  @Test
+  void watchesAllLinksOfMemberWhoseAddressesAreLearnedLate() {
+    Address executor = Util.createRandomAddress("e1");
+    watch.watch(Map.of(executor, 1), nowMs);
+    watch.watch(Map.of(executor, 2), nowMs);
+
+    nowMs += SILENCE_MS + 1;
+    watch.recordArrival(executor, 1, nowMs);
+    watch.checkLinks(nowMs);
+
+    assertFalse(watch.isUp(executor, 0));
+    assertTrue(watch.isUp(executor, 1));
+  }
 }
