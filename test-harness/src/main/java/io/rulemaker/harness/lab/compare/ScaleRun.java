@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.compare;
 
+import io.rulemaker.harness.bench.ProcFiles;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabIo;
@@ -24,6 +25,7 @@ final class ScaleRun {
   private static final long POLL_MS = 500;
   private static final long CONVERGENCE_POLL_MS = 2_000;
   private static final long MONITOR_INTERVAL_MS = 30_000;
+  private static final long MIN_AVAILABLE_MIB = 1024;
 
   /** The wait is short, because many monitors keep the hosts from ever becoming idle. */
   private static final int IDLE_WAIT_SECONDS = 8;
@@ -150,10 +152,21 @@ final class ScaleRun {
     Optional<Long> end = Optional.empty();
     while (end.isEmpty() && System.currentTimeMillis() < begin + LIMIT_MS) {
       Lab.pause(POLL_MS);
+      requireAvailableMemory(metric);
       end = files.completedAt(expectedFiles);
     }
     values.put(metric, end.map(ms -> ms - begin).orElse(LIMIT_MS));
     timedOut = end.isEmpty() ? metric : null;
+  }
+
+  /** Stops the run before the kernel kills processes, which might not belong to the lab. */
+  private static void requireAvailableMemory(Metric metric) throws LabException {
+    long availableMib = ProcFiles.kibibytes(Path.of("/proc/meminfo"), "MemAvailable") / 1024;
+    if (availableMib < MIN_AVAILABLE_MIB) {
+      throw new LabException(
+          "cannot measure '%s': only %d MiB of memory are left; use a machine with more memory"
+              .formatted(metric.label, availableMib));
+    }
   }
 
   /** Waits between operations. It polls rarely, because querying a large cluster is expensive. */
