@@ -89,28 +89,34 @@ public final class Comparison {
   public boolean run(
       String launcher, int runs, boolean showLogs, SaveMode mode, Consumer<String> report) {
     Settings settings = new Settings(launcher, runs, showLogs, report);
-    PerformancePage page = new PerformancePage(Path.of(launcher).getParent());
     boolean completed = true;
     for (Benchmark benchmark : benchmarks) {
       report.accept(benchmark.id());
       try {
-        Conditions conditions = Conditions.before(page.checkout());
-        Optional<Series> kept =
-            mode == SaveMode.APPEND ? recorded(benchmark, page, conditions) : Optional.empty();
-        List<Run> measured = benchmark.measure(settings);
-        completed &= measured.stream().allMatch(run -> run.timedOut() == null);
-        Series added = new Series(conditions.after(), measured);
-        Series series = kept.map(earlier -> earlier.followedBy(added)).orElse(added);
-        report.accept("  median: " + medians(series));
-        if (mode != SaveMode.NONE) {
-          LabIo.run("save the results", () -> page.save(benchmark.id(), series));
-        }
+        completed &= measure(benchmark, settings, mode);
       } catch (LabException e) {
         report.accept("  FAILED: " + e.getMessage());
         completed = false;
       }
     }
     return completed;
+  }
+
+  /** Measures and saves one benchmark, and returns whether none of its new runs timed out. */
+  static boolean measure(Benchmark benchmark, Settings settings, SaveMode mode)
+      throws LabException {
+    PerformancePage page = new PerformancePage(Path.of(settings.launcher()).getParent());
+    Conditions conditions = Conditions.before(page.checkout());
+    Optional<Series> kept =
+        mode == SaveMode.APPEND ? recorded(benchmark, page, conditions) : Optional.empty();
+    List<Run> measured = benchmark.measure(settings);
+    Series added = new Series(conditions.after(), measured);
+    Series series = kept.map(earlier -> earlier.followedBy(added)).orElse(added);
+    settings.report().accept("  median: " + medians(series));
+    if (mode != SaveMode.NONE) {
+      LabIo.run("save the results", () -> page.save(benchmark.id(), series));
+    }
+    return measured.stream().allMatch(run -> run.timedOut() == null);
   }
 
   /** Returns the recorded runs of a benchmark; fails if they are from another kind of machine. */

@@ -1,10 +1,13 @@
 package io.rulemaker.harness.lab.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.compare.Benchmark.Settings;
+import io.rulemaker.harness.lab.compare.Comparison.SaveMode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +64,17 @@ class PerformancePageTest {
   }
 
   @Test
+  void appendedRunIsJudgedWithoutEarlierTimeout() throws IOException, LabException {
+    emptyPage();
+    Run timedOut = new Run(Map.of(Metric.START_MS, 600_000L), Metric.START_MS);
+
+    assertFalse(measure(timedOut, SaveMode.REPLACE));
+    assertTrue(measure(new Run(Map.of(Metric.START_MS, 60_000L)), SaveMode.APPEND));
+
+    assertPageContains("(1 of 2 timed out)");
+  }
+
+  @Test
   void runsFromAnotherMachineCannotBeAppended() {
     Conditions other = new Conditions("2030-01-02", "abc", "another machine", 0.5, 3);
     LabException error = assertThrows(LabException.class, () -> other.requireSameMachine(QUIET));
@@ -76,6 +90,20 @@ class PerformancePageTest {
 
     assertPageContains("| 60.0 s | at least 600.0 s (1 of 1 timed out) | at least 10.00 |");
     assertPageContains("| drain a node | unknown | unknown | unknown |");
+  }
+
+  private boolean measure(Run result, SaveMode mode) throws LabException {
+    Settings settings =
+        new Settings(checkout.resolve("rulemaker").toString(), 1, false, line -> {});
+    return Comparison.measure(
+        new FixedBenchmark("scale/3x100/rulemaker", Contender.RULEMAKER, result), settings, mode);
+  }
+
+  private record FixedBenchmark(String id, Contender contender, Run result) implements Benchmark {
+    @Override
+    public List<Run> measure(Settings settings) {
+      return List.of(result);
+    }
   }
 
   private PerformancePage emptyPage() throws IOException {
