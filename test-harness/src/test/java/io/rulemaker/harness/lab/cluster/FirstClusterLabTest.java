@@ -130,12 +130,14 @@ class FirstClusterLabTest {
     }
   }
 
-  private String journals() throws LabException {
+  private String journals() {
     StringBuilder text = new StringBuilder();
     for (LabHost host : HOSTS) {
-      if (lab.isOn(host.name())) {
-        text.append("\nJournal of ").append(host.name()).append(":\n");
+      text.append("\nJournal of ").append(host.name()).append(":\n");
+      try {
         text.append(lab.run(host.name(), "journalctl", "--no-pager", "--lines=100"));
+      } catch (LabException e) {
+        text.append("Not available: ").append(e.getMessage());
       }
     }
     return text.toString();
