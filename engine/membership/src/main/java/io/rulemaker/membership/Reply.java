@@ -180,8 +180,8 @@ public sealed interface Reply extends Message {
    * @param last the number of the last line
    * @param lines the lines in order; the first line of each term is {@code SegmentBegun}
    * @param settled whether these are the newest lines and the leader has no actions in progress
-   * @param completeMs the leader's time if these are the newest lines, in ms since the Unix epoch;
-   *     otherwise 0
+   * @param completeMs the leader's time, in ms since the Unix epoch, if these are the newest lines
+   *     and it has processed all events that it has received; otherwise 0
    */
   record Recorded(
       String leader, long term, long last, List<Recording> lines, boolean settled, long completeMs)

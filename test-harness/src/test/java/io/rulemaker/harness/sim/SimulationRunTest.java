@@ -50,6 +50,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void failureReportedDuringLongDecisionIsNotHiddenByCrashOfLeader() {
+    assertClean(LongStream.of(1210441), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void checkerAcceptsDowntimeBoundsThatNoNodeCanImprove() {
     assertClean(
         LongStream.of(931779, 941561, 944246, 1020060, 1023903),

@@ -105,10 +105,21 @@ public final class CommandHandler {
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
     } else if (command instanceof Command.GetRecording record) {
-      client.accept(control.recorder().page(record, loop.isSettled()));
+      client.accept(recordedSteps(record));
     } else {
       client.accept(invalid("the leader does not support the command '" + command + "'"));
     }
+  }
+
+  /**
+   * Returns the next page of the recording. It is not complete up to the present while deferred
+   * work remains, because that work may include failures that were reported during a decision.
+   */
+  private Reply.Recorded recordedSteps(Command.GetRecording request) {
+    Reply.Recorded page = control.recorder().page(request, loop.isSettled());
+    return term.guard().hasNoDeferredWork()
+        ? page
+        : new Reply.Recorded(page.leader(), page.term(), page.last(), page.lines(), false, 0);
   }
 
   /**
