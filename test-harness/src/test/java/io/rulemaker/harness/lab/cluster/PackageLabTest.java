@@ -7,6 +7,7 @@ import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabRequirements;
+import io.rulemaker.harness.lab.LocalCommandRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the package built by {@code ./package} on hosts that have systemd but neither Java nor this
@@ -53,6 +55,19 @@ class PackageLabTest {
     if (lab != null) {
       lab.close();
     }
+  }
+
+  @Test
+  void toolsInArchiveUseItsLauncher(@TempDir Path directory) throws LabException, IOException {
+    String archive = BareHosts.packaged("rulemaker-.*", "tar.gz").toAbsolutePath().toString();
+    String script =
+        """
+        tar -xzf "$0" -C "$1" --strip-components=1 && env -i PATH=/usr/bin:/bin "$1/commands/crm_error" 7
+        """;
+
+    String output = LocalCommandRunner.run("sh", "-c", script, archive, directory.toString());
+
+    assertEquals("Argument list too long", output.strip());
   }
 
   @Test
