@@ -114,7 +114,7 @@ public final class LiveClient implements AutoCloseable {
   private void send(byte[] frame, long deadlineNanos) throws IOException {
     ByteBuffer bytes = FrameBuffer.terminated(frame);
     while (bytes.hasRemaining()) {
-      if (channel.write(bytes) == 0) {
+      if (write(bytes) == 0) {
         await(SelectionKey.OP_WRITE, deadlineNanos);
       }
     }
@@ -125,13 +125,33 @@ public final class LiveClient implements AutoCloseable {
     byte[] frame;
     while ((frame = frames.next()) == null) {
       await(SelectionKey.OP_READ, deadlineNanos);
-      if (channel.read(chunk) < 0) {
-        throw failure("closed the connection; see its log (journalctl -u rulemaker)", null);
+      if (read(chunk) < 0) {
+        throw disconnected(null);
       }
       frames.append(chunk.flip());
       chunk.clear();
     }
     return frame;
+  }
+
+  private int write(ByteBuffer bytes) throws IOException {
+    try {
+      return channel.write(bytes);
+    } catch (IOException e) {
+      throw disconnected(e);
+    }
+  }
+
+  private int read(ByteBuffer chunk) throws IOException {
+    try {
+      return channel.read(chunk);
+    } catch (IOException e) {
+      throw disconnected(e);
+    }
+  }
+
+  private IOException disconnected(IOException cause) {
+    return failure("closed the connection; see its log (journalctl -u rulemaker)", cause);
   }
 
   private void await(int operation, long deadlineNanos) throws IOException {

@@ -15,6 +15,7 @@ import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,6 +85,22 @@ class LocalServerTest {
       for (int i = 0; i < 100; i++) {
         assertEquals(
             new Reply.Done("confirmed n" + i), client.ask(new Command.ConfirmDown("n" + i)));
+      }
+    }
+  }
+
+  @Test
+  void clientNamesServiceIfConnectionIsReset() throws IOException {
+    Path frozen = directory.resolve("frozen");
+    try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      listener.bind(UnixDomainSocketAddress.of(frozen));
+      try (LiveClient client = LiveClient.connect(frozen)) {
+        listener.accept().close();
+
+        IOException error = assertThrows(IOException.class, () -> client.ask(new Command.Query()));
+
+        String expected = "node service at '" + frozen + "' closed the connection; see its log";
+        assertTrue(error.getMessage().startsWith(expected), error.getMessage());
       }
     }
   }
