@@ -198,7 +198,10 @@ public final class WireFormat {
             null);
       }
       int schema = root.path("schema").asInt(0);
-      if (schema < 1 || schema > SCHEMA) {
+      if (schema < 1) {
+        throw new WireException("malformed message: it has no valid schema version", number, null);
+      }
+      if (schema > SCHEMA) {
         String problem =
             "message has schema version %s, but this node supports 1 to %s; upgrade this node";
         throw new WireException(problem.formatted(schema, SCHEMA), number, null);

@@ -436,7 +436,9 @@ class WireFormatTest {
     assertTrue(message("\u0000\u0001garbage").startsWith("malformed message: "));
     assertEquals("the message has no body", message("{\"schema\":1}"));
     assertEquals("the message has no type", message("{\"schema\":1,\"body\":{\"node\":\"n\"}}"));
-    assertTrue(message("[]").startsWith("message has schema version 0,"));
+    assertEquals("malformed message: it has no valid schema version", message("[]"));
+    assertEquals(
+        "malformed message: it has no valid schema version", message("{\"schema\":\"x\"}"));
   }
 
   private String message(String json) {
