@@ -13,9 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 
 /** Manages a test cluster on this machine whose hosts are Linux namespaces. */
 @Command(
@@ -45,6 +48,7 @@ import picocli.CommandLine.ScopeType;
       "105:no such lab, host or package"
     })
 final class LabCommand extends LabFaultCommands {
+  @Spec private CommandSpec spec;
 
   LabCommand(Console console) {
     super(console);
@@ -138,10 +142,15 @@ final class LabCommand extends LabFaultCommands {
 
   @Command(
       name = "status",
-      description = "Show the labs on this machine and the power state of their hosts.")
+      description =
+          "Show the power state of the hosts in all labs on this machine, or only in the lab that"
+              + " --lab specifies.")
   public void status() throws CommandFailure {
     requireLab(false);
-    for (String name : Lab.names()) {
+    ParseResult arguments = spec.commandLine().getParseResult();
+    boolean named =
+        arguments.hasMatchedOption("--lab") || arguments.subcommand().hasMatchedOption("--lab");
+    for (String name : named ? List.of(labName) : Lab.names()) {
       Lab lab = Lab.open(name);
       console.line("lab " + name);
       for (LabHost host : lab.plan().hosts()) {

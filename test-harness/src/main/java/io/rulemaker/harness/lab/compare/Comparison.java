@@ -43,7 +43,7 @@ public final class Comparison {
     List<Benchmark> all = new ArrayList<>();
     Stream.of(FailoverCase.values()).forEach(failover -> all.addAll(failover.benchmarks()));
     ScaleCase.ALL.forEach(size -> all.addAll(size.benchmarks()));
-    for (String pattern : patterns) {
+    for (String pattern : patterns.isEmpty() ? List.of("") : patterns) {
       if (all.stream().noneMatch(benchmark -> matches(pattern, benchmark))) {
         throw new CommandFailure(
             ExitCodes.USAGE,
