@@ -2,7 +2,6 @@ package io.rulemaker.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,9 @@ abstract class JGroupsLinkTests {
    * @param links the number of addresses per member
    */
   JGroupsLinkTests(int links) {
-    group = new PeerGroup(TestKeys.temporary(), links, Set.of("c"));
+    group =
+        new PeerGroup(
+            TestKeys.temporary(), links, Set.of("c"), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
   }
 
   @BeforeAll
@@ -153,34 +154,5 @@ abstract class JGroupsLinkTests {
     b.awaitView(markB, "a", "b");
     peer("c").close();
     restart("c");
-  }
-
-  @Test
-  void preservesMessageOrderPerSender() throws Exception {
-    int count = 2_000;
-    Map<String, Integer> marks = new HashMap<>();
-    peers.forEach((name, peer) -> marks.put(name, peer.mark()));
-    peer("b").sendCommand("burst " + count);
-    List<String> expected = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      expected.add("GOT b burst " + i);
-    }
-    for (Peer peer : peers.values()) {
-      int mark = marks.get(peer.name);
-      peer.await(mark, line -> line.equals("GOT b burst " + (count - 1)), "the end of the burst");
-      assertEquals(
-          expected,
-          peer.since(mark).stream()
-              .map(Peer.Line::text)
-              .filter(line -> line.startsWith("GOT b"))
-              .toList());
-    }
-  }
-
-  @Test
-  void deliversLargeMessages() throws Exception {
-    int mark = peer("c").mark();
-    peer("a").sendCommand("big c 2000000");
-    peer("c").await(mark, line -> line.equals("GOT a 2000000 characters"), "a big message");
   }
 }

@@ -13,20 +13,23 @@ import java.util.Set;
 final class PeerGroup implements AutoCloseable {
   private final TestKeys keys;
   private final Set<String> processes;
+  private final int timeoutMs;
   private final Map<String, String> members = new LinkedHashMap<>();
   private final List<Peer> running = new ArrayList<>();
 
   /** Creates a group whose members have one address each, and run in this process. */
   PeerGroup(TestKeys keys) {
-    this(keys, 1, Set.of());
+    this(keys, 1, Set.of(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
   }
 
   /**
    * Creates a group whose members have several addresses each, as in {@code host:port,host:port}.
    *
    * @param processes the members that run in their own processes
+   * @param timeoutMs the failure timeout
    */
-  PeerGroup(TestKeys keys, int links, Set<String> processes) {
+  PeerGroup(TestKeys keys, int links, Set<String> processes, int timeoutMs) {
+    this.timeoutMs = timeoutMs;
     this.processes = processes;
     this.keys = keys;
     Iterator<List<String>> addresses = Loopback.free(3, links).iterator();
@@ -41,7 +44,6 @@ final class PeerGroup implements AutoCloseable {
 
   /** Starts a member with the given key file. */
   Peer startWith(Path otherKey, String name) throws IOException {
-    int timeoutMs = LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
     Peer peer =
         processes.contains(name)
             ? new PeerProcess(name, otherKey.toString(), timeoutMs, members)
