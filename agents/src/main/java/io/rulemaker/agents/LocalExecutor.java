@@ -208,6 +208,10 @@ public final class LocalExecutor {
    */
   void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
     OperationRequest requested = action.request();
+    if (started.isDeletedAndInactive(requested)) {
+      outbox.add(() -> locked(() -> whenDone.accept(action, OperationResult.done(ExitCode.OK))));
+      return;
+    }
     boolean starts = requested.is(Task.START);
     if (!(starts || requested.probes()) || !started.differsFromStart(requested)) {
       callAgent(action, started.effectiveRequest(requested), whenDone);

@@ -77,6 +77,16 @@ final class StartedResources {
             && resourceParameters(known).equals(resourceParameters(requested)));
   }
 
+  /**
+   * Returns whether a request targets a deleted OCF resource that is not active on this node. Its
+   * agent must not be called, because without parameters it would fail or act on another instance.
+   */
+  boolean isDeletedAndInactive(OperationRequest requested) {
+    return requested.targetsDeletedResource()
+        && requested.agent().standard().equals("ocf")
+        && !started.containsKey(requested.resource());
+  }
+
   private static Map<String, String> resourceParameters(OperationRequest request) {
     Map<String, String> parameters = new HashMap<>(request.parameters());
     parameters.keySet().removeAll(OPERATION_PARAMETERS);

@@ -78,9 +78,12 @@ class StartedResourcesTest {
   }
 
   private OperationFinished dispatch(String task, AgentId agent, Map<String, String> parameters) {
+    return dispatch(
+        new OperationRequest("vip", agent, task, 0, "n1", parameters, Map.of(), 20_000, 0));
+  }
+
+  private OperationFinished dispatch(OperationRequest request) {
     int before = reports.size();
-    OperationRequest request =
-        new OperationRequest("vip", agent, task, 0, "n1", parameters, Map.of(), 20_000, 0);
     TransitionKey key = new TransitionKey(++actions, 1, 0, "test");
     executor.perform(new PerformOperation(key, 1, "n1", request));
     assertEquals(before + 1, reports.size(), "every action gets exactly one result");
@@ -106,6 +109,18 @@ class StartedResourcesTest {
     dispatch("stop", ADDRESS, Map.of());
     assertEquals(Set.of(), up);
     assertEquals(Map.of(), stored);
+  }
+
+  @Test
+  void callsAgentOfDeletedResourceOnlyWhileItIsActive() {
+    dispatch("start", ADDRESS, ip(1));
+    OperationRequest stop =
+        new OperationRequest("vip", ADDRESS, "stop", 0, "n1", Map.of(), Map.of(), 20_000, 0);
+    dispatch(stop.forDeletedResource());
+    assertEquals(Set.of(), up);
+    failing.put("stop", ExitCode.NOT_CONFIGURED); // The reaction of Filesystem to no parameters.
+    assertEquals(ExitCode.OK, dispatch(stop.forDeletedResource()).result().exitCode());
+    assertEquals(ExitCode.NOT_CONFIGURED, dispatch(stop).result().exitCode());
   }
 
   @Test

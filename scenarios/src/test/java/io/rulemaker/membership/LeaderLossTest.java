@@ -8,6 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -120,14 +125,63 @@ class LeaderLossTest {
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
     cluster.cut("a", "c");
     ScriptedCluster.Machine a = cluster.machine("a");
-    Element configuration = a.state().cib().child("configuration").copy();
-    configuration.child("resources").removeChildren(any -> true);
-    configuration.child("constraints").removeChildren(any -> true);
-    a.answer(new Command.ChangeConfiguration(null, configuration, "db was deleted", "the test"));
+    deleteAllResources(a);
     cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
     a.powerOff();
     cluster.settle();
     assertEquals(Set.of(), cluster.nodesOf("db"), cluster.describe());
+  }
+
+  @Test
+  void stopsDeletedResourceWhoseStopWaitsForHungMonitor() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    cluster.virtual.actualState().arm(new AgentFault("db", "c", "monitor", 0, true, "", 1));
+    cluster.startAll();
+    cluster.until(() -> performed(cluster).contains("c db_monitor_10000"));
+    deleteAllResources(cluster.machine("a"));
+    // Only a new leader dispatches the stop while the first monitor has no result.
+    cluster.machine("a").kill();
+    cluster.until(() -> performed(cluster).contains("c db_stop_0"));
+    cluster.machine("a").start();
+    cluster.until(() -> "b".equals(cluster.machine("a").state().leader()));
+    cluster.run(100);
+    cluster.machine("b").kill();
+    cluster.run(30_000);
+    cluster.settle();
+    assertEquals(Set.of(), cluster.nodesOf("db"), cluster.describe());
+  }
+
+  @Test
+  void repeatedStopOfDeletedResourceDoesNotCallAgentWithoutParameters() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    cluster.startAll();
+    cluster.settle();
+    List<String> calls = new ArrayList<>();
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void called(String node, OperationRequest request) {
+            calls.add(request.key());
+          }
+        });
+    cluster.stopMs = 5_000;
+    deleteAllResources(cluster.machine("a"));
+    cluster.until(() -> calls.contains("db_stop_0"));
+    cluster.machine("a").powerOff();
+    cluster.run(10_000);
+    cluster.settle();
+    assertEquals(2, Collections.frequency(performed(cluster), "c db_stop_0"));
+    assertEquals(List.of("db_stop_0"), calls);
+    assertEquals(Set.of(), cluster.nodesOf("db"));
+  }
+
+  private static void deleteAllResources(ScriptedCluster.Machine machine) {
+    Element configuration = machine.state().cib().child("configuration").copy();
+    configuration.child("resources").removeChildren(any -> true);
+    configuration.child("constraints").removeChildren(any -> true);
+    machine.answer(new Command.ChangeConfiguration(null, configuration, "a deletion", "the test"));
   }
 
   private static String status(ScriptedCluster.Machine machine) {

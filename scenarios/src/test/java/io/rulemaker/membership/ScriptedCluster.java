@@ -82,6 +82,9 @@ final class ScriptedCluster implements Watcher {
   /** The duration of a start, in ms. */
   long startMs = 10;
 
+  /** The duration of a stop, in ms. */
+  long stopMs = 10;
+
   /** The time that members take to detect that another member's process has exited, in ms. */
   long exitDetectionMs = 20;
 
@@ -95,7 +98,11 @@ final class ScriptedCluster implements Watcher {
 
     @Override
     public long operationMs(String task) {
-      return task.equals("start") ? startMs : super.operationMs(task);
+      return switch (task) {
+        case "start" -> startMs;
+        case "stop" -> stopMs;
+        default -> super.operationMs(task);
+      };
     }
 
     @Override

@@ -83,6 +83,10 @@ final class ActionStarter {
     if (!action.executor().equals(action.node()) && longestMs > request.timeoutMs()) {
       request = request.withLongestTimeout(longestMs);
     }
+    boolean deactivates = action.is(Task.STOP) || action.is(Task.DEMOTE);
+    if (deactivates && !cib.isConfigured(request.resource())) {
+      request = request.forDeletedResource();
+    }
     controller.records().recordPending(action, key, step.nowSeconds());
     step.add(new PerformOperation(key, term, action.executor(), request));
     if ("true".equals(action.meta().get("op_no_wait"))) {

@@ -4,6 +4,7 @@ import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.OperationRecord;
@@ -78,7 +79,6 @@ final class HistoryCleaner {
     if (configured == null) {
       configured = new HashSet<>();
       bundles = new ArrayList<>();
-      status.nodeStates().forEach(node -> configured.add(node.get("uname")));
       resources()
           .walk(
               each -> {
@@ -89,11 +89,13 @@ final class HistoryCleaner {
               });
     }
     String id = stripInstanceNumber(instance);
-    return configured.contains(id) || bundles.stream().anyMatch(id::startsWith);
+    return configured.contains(id)
+        || status.find(id) != null
+        || bundles.stream().anyMatch(id::startsWith);
   }
 
   /**
-   * Marks a resource as running if it is no longer configured and its history is empty, so that the
+   * Marks a resource as running if it is no longer configured and its state is unknown, so that the
    * scheduler stops it. No probe would ever find such a resource. On a node that is down, such a
    * history is left over from a shutdown lock, and is removed.
    *
@@ -102,7 +104,7 @@ final class HistoryCleaner {
   void stopUnprobed(long nowSeconds) {
     for (Element state : status.nodeStates()) {
       for (Element history : StatusDocument.historiesOf(state)) {
-        if (history.child("lrm_rsc_op") != null || isConfigured(history.id())) {
+        if (!isStateUnknown(history) || isConfigured(history.id())) {
           continue;
         }
         if ("down".equals(state.get("join")) && "down".equals(state.get("expected"))) {
@@ -112,6 +114,23 @@ final class HistoryCleaner {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether a history is empty, or a pending stop or probe has replaced its only evidence
+   * that the resource is active. The scheduler would consider such a resource stopped.
+   */
+  private static boolean isStateUnknown(Element history) {
+    Element last = history.child("lrm_rsc_op", "id", history.id() + "_last_0");
+    if (last == null || !HistoryWriter.isPending(last)) {
+      return history.child("lrm_rsc_op") == null;
+    }
+    return Set.of("stop", "monitor").contains(last.get("operation"))
+        && history.children("lrm_rsc_op").stream().noneMatch(HistoryCleaner::foundActive);
+  }
+
+  private static boolean foundActive(Element operation) {
+    return ExitCode.isActive(Integers.parse(operation.get("rc-code"), ExitCode.UNKNOWN));
   }
 
   private void recordAsRunning(Element state, Element history, long nowSeconds) {

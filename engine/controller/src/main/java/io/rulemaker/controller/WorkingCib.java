@@ -36,11 +36,13 @@ final class WorkingCib {
 
   private final Element cib;
   private final StatusDocument status;
+  private HistoryCleaner cleaner;
 
   /** Takes ownership of a CIB in the newest schema, which is then modified in place. */
   WorkingCib(Element cib) {
     this.cib = cib;
     this.status = new StatusDocument(cib);
+    this.cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();
   }
 
@@ -80,6 +82,7 @@ final class WorkingCib {
     CibVersion.of(cib).afterConfigurationChange().writeTo(cib);
     cib.set(CibVersion.WRITTEN, time.toString()).set("update-client", origin);
     status.configurationReplaced();
+    cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();
     stopUnprobed(time.getEpochSecond());
     for (String node : removed) {
@@ -210,7 +213,6 @@ final class WorkingCib {
   private void keepingLocks(Element state, Runnable change) {
     List<Element> locks = LockedHistories.of(state);
     change.run();
-    HistoryCleaner cleaner = new HistoryCleaner(cib, status);
     locks.stream()
         .filter(lock -> cleaner.isConfigured(lock.id()))
         .forEach(lock -> LockedHistories.restore(status, state, lock));
@@ -306,21 +308,20 @@ final class WorkingCib {
 
   /** Clears history (L-39); see {@link HistoryCleaner#clear}. */
   void clearHistory(Event.HistoryCleared event) {
-    new HistoryCleaner(cib, status).clear(event);
+    cleaner.clear(event);
     statusChanged();
   }
 
   /** Returns whether a node has the history of a resource that is no longer configured. */
   boolean hasOrphanedHistory(String node) {
     Element state = status.find(node);
-    HistoryCleaner cleaner = new HistoryCleaner(cib, status);
     return state != null
         && StatusDocument.historiesOf(state).stream()
             .anyMatch(history -> !cleaner.isConfigured(history.id()));
   }
 
   boolean isConfigured(String instance) {
-    return new HistoryCleaner(cib, status).isConfigured(instance);
+    return cleaner.isConfigured(instance);
   }
 
   /**
@@ -328,6 +329,6 @@ final class WorkingCib {
    * {@link HistoryCleaner#stopUnprobed}.
    */
   void stopUnprobed(long nowSeconds) {
-    new HistoryCleaner(cib, status).stopUnprobed(nowSeconds);
+    cleaner.stopUnprobed(nowSeconds);
   }
 }

@@ -38,6 +38,8 @@ public record OperationRequest(
 
   private static final String LONGEST_TIMEOUT = "longest_timeout";
 
+  private static final String DELETED = "resource_deleted";
+
   /** The meta-attributes that repeat a field of this record. */
   private static final Set<String> DERIVED_META = Set.of("name", "interval", "timeout");
 
@@ -74,8 +76,22 @@ public record OperationRequest(
    * configuration, and needs it to stop the resource without a leader.
    */
   public OperationRequest withLongestTimeout(long ms) {
+    return withMeta(LONGEST_TIMEOUT, Long.toString(ms));
+  }
+
+  /** Marks the resource as deleted from the configuration, which means it has no parameters. */
+  public OperationRequest forDeletedResource() {
+    return withMeta(DELETED, "true");
+  }
+
+  /** Returns whether the request was marked by {@link #forDeletedResource}. */
+  public boolean targetsDeletedResource() {
+    return meta.containsKey(DELETED);
+  }
+
+  private OperationRequest withMeta(String name, String value) {
     Map<String, String> extended = new TreeMap<>(meta);
-    extended.put(LONGEST_TIMEOUT, Long.toString(ms));
+    extended.put(name, value);
     return with(agent, parameters, extended);
   }
 
