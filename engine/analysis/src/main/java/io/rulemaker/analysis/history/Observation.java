@@ -24,6 +24,9 @@ record Observation(State service, State promoted) {
   private static final Observation STARTED = new Observation(State.RUNNING, State.STOPPED);
   private static final Observation PROMOTED = new Observation(State.RUNNING, State.RUNNING);
 
+  /** A resource whose promotion is in progress. */
+  static final Observation PROMOTING = new Observation(State.RUNNING, State.UNKNOWN);
+
   /** Interprets a result. A resource that has failed may still be serving clients. */
   static Observation of(Task task, ExecutionStatus status, int exitCode) {
     boolean succeeded = status == ExecutionStatus.DONE && exitCode == ExitCode.OK;

@@ -222,7 +222,9 @@ final class ServiceTracker {
     boolean dated = false;
     boolean monitored = false;
     for (Element entry : chronological(history)) {
-      Observation seen = Observation.of(entry);
+      // A pending promotion replaces the entry of the start that preceded it.
+      boolean promoting = isPendingPromotion(entry) && (last == null || last.service() == RUNNING);
+      Observation seen = promoting ? Observation.PROMOTING : Observation.of(entry);
       if (seen.service() == null) {
         continue;
       }
@@ -297,6 +299,10 @@ final class ServiceTracker {
         .sorted(
             Comparator.comparing(HistoryWriter::isPending).thenComparingLong(HistoryWriter::callId))
         .toList();
+  }
+
+  private static boolean isPendingPromotion(Element entry) {
+    return HistoryWriter.isPending(entry) && Task.of(entry.get("operation", "")) == Task.PROMOTE;
   }
 
   private static boolean isRecurring(Element entry) {
