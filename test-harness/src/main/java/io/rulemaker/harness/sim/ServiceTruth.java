@@ -45,6 +45,9 @@ final class ServiceTruth implements Watcher {
   private final Map<String, TreeSet<Long>> resumedMs = new HashMap<>();
   private final Map<String, Long> poweredOffMs = new HashMap<>();
 
+  /** When the last probe ended, by resource and node; {@code Long.MAX_VALUE} while it runs. */
+  private final Map<List<String>, Long> probeEndMs = new HashMap<>();
+
   /** When a resource was probed or an operation on it failed, by resource and node. */
   private final Map<List<String>, TreeSet<Long>> doubts = new HashMap<>();
 
@@ -67,6 +70,9 @@ final class ServiceTruth implements Watcher {
   @Override
   public void called(String node, OperationRequest request) {
     canceled.remove(List.of(request.resource(), node));
+    if (request.probes()) {
+      probeEndMs.put(List.of(request.resource(), node), Long.MAX_VALUE);
+    }
     for (String service : changedBy(request)) {
       changing.merge(List.of(service, node), 1, Integer::sum);
       if (!request.is(Task.STOP) || state(service, node) != State.DOWN) {
@@ -84,6 +90,9 @@ final class ServiceTruth implements Watcher {
       roleChanges
           .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
           .add(cluster.time().nowMs());
+    }
+    if (request.probes()) {
+      probeEndMs.put(List.of(request.resource(), node), cluster.time().nowMs());
     }
     recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
@@ -162,6 +171,7 @@ final class ServiceTruth implements Watcher {
   public void poweredOff(String node) {
     poweredOffMs.put(node, cluster.time().nowMs());
     changing.keySet().removeIf(key -> key.get(1).equals(node));
+    probeEndMs.keySet().removeIf(key -> key.get(1).equals(node));
     services().forEach(service -> set(service, node, State.DOWN));
   }
 
@@ -206,6 +216,11 @@ final class ServiceTruth implements Watcher {
     Long atMs =
         doubts.getOrDefault(List.of(service.split(" ")[0], node), new TreeSet<>()).ceiling(fromMs);
     return atMs != null && atMs <= toMs;
+  }
+
+  /** Returns whether a probe of a resource was running on a node at or after a time. */
+  boolean wasProbing(String resource, String node, long sinceMs) {
+    return probeEndMs.getOrDefault(List.of(resource, node), Long.MIN_VALUE) >= sinceMs;
   }
 
   /** Returns when a resource was last promoted or demoted on a node before a time; -1 if never. */

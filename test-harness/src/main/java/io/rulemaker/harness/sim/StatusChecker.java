@@ -11,6 +11,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.https.Health;
 import io.rulemaker.node.https.Metrics;
+import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
@@ -131,11 +132,21 @@ final class StatusChecker {
       String name = node.get("name").asText();
       for (String service : cluster.actualState().servicesOn(name)) {
         boolean shown = node.get("unknown").asBoolean() || mentioned.contains(service + "@" + name);
-        if (!shown && was(UP, service, name, sinceMs)) {
+        if (!shown
+            && was(UP, service, name, sinceMs)
+            && !isDeletedAndUnprobed(view.state(), service, name, sinceMs)) {
           throw violation(view.state(), "status omits " + service + ", which runs on " + name);
         }
       }
     }
+  }
+
+  /** After a service restart, only the node's own probe can find a deleted resource. */
+  private boolean isDeletedAndUnprobed(
+      Reply.State state, String resource, String node, long sinceMs) {
+    return truth.wasProbing(resource, node, sinceMs)
+        && state.cib().descendants("primitive").stream()
+            .noneMatch(primitive -> ActualState.isInstanceOfResource(primitive.id(), resource));
   }
 
   private void checkMetrics(StatusView view, Set<String> active, Set<String> mentioned) {

@@ -55,6 +55,21 @@ class SimulationRunTest {
   }
 
   @Test
+  void deletedResourceIsStoppedIfLeaderChangesDuringItsStop() {
+    assertClean(LongStream.of(1230176), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void checkerAcceptsOmissionOfDeletedResourceWhileItsProbeHangs() {
+    assertClean(LongStream.of(1240273), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void timelineShowsResourceAsRunningIfLeaderChangesDuringItsPromotion() {
+    assertClean(LongStream.of(1251259), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void checkerAcceptsDowntimeBoundsThatNoNodeCanImprove() {
     assertClean(
         LongStream.of(931779, 941561, 944246, 1020060, 1023903),
