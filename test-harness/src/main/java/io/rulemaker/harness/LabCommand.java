@@ -12,11 +12,11 @@ import io.rulemaker.harness.lab.LabPlan;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -147,9 +147,7 @@ final class LabCommand extends LabFaultCommands {
               + " --lab specifies.")
   public void status() throws CommandFailure {
     requireLab(false);
-    ParseResult arguments = spec.commandLine().getParseResult();
-    boolean named =
-        arguments.hasMatchedOption("--lab") || arguments.subcommand().hasMatchedOption("--lab");
+    boolean named = namesLab(spec.subcommands().get("status"));
     for (String name : named ? List.of(labName) : Lab.names()) {
       Lab lab = Lab.open(name);
       console.line("lab " + name);
@@ -159,6 +157,12 @@ final class LabCommand extends LabFaultCommands {
       }
       console.line("  client " + lab.plan().clientAddress());
     }
+  }
+
+  /** Returns whether {@code --lab} was specified before or after a subcommand. */
+  static boolean namesLab(CommandLine subcommand) {
+    return subcommand.getParseResult().hasMatchedOption("--lab")
+        || subcommand.getParent().getParseResult().hasMatchedOption("--lab");
   }
 
   private static String state(Lab lab, LabHost host) throws LabException {

@@ -25,7 +25,7 @@ abstract class TemporaryLabCommand extends HarnessCommand implements Callable<In
   @Override
   public final Integer call() throws CommandFailure {
     CommandLine command = spec.commandLine();
-    if (namesLab(command) || namesLab(command.getParent())) {
+    if (LabCommand.namesLab(command)) {
       throw new ParameterException(
           command, "--lab does not apply, because this command creates its own lab");
     }
@@ -40,10 +40,6 @@ abstract class TemporaryLabCommand extends HarnessCommand implements Callable<In
     } catch (LabException e) {
       console.error(e.getMessage() + "; the next lab command removes the lab");
     }
-  }
-
-  private static boolean namesLab(CommandLine command) {
-    return command.getParseResult().hasMatchedOption("--lab");
   }
 
   /** Runs the command and returns its exit code. */

@@ -32,7 +32,7 @@ class HarnessOptionsTest {
     "lab compare --list --lab other, --lab does not apply",
     "lab --lab other compare --list, --lab does not apply",
     "lab compare --only failover/typo, No benchmark matches 'failover/typo'",
-    "'lab compare --no-save --only ,', No benchmark matches ''",
+    "'lab compare --no-save --only ,', No benchmark is selected",
     "lab compare --runs 0, Invalid --runs '0'",
     "lab compare --only scale --show-logs, --show-logs applies only to the failover benchmarks",
     "try peer --out DIR --count 0 --changed 1, --changed applies only with FILE",

@@ -179,7 +179,8 @@ public sealed interface Reply extends Message {
    * @param term the leader's term; 0 if recording cannot start yet because actions are in progress
    * @param last the number of the last line
    * @param lines the lines in order; the first line of each term is {@code SegmentBegun}
-   * @param settled whether these are the newest lines and the leader has no actions in progress
+   * @param settled whether these are the newest lines and the leader has no actions in progress and
+   *     no deferred work
    * @param completeMs the leader's time, in ms since the Unix epoch, if these are the newest lines
    *     and it has processed all events that it has received; otherwise 0
    */

@@ -114,7 +114,7 @@ public final class LiveClient implements AutoCloseable {
   private void send(byte[] frame, long deadlineNanos) throws IOException {
     ByteBuffer bytes = FrameBuffer.terminated(frame);
     while (bytes.hasRemaining()) {
-      if (write(bytes) == 0) {
+      if (transfer(() -> channel.write(bytes)) == 0) {
         await(SelectionKey.OP_WRITE, deadlineNanos);
       }
     }
@@ -125,7 +125,7 @@ public final class LiveClient implements AutoCloseable {
     byte[] frame;
     while ((frame = frames.next()) == null) {
       await(SelectionKey.OP_READ, deadlineNanos);
-      if (read(chunk) < 0) {
+      if (transfer(() -> channel.read(chunk)) < 0) {
         throw disconnected(null);
       }
       frames.append(chunk.flip());
@@ -134,17 +134,14 @@ public final class LiveClient implements AutoCloseable {
     return frame;
   }
 
-  private int write(ByteBuffer bytes) throws IOException {
-    try {
-      return channel.write(bytes);
-    } catch (IOException e) {
-      throw disconnected(e);
-    }
+  /** A read or write that returns the number of bytes transferred. */
+  private interface Transfer {
+    int run() throws IOException;
   }
 
-  private int read(ByteBuffer chunk) throws IOException {
+  private int transfer(Transfer transfer) throws IOException {
     try {
-      return channel.read(chunk);
+      return transfer.run();
     } catch (IOException e) {
       throw disconnected(e);
     }

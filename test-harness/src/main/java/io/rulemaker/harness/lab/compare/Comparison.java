@@ -43,7 +43,11 @@ public final class Comparison {
     List<Benchmark> all = new ArrayList<>();
     Stream.of(FailoverCase.values()).forEach(failover -> all.addAll(failover.benchmarks()));
     ScaleCase.ALL.forEach(size -> all.addAll(size.benchmarks()));
-    for (String pattern : patterns.isEmpty() ? List.of("") : patterns) {
+    if (patterns.isEmpty()) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "No benchmark is selected. Use --list to print their names.");
+    }
+    for (String pattern : patterns) {
       if (all.stream().noneMatch(benchmark -> matches(pattern, benchmark))) {
         throw new CommandFailure(
             ExitCodes.USAGE,
