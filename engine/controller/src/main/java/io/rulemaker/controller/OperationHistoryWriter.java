@@ -162,6 +162,26 @@ final class OperationHistoryWriter {
         return;
       }
     }
+    if (event.result().wasUndelivered()) {
+      rollBackInSavedHistories(cib, cib.status().operations(state, request.resource()), key);
+    }
+  }
+
+  /**
+   * Rolls back an undelivered action whose pending entry a later action has replaced. If that
+   * action is rolled back too, it would otherwise restore an entry that stays pending forever.
+   */
+  private static void rollBackInSavedHistories(
+      WorkingCib cib, List<Element> entries, TransitionKey key) {
+    for (Element entry : entries) {
+      TransitionKey own = TransitionKey.fromTransitionMagic(entry.get("transition-magic"));
+      Element before = HistoryWriter.isPending(entry) ? cib.savedHistory(own) : null;
+      if (before != null && key.equals(own)) {
+        restoreReplacedEntry(entry.parent(), entry, cib.takeSavedHistory(key));
+      } else if (before != null) {
+        rollBackInSavedHistories(cib, List.copyOf(before.children("lrm_rsc_op")), key);
+      }
+    }
   }
 
   /**

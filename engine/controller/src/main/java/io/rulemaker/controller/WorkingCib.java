@@ -59,6 +59,11 @@ final class WorkingCib {
     savedHistories.put(key, history.copy());
   }
 
+  /** Returns the history saved before an action, or null if there is none. */
+  Element savedHistory(TransitionKey key) {
+    return savedHistories.get(key);
+  }
+
   /** Removes and returns the history saved before an action, or null if there is none. */
   Element takeSavedHistory(TransitionKey key) {
     return savedHistories.remove(key);
