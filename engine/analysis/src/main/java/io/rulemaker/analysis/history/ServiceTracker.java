@@ -93,10 +93,13 @@ final class ServiceTracker {
       return;
     }
     interrupted.clear();
-    for (Instance instance : states.activeOn(null)) {
-      if (executors.contains(instance.node()) && states.current(instance) == RUNNING) {
-        states.doubt(instance, presumedMs.computeIfAbsent(instance, key -> atMs));
-      }
+    states.activeOn(null).forEach(instance -> doubtIfOnExecutor(instance, atMs));
+  }
+
+  /** Without quorum, an executor may be following another leader, which can stop its services. */
+  private void doubtIfOnExecutor(Instance instance, long atMs) {
+    if (executors.contains(instance.node()) && states.current(instance) == RUNNING) {
+      states.doubt(instance, presumedMs.computeIfAbsent(instance, key -> atMs));
     }
   }
 
@@ -383,6 +386,9 @@ final class ServiceTracker {
     seenMs.compute(instance, (key, before) -> state == RUNNING ? toMs : null);
     missingMs.compute(instance, (key, before) -> state == RUNNING ? null : toMs);
     states.set(instance, survived ? states.sinceMs(instance) : toMs, state);
+    if (!isQuorate()) {
+      doubtIfOnExecutor(instance, toMs);
+    }
     // A result can arrive after the loss of its node.
     Long failedMs = lostMs.getOrDefault(instance.node(), downMs.get(instance.node()));
     if (failedMs != null) {
