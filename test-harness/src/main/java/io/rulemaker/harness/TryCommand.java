@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -38,6 +37,9 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     description = "Run randomized scheduler and cluster tests (for developers).")
 final class TryCommand extends HarnessCommand {
+  /** How many seeds run in parallel before their results are printed. */
+  private static final int SEEDS_PER_BATCH = 200;
+
   private static final long NOW = 1_700_000_000L;
   private static final long IDLE_PERIOD_MS = 10_000;
 
@@ -326,24 +328,31 @@ final class TryCommand extends HarnessCommand {
    */
   private int simulate(
       Seeds seeds, BiFunction<Long, Consumer<String>, SimulationVerdict> simulation) {
-    AtomicLong failed = new AtomicLong();
-    LongStream range = LongStream.range(seeds.first, seeds.first + seeds.count);
-    (seeds.trace ? range : range.parallel())
-        .mapToObj(seed -> simulation.apply(seed, seeds.trace ? console::line : null))
-        .forEachOrdered(
-            verdict -> {
-              failed.addAndGet(verdict.clean() ? 0 : 1);
-              if (seeds.trace && verdict.defect() != null) {
-                verdict.defect().printStackTrace(console.out());
-              }
-              if (seeds.trace || seeds.all || seeds.count == 1 || !verdict.clean()) {
-                print(verdict.line());
-              }
-            });
+    long failed = 0;
+    long end = seeds.first + seeds.count;
+    int batchSize = seeds.trace ? 1 : SEEDS_PER_BATCH;
+    for (long first = seeds.first; first < end; first += batchSize) {
+      List<SimulationVerdict> verdicts =
+          LongStream.range(first, Math.min(first + batchSize, end))
+              .parallel()
+              .mapToObj(seed -> simulation.apply(seed, seeds.trace ? console::line : null))
+              .toList();
+      verdicts.forEach(verdict -> report(verdict, seeds));
+      failed += verdicts.stream().filter(verdict -> !verdict.clean()).count();
+    }
     if (!seeds.trace) {
       print(seeds.count + " seeds, " + failed + " failed");
     }
-    return exitCode(failed.get() == 0);
+    return exitCode(failed == 0);
+  }
+
+  private void report(SimulationVerdict verdict, Seeds seeds) {
+    if (seeds.trace && verdict.defect() != null) {
+      verdict.defect().printStackTrace(console.out());
+    }
+    if (seeds.trace || seeds.all || seeds.count == 1 || !verdict.clean()) {
+      print(verdict.line());
+    }
   }
 
   @Command(
