@@ -150,6 +150,11 @@ public final class SimulatedNetwork {
     return one.equals(other) || !(topology.isCut(one, other) || topology.isCut(other, one));
   }
 
+  /** Returns whether a machine can send messages to another one, but receives none from it. */
+  public boolean canOnlySend(String from, String to) {
+    return !topology.isCut(from, to) && topology.isCut(to, from);
+  }
+
   /** Returns whether any link is cut or any machine is isolated. */
   public boolean isCut() {
     return !topology.isIntact();

@@ -33,6 +33,10 @@ final class ServiceTruth implements Watcher {
   /** A node service that takes no step for this long is considered paused. */
   private static final long PAUSE_MS = 2_000;
 
+  /** The operations whose success tells the cluster that a resource is active. */
+  private static final Set<Task> REPORTS_ACTIVE =
+      Set.of(Task.MONITOR, Task.START, Task.PROMOTE, Task.DEMOTE, Task.MIGRATE_FROM);
+
   private final VirtualCluster cluster;
 
   /** The states over time, by service and node. */
@@ -96,12 +100,14 @@ final class ServiceTruth implements Watcher {
     }
     recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
-    // A silent failure is not detected by a notification, by a monitor or probe that began before
-    // the failure, or by a monitor whose result is ignored because it was canceled.
+    // A silent failure is not detected by a notification, by an operation that began before the
+    // failure, or by a monitor whose result is ignored because it was canceled.
     boolean passed =
         request.recurring()
             ? !request.isUnexpectedExitCode(result.exitCode())
-            : request.probes() && isActive(result) && !isUp(request.resource(), node);
+            : REPORTS_ACTIVE.contains(request.type())
+                && isActive(result)
+                && !isUp(request.resource(), node);
     boolean ignored = request.recurring() && canceled.contains(List.of(request.resource(), node));
     boolean undetected =
         request.is(Task.NOTIFY)
@@ -154,8 +160,20 @@ final class ServiceTruth implements Watcher {
 
   private void sample(String service, String node, boolean up) {
     if (changing.getOrDefault(List.of(service, node), 0) == 0) {
-      set(service, node, up ? State.UP : State.DOWN);
+      State down = cannotReport(node) ? State.EITHER : State.DOWN;
+      set(service, node, up ? State.UP : down);
     }
+  }
+
+  /**
+   * Returns whether a node is an executor that can send but not receive. It reports nothing, yet
+   * the simulated network keeps it in the members' views.
+   */
+  private boolean cannotReport(String node) {
+    return cluster.network().isCut()
+        && cluster.all().stream().anyMatch(each -> !each.votes() && each.name().equals(node))
+        && cluster.machines().stream()
+            .anyMatch(member -> cluster.network().canOnlySend(node, member.name()));
   }
 
   /** Records that a service has failed silently. */

@@ -27,11 +27,15 @@ import java.util.function.Consumer;
  * which must never be lost. Each change leaves a marker in the configuration.
  */
 final class SimulatedOperator {
+  /** The number of denied commands after which the operator asks only members, not executors. */
+  private static final int MAX_DENIALS = 10;
+
   private final VirtualCluster cluster;
   private final RandomChoices random;
   private final Set<String> acknowledged = new TreeSet<>();
   private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
   private int changes;
+  private int denials;
   private boolean configured;
   private SimulatedMachine spared;
 
@@ -353,7 +357,9 @@ final class SimulatedOperator {
   private SimulatedMachine ask(
       String what, Command command, BiConsumer<SimulatedMachine, Reply> then) {
     List<SimulatedMachine> serving =
-        cluster.all().stream().filter(SimulatedMachine::serves).toList();
+        cluster.all().stream()
+            .filter(machine -> machine.serves() && (machine.votes() || denials < MAX_DENIALS))
+            .toList();
     if (serving.isEmpty()) {
       return null;
     }
@@ -365,6 +371,9 @@ final class SimulatedOperator {
             command,
             reply -> {
               cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
+              if (reply instanceof Reply.Refused refused && refused.kind() == Reply.Kind.DENIED) {
+                denials++;
+              }
               then.accept(machine, reply);
             });
     return machine;

@@ -70,6 +70,31 @@ class SimulationRunTest {
   }
 
   @Test
+  void checkerAcceptsRetriedDecisionFromBeforePartitionHealed() {
+    assertClean(LongStream.of(1254425, 1267393), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void twoUndeliveredStopsLeaveNoPendingEntry() {
+    assertClean(LongStream.of(1267462), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void timelineOfLeaderWithoutQuorumDoubtsResourceThatItStartedOnExecutor() {
+    assertClean(LongStream.of(1265187), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void checkerAcceptsFailuresThatNoResultHasRevealed() {
+    assertClean(LongStream.of(1260946, 1275663, 1279356), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void operatorEventuallyCleansUpOnMember() {
+    assertClean(LongStream.of(1265207), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void checkerAcceptsDowntimeBoundsThatNoNodeCanImprove() {
     assertClean(
         LongStream.of(931779, 941561, 944246, 1020060, 1023903),
