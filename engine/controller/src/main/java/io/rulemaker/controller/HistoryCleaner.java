@@ -154,6 +154,7 @@ final class HistoryCleaner {
    * Removes a resource's last failure and rewrites a failed stop as a probe that found it running.
    */
   private void resetToRunning(Element state, String resource) {
+    status.histories(state, resource).forEach(HistoryWriter::markEntriesBeforeFailure);
     for (Element operation : status.operations(state, resource)) {
       if (isFailure(operation, resource)) {
         operation.detach();
