@@ -46,7 +46,7 @@ class SimulationRunTest {
 
   @Test
   void timelineDoesNotMistakeEditedHistoryForEvidence() {
-    assertClean(LongStream.of(1013440, 1131265), seed -> SimulationRun.run(seed, null));
+    assertClean(LongStream.of(1013440, 1131265, 1281091), seed -> SimulationRun.run(seed, null));
   }
 
   @Test
@@ -92,6 +92,11 @@ class SimulationRunTest {
   @Test
   void operatorEventuallyCleansUpOnMember() {
     assertClean(LongStream.of(1265207), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void checkerAcceptsKnownSplitBrainIfQuorumIsIgnored() {
+    assertClean(LongStream.of(1280110), seed -> SimulationRun.run(seed, null));
   }
 
   @Test
