@@ -9,6 +9,18 @@
       <pattern>${prefix.${RULEMAKER_LOG:-plain}}%logger{0}: %replace(%msg){'[\x00-\x08\x0a-\x1f\x7f-\x9f]','?'}%n%replace(%replace(%ex){'[\x00-\x08\x0b-\x1f\x7f-\x9f]','?'}){'(?m)^(.)','  $1'}%nopex</pattern>
     </encoder>
   </appender>
+  <!-- The clients of integrations quote parameter values, which may be secrets. -->
+  <appender name="withoutMessage" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>${prefix.${RULEMAKER_LOG:-plain}}%logger{0}: The client of an integration failed; check its parameters. The message is omitted because it may contain secrets.%n%nopex</pattern>
+    </encoder>
+  </appender>
+  <logger name="org.apache.camel.component" level="WARN" additivity="false">
+    <appender-ref ref="withoutMessage"/>
+  </logger>
+  <!-- This logs the same text when a route fails to start. Rulemaker reports the failure itself. -->
+  <logger name="org.apache.camel.impl.engine.AbstractCamelContext" level="OFF"/>
   <logger name="org.drools" level="WARN"/>
   <logger name="org.kie" level="WARN"/>
   <!-- Jetty warns about malformed requests, so unauthenticated clients could flood the log. -->

@@ -4,7 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.cib.integration.Integration.Kind;
 import io.rulemaker.fixtures.ChildJvm;
+import io.rulemaker.transport.integration.CamelComponentLoader;
+import io.rulemaker.transport.integration.IntegrationLink;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,6 +24,46 @@ class LogFormatTest {
     public static void main(String[] arguments) {
       LoggerFactory.getLogger("test").warn("Set {}", VALUE, new IOException(VALUE));
     }
+  }
+
+  /** Opens a Kafka integration in each direction, with a value that the client rejects. */
+  public static final class InvalidIntegration {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+      try {
+        link(false).open();
+      } catch (IOException e) {
+        LoggerFactory.getLogger("test").warn("Cannot open: {}", e.getMessage());
+      }
+      link(true).open(message -> {});
+      Thread.sleep(60_000); // The consumer fails in the background.
+      System.exit(1);
+    }
+
+    private static IntegrationLink link(boolean receives) {
+      Map<String, String> parameters =
+          Map.of("brokers", "127.0.0.1:9", "topic", "t", "security.protocol", "hunter2");
+      Integration integration = new Integration("one", Kind.KAFKA, receives, parameters);
+      return new IntegrationLink(integration, CamelComponentLoader.loader());
+    }
+  }
+
+  @Test
+  void librariesDoNotLogParametersOfIntegrations() throws IOException {
+    Process process = start(InvalidIntegration.class, Map.of());
+    StringBuilder lines = new StringBuilder();
+    try (BufferedReader output = process.inputReader(UTF_8)) {
+      String line;
+      while (lines.indexOf("WARN  KafkaFetchRecords") < 0 && (line = output.readLine()) != null) {
+        lines.append(line).append('\n');
+      }
+    } finally {
+      process.destroyForcibly();
+    }
+
+    String log = lines.toString();
+    assertFalse(log.contains("hunter2"), log);
+    assertTrue(log.contains("Cannot open: the client failed with ConfigException"), log);
+    assertTrue(log.contains("The client of an integration failed"), log);
   }
 
   @Test
@@ -38,15 +83,18 @@ class LogFormatTest {
   }
 
   private static String log(Map<String, String> environment) throws IOException {
+    return new String(start(Writer.class, environment).getInputStream().readAllBytes(), UTF_8);
+  }
+
+  private static Process start(Class<?> main, Map<String, String> environment) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             ChildJvm.command(
                 "-Dlogback.configurationFile=logback.xml",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Writer.class.getName()));
+                main.getName()));
     builder.environment().putAll(environment);
-    return new String(
-        builder.redirectErrorStream(true).start().getInputStream().readAllBytes(), UTF_8);
+    return builder.redirectErrorStream(true).start();
   }
 }
