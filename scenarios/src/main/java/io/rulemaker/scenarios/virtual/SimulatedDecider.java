@@ -7,7 +7,6 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import java.util.List;
 import java.util.function.Supplier;
@@ -25,8 +24,6 @@ final class SimulatedDecider {
 
   /** The policy files that {@code decider} was built from; null if it must be built again. */
   private List<PolicySource> sources;
-
-  private ClusterSnapshot previousInput;
 
   SimulatedDecider(SimulatedService service, VirtualCluster cluster) {
     this.service = service;
@@ -87,10 +84,6 @@ final class SimulatedDecider {
    * the input CIB in the meantime.
    */
   private void respond(long delayMs, MemberOutput.Decide request, Supplier<MemberInput> result) {
-    if (request.snapshot() == previousInput) {
-      cluster.retryDecision(delayMs);
-    }
-    previousInput = request.snapshot();
     int revision = request.snapshot().cib().revision();
     after(
         delayMs,

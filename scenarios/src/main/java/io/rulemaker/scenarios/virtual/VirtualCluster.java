@@ -59,7 +59,6 @@ public final class VirtualCluster {
 
   private long decisionMs;
   private long outdatedDecisionEndMs;
-  private long outdatedRetryEndMs;
   private long isolationTimeoutMs;
   private long lastPartitionedMs;
   private long lastStepMs;
@@ -411,19 +410,9 @@ public final class VirtualCluster {
     return lastPartitionedMs != time.nowMs();
   }
 
-  /**
-   * Returns whether all nodes have been up and connected for {@code FAULT_FREE_PERIOD_MS}, and no
-   * decision from before that is being retried.
-   */
+  /** Returns whether all nodes have been up and connected for {@code FAULT_FREE_PERIOD_MS}. */
   public boolean isFullyConnected() {
-    return time.nowMs() - Math.max(lastPartitionedMs, outdatedRetryEndMs) > FAULT_FREE_PERIOD_MS;
-  }
-
-  /** Records that a failed decision is retried with its original input, for a duration in ms. */
-  void retryDecision(long durationMs) {
-    if (!isFullyConnected()) {
-      outdatedRetryEndMs = Math.max(outdatedRetryEndMs, time.nowMs() + durationMs);
-    }
+    return time.nowMs() - lastPartitionedMs > FAULT_FREE_PERIOD_MS;
   }
 
   /**

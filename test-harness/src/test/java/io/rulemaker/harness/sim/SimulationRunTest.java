@@ -70,8 +70,9 @@ class SimulationRunTest {
   }
 
   @Test
-  void checkerAcceptsRetriedDecisionFromBeforePartitionHealed() {
-    assertClean(LongStream.of(1254425, 1267393), seed -> SimulationRun.run(seed, null));
+  void decisionFromBeforeNodeRejoinedIsDiscarded() {
+    assertClean(
+        LongStream.of(1254425, 1267393, 1274709, 1278243), seed -> SimulationRun.run(seed, null));
   }
 
   @Test

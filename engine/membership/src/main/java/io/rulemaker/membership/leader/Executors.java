@@ -134,6 +134,9 @@ public final class Executors {
         (registered.clearLost(node) && !restarted)
             || missed
             || (markedLost && unprobed.isUnknown(node));
+    if (reprobe || markedLost) {
+      term.guard().beginAdmission();
+    }
     if (reprobe) {
       loop.submit(new Event.RemoteJoined(node)); // This event triggers a probe of the executor.
     } else if (markedLost) {

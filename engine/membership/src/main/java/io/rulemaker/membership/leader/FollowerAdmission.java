@@ -111,6 +111,7 @@ public final class FollowerAdmission {
     term.checkLease();
     reports.recordProcessedReports(node, vote);
     out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
+    term.guard().beginAdmission();
     term.whenLeaseValid(() -> completeAdmission(node, joining, vote));
   }
 

@@ -25,6 +25,9 @@ public final class LeaseGuard {
   /** Whether the last call to {@link #catchUp} left work behind because a decision began. */
   private boolean backlog;
 
+  /** Whether the deferred work includes the admission of a node. */
+  private boolean admitting;
+
   /** Applies the requested decision; null until the decision has arrived. */
   private Runnable applyDecision;
 
@@ -74,6 +77,15 @@ public final class LeaseGuard {
     }
   }
 
+  /**
+   * Records that the admission of a follower or a returning executor is about to be run or
+   * deferred. No decision may be executed before it, because it would ignore the resources on that
+   * node.
+   */
+  public void beginAdmission() {
+    admitting = isLeaseInDoubt() || deciding || admitting;
+  }
+
   /** Queues node-loss events ahead of all other deferred work. */
   public void enqueueFirst(List<Event> events) {
     deferredEvents.addAll(events);
@@ -82,7 +94,8 @@ public final class LeaseGuard {
   /**
    * Runs the deferred work, unless a decision is still being computed. The lease must be valid.
    * Deferred events about lost nodes are processed first. If there are any, a decision that
-   * completed in the meantime is discarded, because it assumed that those nodes were up.
+   * completed in the meantime is discarded, because it assumed that those nodes were up. It is also
+   * discarded if a node is waiting for admission; decisions are then paused for all the work.
    *
    * <p>Each piece of work may cause a decision, which defers the rest again. After the first such
    * decision, the rest is run with decisions paused, or it could grow faster than it is processed.
@@ -97,6 +110,12 @@ public final class LeaseGuard {
     Runnable continuation = applyDecision;
     deciding = false;
     applyDecision = null;
+    if (admitting) {
+      admitting = false;
+      backlog = false;
+      deferredEvents.add(new Event.DecisionsPaused(true));
+      deferredWork.addLast(() -> run.accept(List.of(new Event.DecisionsPaused(false))));
+    }
     if (!deferredEvents.isEmpty()) {
       List<Event> events = List.copyOf(deferredEvents);
       deferredEvents.clear();
