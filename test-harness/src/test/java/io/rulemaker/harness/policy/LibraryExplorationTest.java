@@ -62,7 +62,7 @@ class LibraryExplorationTest {
             directory.resolve("cluster.yaml"), withoutSteps + "\nsteps: [{wait: 1s}]\n");
     Path report = directory.resolve("report.json");
     Path errors = directory.resolve("errors.log");
-    Process search =
+    ProcessBuilder command =
         new ProcessBuilder(
                 "../rulemaker",
                 "explore",
@@ -71,8 +71,10 @@ class LibraryExplorationTest {
                 "--out=" + directory,
                 "--json")
             .redirectOutput(report.toFile())
-            .redirectError(errors.toFile())
-            .start();
+            .redirectError(errors.toFile());
+    // With no core to spare, the optimizing compiler costs more time than it saves.
+    command.environment().put("RULEMAKER_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    Process search = command.start();
     try {
       assertTrue(search.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "the search did not finish");
     } finally {
