@@ -242,33 +242,36 @@ final class ServiceTracker {
     if (last == null) {
       return;
     }
-    long changedMs = endOfSecondMs(seconds(latest), atMs);
-    long runningMs = endOfSecondMs(RunningSince.of(latest), atMs);
+    long changedMs = endOfSecondMs(seconds(latest));
+    long runningMs = endOfSecondMs(RunningSince.of(latest));
     boolean running = last.service() == RUNNING;
     boolean uninterrupted = running && runningMs >= missingMs.getOrDefault(service, 0L);
     long sinceMs = uninterrupted ? runningMs : changedMs;
-    restore(service, last.service(), sinceMs, fromMs);
+    restore(service, last.service(), sinceMs, fromMs, atMs);
     if (last.promoted() != UNKNOWN || states.current(promoted) != STOPPED) {
       boolean probed = Task.of(latest.get("operation", "")) == Task.MONITOR;
-      restore(promoted, last.promoted(), probed ? sinceMs : changedMs, fromMs);
+      restore(promoted, last.promoted(), probed ? sinceMs : changedMs, fromMs, atMs);
     }
+    // The entry's own time is when a leader recorded it, which may be long after the operation.
+    long lastSeenMs = Math.max(Math.min(runningMs, atMs), seenMs.getOrDefault(service, 0L));
     boolean unmonitored = running && !monitored;
-    unmonitoredMs.compute(service, (key, before) -> unmonitored ? changedMs : null);
+    unmonitoredMs.compute(service, (key, before) -> unmonitored ? lastSeenMs : null);
   }
 
   /** Converts a time from the history, which has a resolution of one second. */
-  private static long endOfSecondMs(long seconds, long nowMs) {
-    return Math.min(nowMs, seconds * 1000 + 999);
+  private static long endOfSecondMs(long seconds) {
+    return seconds * 1000 + 999;
   }
 
   /**
-   * Sets a state from {@code sinceMs} onwards, but only for the periods in which the state is
-   * unknown.
+   * Sets a state from {@code recordedMs} onwards, but only for the periods in which the state is
+   * unknown. That time is after {@code nowMs} if the clock of an earlier leader was ahead.
    */
-  private void restore(Instance instance, State state, long sinceMs, long missedMs) {
-    if (state == RUNNING && sinceMs < missingMs.getOrDefault(instance, 0L)) {
+  private void restore(Instance instance, State state, long recordedMs, long missedMs, long nowMs) {
+    if (state == RUNNING && recordedMs < missingMs.getOrDefault(instance, 0L)) {
       return; // A later failure has been cleared from the history.
     }
+    long sinceMs = Math.min(recordedMs, nowMs);
     long unknownMs = unknownSinceMs(instance, sinceMs, missedMs);
     if (states.current(instance) != state) {
       // If the history ends with an operation that was already seen, nothing has happened since.

@@ -329,6 +329,27 @@ class IncidentTest {
   }
 
   @Test
+  void showsStartFromHistoryIfClockOfNewLeaderIsBehind() throws CibException {
+    operation(44_000, "probe", "web", "s2", 7, 10);
+    newLeader(builder, 42_000);
+    joinWithHistory(builder, 42_000, 45_000);
+
+    assertEquals(
+        List.of(Timeline.ONGOING),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
+  }
+
+  @Test
+  void failureFoundByFirstMonitorMayDateBackToStartThatWasRecordedLate() throws CibException {
+    loss(10_000, "s2");
+    String start = "operation='start' last-rc-change='%d' running-since='%d'";
+    joinWithEntry(builder, 60_000, start.formatted(seconds(60_000), seconds(11_000)));
+    operation(61_000, "monitor", "web", "s2", 7, 10);
+
+    assertEquals(BEGIN_MS + 12_000, builder.build().runPeriods().get(0).toMs());
+  }
+
+  @Test
   void doesNotShowDeletedResourceAsRunningIfThatIsOnlyAssumed() throws CibException {
     String probe = "operation='monitor' last-rc-change='%d' unconfirmed='true'";
     joinWithEntry(builder, 60_000, probe.formatted(seconds(30_000)));
