@@ -76,6 +76,16 @@ class SimulationRunTest {
   }
 
   @Test
+  void fencesExecutorThatRejoinsAndIsLostAgainDuringOneDecision() {
+    assertClean(LongStream.of(1338766), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void replacesAgentOfCloneWhoseStopIsInMigrationCycle() {
+    assertClean(LongStream.of(1332090), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void twoUndeliveredStopsLeaveNoPendingEntry() {
     assertClean(LongStream.of(1267462), seed -> SimulationRun.run(seed, null));
   }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Manages the executors registered with a leader: non-voting nodes that are scheduled as remote
@@ -180,17 +181,19 @@ public final class Executors {
 
   /** Reports the executors that are no longer connected, in a single batch of events. */
   public void handleViewChange() {
-    List<Event> losses = new ArrayList<>();
+    List<Supplier<Event>> losses = new ArrayList<>();
     for (String node : List.copyOf(registered.names())) {
       if (!view.executors().contains(node)) {
-        losses.add(forget(node));
+        boolean left = forget(node);
+        // Read the history only when the event runs, because deferred work may discard it first.
+        losses.add(() -> new Event.RemoteLost(node, !left && unprobed.isUnknown(node)));
       }
     }
     for (String node : awaited.drainLost(view.executors())) {
-      losses.addAll(eventsForMissingExecutor(node));
+      eventsForMissingExecutor(node).forEach(event -> losses.add(() -> event));
     }
     if (!losses.isEmpty()) {
-      loop.submit(losses);
+      term.whenLeaseValid(() -> loop.run(losses.stream().map(Supplier::get).toList()));
     }
     router.handleViewChange();
     term.whenLeaseValid(dispatcher::releaseConnectionAttempts);
@@ -278,7 +281,8 @@ public final class Executors {
         && first.busyResources().contains(done.request().resource());
   }
 
-  private Event forget(String node) {
+  /** Forgets a registered executor, and returns whether it had shut down gracefully. */
+  private boolean forget(String node) {
     initialRegistrations.remove(node);
     registered.remove(node);
     startBarrier.lost(node);
@@ -288,7 +292,7 @@ public final class Executors {
     if (left) {
       registry.recordExecutorDown(node);
     }
-    return new Event.RemoteLost(node, !left && unprobed.isUnknown(node));
+    return left;
   }
 
   /** Handles the timers related to executors. Ignores all other timers. */
