@@ -36,7 +36,7 @@ final class SimulatedOperator {
   private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
   private int changes;
   private int denials;
-  private boolean configured;
+  private int loads;
   private SimulatedMachine spared;
 
   /**
@@ -123,22 +123,30 @@ final class SimulatedOperator {
 
   /** Loads the initial configuration into a new cluster, replacing all earlier changes. */
   void configure(Element configuration) {
+    int before = loads;
     ask(
         "the configuration",
         new Command.ChangeConfiguration(null, configuration.copy(), "all", "operator"),
         reply -> {
           if (reply instanceof Reply.Done) {
             acknowledged.clear();
-            configured = true;
+            loads++;
           } else {
-            cluster.time().after(1_000, () -> configure(configuration));
+            cluster.time().after(1_000, () -> retryConfigure(configuration, before));
           }
         });
   }
 
+  /** Repeats a request unless another one has succeeded, because that would undo later changes. */
+  private void retryConfigure(Element configuration, int loadsBefore) {
+    if (loads == loadsBefore) {
+      configure(configuration);
+    }
+  }
+
   /** Returns whether a request of {@link #configure} has been acknowledged. */
   boolean hasConfigured() {
-    return configured;
+    return loads > 0;
   }
 
   /** Submits a configuration change that only adds a marker, then runs {@code whenAsked}. */
