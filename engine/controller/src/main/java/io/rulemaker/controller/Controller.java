@@ -366,7 +366,7 @@ public final class Controller {
     if (isRetryForUnexecutedActions) {
       graph = ConnectionCycles.removeFrom(graph, decision.nodes().values());
     }
-    transition = new TransitionRun(ExtraOrderings.addTo(graph), settings.limits());
+    transition = new TransitionRun(ExtraOrderings.addTo(graph, cib), settings.limits());
     records =
         new OperationHistoryWriter(
             cib, new ActionNames(decision.resourceNames()), problem -> step.add(new Note(problem)));

@@ -1,7 +1,9 @@
 package io.rulemaker.controller;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph;
@@ -14,13 +16,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Adds two orderings that the scheduler's graph lacks.
+ * Adds orderings that the scheduler's graph lacks.
  *
  * <ul>
  *   <li>A promotion waits for the probes of its resource. Otherwise, clearing the history of a
  *       promoted instance could cause a second promotion before the probe rediscovers the first.
+ *   <li>A promotion waits for the connection to an executor on which a probe has failed, because
+ *       the failed instance may be promoted. The transition is then aborted to recover it first.
  *   <li>The deletion of a clone instance's history waits for its stop. Otherwise, if the stop does
  *       not run, the instance is probed and deleted again in an endless loop.
  * </ul>
@@ -28,15 +33,19 @@ import java.util.Set;
 final class ExtraOrderings {
   private final Map<Integer, Synapse> synapses = new HashMap<>();
   private final Map<String, List<GraphAction>> probesAndStops = new HashMap<>();
+  private final List<GraphAction> connections = new ArrayList<>();
+  private final WorkingCib cib;
 
-  private ExtraOrderings() {}
+  private ExtraOrderings(WorkingCib cib) {
+    this.cib = cib;
+  }
 
   /** Returns a graph with the additional dependencies, except those that would form a cycle. */
-  static TransitionGraph addTo(TransitionGraph graph) {
+  static TransitionGraph addTo(TransitionGraph graph, WorkingCib cib) {
     if (graph.synapses().stream().noneMatch(ExtraOrderings::mayWait)) {
       return graph;
     }
-    ExtraOrderings orderings = new ExtraOrderings();
+    ExtraOrderings orderings = new ExtraOrderings(cib);
     graph.synapses().forEach(orderings::index);
     return new TransitionGraph(
         graph.options(), graph.synapses().stream().map(orderings::extend).toList());
@@ -47,18 +56,29 @@ final class ExtraOrderings {
     return action.isResourceOperation() && (action.is(Task.PROMOTE) || action.is(Task.DELETE));
   }
 
-  private static boolean waitsFor(GraphAction action, GraphAction other) {
+  private List<GraphAction> prerequisites(GraphAction action) {
+    Stream<GraphAction> related = probesAndStops.getOrDefault(resource(action), List.of()).stream();
     return action.is(Task.PROMOTE)
-        ? other.isProbe()
-        : other.is(Task.STOP) && action.node().equals(other.node());
+        ? Stream.concat(related.filter(GraphAction::isProbe), connections.stream()).toList()
+        : related.filter(each -> each.is(Task.STOP) && each.node().equals(action.node())).toList();
   }
 
   private void index(Synapse synapse) {
     GraphAction action = synapse.action();
     synapses.put(action.id(), synapse);
-    if (action.isResourceOperation() && (action.isProbe() || action.is(Task.STOP))) {
-      probesAndStops.computeIfAbsent(resource(action), id -> new ArrayList<>()).add(action);
+    if (!action.isResourceOperation()) {
+      return;
     }
+    if (action.isProbe() || action.is(Task.STOP)) {
+      probesAndStops.computeIfAbsent(resource(action), id -> new ArrayList<>()).add(action);
+    } else if (action.is(Task.START) && isExecutorWithFailedProbe(resource(action))) {
+      connections.add(action);
+    }
+  }
+
+  private boolean isExecutorWithFailedProbe(String name) {
+    Element state = cib.status().find(name);
+    return state != null && StatusDocument.isExecutor(state) && cib.hasFailedProbe(name);
   }
 
   /** Returns the ID of an action's primitive, without the number of a unique clone instance. */
@@ -72,11 +92,9 @@ final class ExtraOrderings {
     }
     GraphAction action = synapse.action();
     List<ActionHead> inputs = new ArrayList<>(synapse.inputs());
-    for (GraphAction other : probesAndStops.getOrDefault(resource(action), List.of())) {
+    for (GraphAction other : prerequisites(action)) {
       // A probe on a guest node, for example, can itself depend on the promotion.
-      if (waitsFor(action, other)
-          && !inputs.contains(other.head())
-          && !dependsOn(other.id(), action.id())) {
+      if (!inputs.contains(other.head()) && !dependsOn(other.id(), action.id())) {
         inputs.add(other.head());
       }
     }

@@ -82,10 +82,14 @@ final class ResultProcessor {
   /**
    * Requests a decision that stops the deleted resources of an executor. Without fencing, the
    * scheduler ignores the history of a disconnected executor, and probes only configured resources.
+   * It also recovers a resource whose probe has failed only once the executor is connected.
    */
   private void connectionStarted(String executor) {
     if (!controller.decision().fencingEnabled() && cib.hasOrphanedHistory(executor)) {
       controller.requestDecision("executor " + executor + " may be running deleted resources");
+    }
+    if (cib.hasFailedProbe(executor)) {
+      controller.abortAndDecide("executor " + executor + " has failed resources");
     }
   }
 

@@ -4,8 +4,12 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.status.HistoryEffects;
+import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.StatusDocument;
 import java.time.Instant;
@@ -21,6 +25,9 @@ import java.util.Set;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
+  private static final Set<Integer> CONCLUSIVE_PROBE_RESULTS =
+      Set.of(ExitCode.OK, ExitCode.PROMOTED, ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED);
+
   /** The maximum number of histories that are saved for rolling back undelivered actions. */
   private static final int MAX_SAVED_HISTORIES = 20_000;
 
@@ -323,6 +330,18 @@ final class WorkingCib {
     return state != null
         && StatusDocument.historiesOf(state).stream()
             .anyMatch(history -> !cleaner.isConfigured(history.id()));
+  }
+
+  /** Returns whether the latest probe of a resource on a node left the resource's role unknown. */
+  boolean hasFailedProbe(String node) {
+    Element state = status.find(node);
+    return state != null
+        && StatusDocument.historiesOf(state).stream()
+            .map(history -> history.child("lrm_rsc_op", "id", history.id() + "_last_0"))
+            .filter(entry -> entry != null && !HistoryWriter.isPending(entry))
+            .filter(entry -> Task.of(entry.get("operation", "")) == Task.MONITOR)
+            .map(entry -> Integers.parse(entry.get("rc-code"), ExitCode.ERROR))
+            .anyMatch(code -> !CONCLUSIVE_PROBE_RESULTS.contains(code));
   }
 
   boolean isConfigured(String instance) {

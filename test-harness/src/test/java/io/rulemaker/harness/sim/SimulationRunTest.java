@@ -86,6 +86,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void promotionWaitsForRecoveryOfFailedInstanceOnUnconnectedExecutor() {
+    assertClean(LongStream.of(1362835), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void twoUndeliveredStopsLeaveNoPendingEntry() {
     assertClean(LongStream.of(1267462), seed -> SimulationRun.run(seed, null));
   }
