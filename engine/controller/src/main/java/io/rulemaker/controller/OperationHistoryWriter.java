@@ -117,13 +117,13 @@ final class OperationHistoryWriter {
 
   /** Returns the expected exit code. For a probe, any conclusive code counts as expected. */
   private static int expected(GraphAction action, OperationResult result) {
-    boolean conclusive = action.isProbe() && isConclusive(result);
+    boolean conclusive = action.isProbe() && CONCLUSIVE_EXIT_CODES.contains(result.exitCode());
     return conclusive ? result.exitCode() : action.expectedExitCode();
   }
 
-  /** Returns whether the result of a probe establishes whether the resource is running. */
-  static boolean isConclusive(OperationResult result) {
-    return CONCLUSIVE_EXIT_CODES.contains(result.exitCode());
+  /** Returns whether a probe has failed. A resource that is not installed counts as stopped. */
+  static boolean isProbeFailure(int exitCode) {
+    return exitCode != ExitCode.NOT_INSTALLED && !CONCLUSIVE_EXIT_CODES.contains(exitCode);
   }
 
   private void removeCancelledEntry(Element state, GraphAction cancel) {

@@ -121,14 +121,9 @@ final class ResultProcessor {
       }
     } else if (!request.is(Task.NOTIFY)
         && !request.is(Task.CANCEL)
-        && !(request.probes() && isProbeAnswer(result))) {
+        && (!request.probes() || OperationHistoryWriter.isProbeFailure(result.exitCode()))) {
       controller.history().operationFailed(request.resource(), request.node(), request.task());
     }
-  }
-
-  private static boolean isProbeAnswer(OperationResult result) {
-    return result.exitCode() == ExitCode.NOT_INSTALLED
-        || OperationHistoryWriter.isConclusive(result);
   }
 
   /** Returns whether an operation was rejected without being run. */

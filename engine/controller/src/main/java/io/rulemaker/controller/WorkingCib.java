@@ -25,9 +25,6 @@ import java.util.Set;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  private static final Set<Integer> CONCLUSIVE_PROBE_RESULTS =
-      Set.of(ExitCode.OK, ExitCode.PROMOTED, ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED);
-
   /** The maximum number of histories that are saved for rolling back undelivered actions. */
   private static final int MAX_SAVED_HISTORIES = 20_000;
 
@@ -341,7 +338,7 @@ final class WorkingCib {
             .filter(entry -> entry != null && !HistoryWriter.isPending(entry))
             .filter(entry -> Task.of(entry.get("operation", "")) == Task.MONITOR)
             .map(entry -> Integers.parse(entry.get("rc-code"), ExitCode.ERROR))
-            .anyMatch(code -> !CONCLUSIVE_PROBE_RESULTS.contains(code));
+            .anyMatch(OperationHistoryWriter::isProbeFailure);
   }
 
   boolean isConfigured(String instance) {
