@@ -91,6 +91,16 @@ class SimulationRunTest {
   }
 
   @Test
+  void restartedMemberDoesNotTrustOutdatedHistoryOfExecutor() {
+    assertClean(LongStream.of(1361839, 1381662), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void timelineDoubtsSourceOfMigrationWhoseTargetIsLost() {
+    assertClean(LongStream.of(1337203), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void twoUndeliveredStopsLeaveNoPendingEntry() {
     assertClean(LongStream.of(1267462), seed -> SimulationRun.run(seed, null));
   }

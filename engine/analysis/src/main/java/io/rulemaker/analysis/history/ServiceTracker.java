@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.RunningSince;
 import io.rulemaker.controller.status.StatusDocument;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,6 +60,12 @@ final class ServiceTracker {
 
   /** For each running service whose recurring monitor has not run yet, when it was last seen. */
   private final Map<Instance, Long> unmonitoredMs = new HashMap<>();
+
+  /** The live migrations that have begun, by their source, until its next operation. */
+  private final Map<Instance, Migration> migrations = new HashMap<>();
+
+  /** A live migration, which the target may complete at any time after {@code sinceMs}. */
+  private record Migration(String target, long sinceMs) {}
 
   ServiceTracker(ServiceStates states) {
     this.states = states;
@@ -126,6 +133,14 @@ final class ServiceTracker {
     }
   }
 
+  /**
+   * Returns the instances that no executor has confirmed as running yet, each with the time since
+   * which its executor may have been disconnected.
+   */
+  Map<Instance, Long> presumedSinceMs() {
+    return Collections.unmodifiableMap(presumedMs);
+  }
+
   private boolean isQuorate() {
     return states.current(Instance.EVERYTHING) == STOPPED;
   }
@@ -146,9 +161,20 @@ final class ServiceTracker {
       }
       doubt(instance, fromMs);
     }
+    doubtSourcesOfMigrationsTo(node);
     states.set(Instance.anyOn(node), fromMs, UNKNOWN);
     lostMs.putIfAbsent(node, fromMs);
     probing.remove(node);
+  }
+
+  /** A target that is out of contact may have taken over without reporting it. */
+  private void doubtSourcesOfMigrationsTo(String target) {
+    migrations.forEach(
+        (source, migration) -> {
+          if (target.equals(migration.target()) && states.sinceMs(source) < migration.sinceMs()) {
+            doubt(source, migration.sinceMs());
+          }
+        });
   }
 
   /** Records that a node runs nothing. It may have been powered off since {@code fromMs}. */
@@ -323,6 +349,7 @@ final class ServiceTracker {
   /** Discards the results from before a time, except for instances that may still be running. */
   void forget(long beforeMs) {
     missingMs.values().removeIf(atMs -> atMs < beforeMs);
+    migrations.keySet().removeIf(source -> states.current(source) != RUNNING);
     for (Map<Instance, Long> times : List.of(seenMs, unmonitoredMs)) {
       times
           .entrySet()
@@ -337,6 +364,10 @@ final class ServiceTracker {
 
   /** Applies the result of an operation that ran during the given period. */
   void operation(OperationRequest request, Observation seen, long fromMs, long toMs) {
+    Instance service = Observation.serviceOf(request.resource(), request.node());
+    if (request.is(Task.MIGRATE_TO)) {
+      migrations.put(service, new Migration(request.meta().get("migrate_target"), toMs));
+    }
     if (seen.service() == null || "stonith".equals(request.agent().standard())) {
       return;
     }
@@ -345,7 +376,6 @@ final class ServiceTracker {
       probing.add(request.resource());
       resumePresumed();
     }
-    Instance service = Observation.serviceOf(request.resource(), request.node());
     Instance promoted = Observation.promotedOf(request.resource(), request.node());
     // A monitor detects a change that happened at any time since its previous run. On its first
     // run, the change may date back to the previous operation.
@@ -386,6 +416,7 @@ final class ServiceTracker {
       states.set(instance, missingMs.get(instance), UNKNOWN); // The cluster did not start it.
     }
     presumedMs.remove(instance);
+    migrations.remove(instance);
     seenMs.compute(instance, (key, before) -> state == RUNNING ? toMs : null);
     missingMs.compute(instance, (key, before) -> state == RUNNING ? null : toMs);
     states.set(instance, survived ? states.sinceMs(instance) : toMs, state);

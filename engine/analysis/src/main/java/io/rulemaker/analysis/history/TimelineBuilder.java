@@ -29,6 +29,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -446,22 +447,25 @@ public final class TimelineBuilder {
   }
 
   /**
-   * Builds the timeline to save for {@link #resume}. If the leader has just resumed after a pause,
-   * it may not have reported the operations of that period yet, so the running services are saved
-   * as unknown since the pause began.
+   * Builds the timeline to save for {@link #resume}. A service is saved as unknown if a later
+   * message may still show that it was down: its executor has not reported to the leader yet, or
+   * the leader has just resumed after a pause.
    *
    * @param neededMs the time before which entries may be omitted
    */
   public Timeline checkpoint(long neededMs) {
+    Map<Instance, Long> unconfirmedMs = new HashMap<>(services.presumedSinceMs());
     OptionalLong pause = coverage.unreportedPauseMs();
-    if (pause.isEmpty()) {
-      return build().within(neededMs, completeMs());
+    if (pause.isPresent()) {
+      states
+          .activeOn(null)
+          .forEach(each -> unconfirmedMs.merge(each, pause.getAsLong(), Math::min));
     }
-    long pausedMs = pause.getAsLong();
     ServiceStates saved = states.copy();
-    saved.activeOn(null).forEach(instance -> saved.doubt(instance, pausedMs));
+    unconfirmedMs.forEach(saved::doubt);
+    long earliestMs = unconfirmedMs.values().stream().reduce(pause.orElse(neededMs), Math::min);
     return new Timeline(fromMs, toMs, events, actions, saved.runPeriods(), saved.unknownPeriods())
-        .within(Math.min(neededMs, pausedMs), completeMs());
+        .within(Math.min(neededMs, earliestMs), completeMs());
   }
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */

@@ -37,6 +37,17 @@ class IncidentTest {
 
   private void operation(
       long atMs, String task, String resource, String node, int rc, long tookMs) {
+    operation(atMs, task, resource, node, rc, tookMs, Map.of());
+  }
+
+  private void operation(
+      long atMs,
+      String task,
+      String resource,
+      String node,
+      int rc,
+      long tookMs,
+      Map<String, String> meta) {
     long intervalMs = task.equals("monitor") ? 10_000 : 0;
     builder.take(
         BEGIN_MS + atMs,
@@ -50,7 +61,7 @@ class IncidentTest {
                 intervalMs,
                 node,
                 Map.of(),
-                Map.of(),
+                meta,
                 20_000,
                 0),
             new OperationResult(rc, ExecutionStatus.DONE, rc == 0 ? "" : "disk full", "", tookMs)));
@@ -493,6 +504,46 @@ class IncidentTest {
 
     builder.confirm(BEGIN_MS + 21_500, true);
     assertEquals(Timeline.ONGOING, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
+  }
+
+  /** Another leader may have stopped the service, and the executor has not reported yet. */
+  @Test
+  void savesServiceOnExecutorAsUnknownUntilLeaderIsIdle() throws CibException {
+    builder.take(BEGIN_MS, new Event.RemoteJoined("s2"));
+    operation(1_000, "start", "web", "s2", 0, 10);
+    for (long atMs = 1_000; atMs <= 5_000; atMs += 1_000) {
+      builder.confirm(BEGIN_MS + atMs, true);
+    }
+    newLeader(builder, 30_000);
+    joinWithHistory(builder, 30_000, 1_000);
+
+    assertEquals(Timeline.ONGOING, builder.build().runPeriods().get(0).toMs());
+    assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
+  }
+
+  private void migrate(long atMs, String task, String node) {
+    operation(
+        atMs, task, "web", node, 0, 100, Map.of("migrate_source", "s1", "migrate_target", "s2"));
+  }
+
+  @Test
+  void sourceOfMigrationIsUnknownIfTargetIsLost() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    migrate(10_000, "migrate_to", "s1");
+    loss(20_000, "s2");
+
+    assertEquals(BEGIN_MS + 10_000, builder.build().runPeriods().get(0).toMs());
+  }
+
+  @Test
+  void lossOfFormerMigrationTargetCausesNoOutage() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    migrate(10_000, "migrate_to", "s1");
+    operation(11_000, "stop", "web", "s1", 0, 100);
+    operation(12_000, "start", "web", "s1", 0, 100);
+    loss(60_000, "s2");
+
+    assertEquals("s2 was lost: no downtime", incidents().get(0).account());
   }
 
   /** An administrator may have started the service at any time before the probe. */
