@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.rulemaker</groupId>
     <artifactId>rulemaker</artifactId>
-    <version>0.1.0</version>
+    <version>0.1.1-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>rulemaker-admin</artifactId>
