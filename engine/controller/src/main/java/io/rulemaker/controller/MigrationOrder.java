@@ -12,17 +12,17 @@ import java.util.function.Predicate;
  * Keeps the recorded times of a live migration in the order in which its operations ran.
  *
  * <p>The scheduler compares a {@code migrate_to} on the source with the operations on the target by
- * their times in whole seconds (ST-23, ST-37). Unless a stop on the target has a later time, the
- * resource is still considered active there. That would happen if both ended in the same second, or
- * if the leader's clock was set back in between.
+ * their times in whole seconds (ST-23, ST-37). Unless a stop or probe on the target has a later
+ * time, the resource is still considered active there. That would happen if both ended in the same
+ * second, if the leader's clock was set back in between, or if the clock of a new leader is behind.
  */
 final class MigrationOrder {
   private MigrationOrder() {}
 
   /** Returns the time to record for a completed operation, in epoch seconds. */
   static long timeOf(StatusDocument status, OperationRequest request, long nowSeconds) {
-    boolean startOrStop = request.is(Task.START) || request.is(Task.STOP);
-    if (startOrStop && status.mayHaveMigrated(request.resource())) {
+    boolean establishesState = request.is(Task.START) || request.is(Task.STOP) || request.probes();
+    if (establishesState && status.mayHaveMigrated(request.resource())) {
       OptionalLong departure =
           latest(status, request, entry -> isMigrationTo(request.node(), entry));
       return departure.isPresent() ? Math.max(nowSeconds, departure.getAsLong() + 1) : nowSeconds;

@@ -267,6 +267,7 @@ final class OperationHistoryWriter {
     OperationRequest request = event.request();
     Element state = cib.nodeState(request.node());
     AgentId agent = request.agent();
+    long atSeconds = MigrationOrder.timeOf(cib.status(), request, nowSeconds);
     if (request.probes()) {
       // Record the agent that was probed. If it is not the configured agent, the scheduler replaces
       // the resource.
@@ -290,7 +291,7 @@ final class OperationHistoryWriter {
             null,
             request.meta().get("notify_type"),
             request.meta().get("notify_operation"),
-            ending(event.key(), event.result(), nowSeconds));
+            ending(event.key(), event.result(), atSeconds));
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
     unlockUnlessStopped(cib, state, event);
     if (!request.recurring()) {

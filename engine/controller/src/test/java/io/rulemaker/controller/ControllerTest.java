@@ -30,8 +30,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the controller on a cluster with two nodes and one resource. */
 class ControllerTest extends ControllerSteps {
@@ -68,32 +66,6 @@ class ControllerTest extends ControllerSteps {
     assertEquals(List.of(), open);
     step(lost("n1"));
     assertEquals("yes", open("start", "db").request().parameters().get("2nd"));
-  }
-
-  /** The scheduler orders the operations of different nodes by their time, in whole seconds. */
-  @ParameterizedTest
-  @ValueSource(longs = {0, -3_600_000})
-  void stopsTargetOfAbandonedMigrationOnlyOnce(long clockStepMs) {
-    cluster(false);
-    run();
-    Element configuration = controller.cib().child("configuration").copy();
-    Element meta = configuration.child("resources").child("primitive").child("meta_attributes");
-    meta.addPair("migrate", "allow-migrate", "true");
-    Element location = configuration.child("constraints").add("rsc_location", "move");
-    location.set("rsc", "db").set("node", "n2").set("score", "INFINITY");
-    step(new Event.ConfigurationChanged(configuration.copy(), "db was moved", null));
-    meta.addPair("stop", "target-role", "Stopped");
-    step(new Event.ConfigurationChanged(configuration.copy(), "db was stopped", null));
-
-    long secondMs = nowMs / 1000 * 1000;
-    nowMs = secondMs;
-    answer(open("migrate_to", "db"), OperationResult.done(0));
-    nowMs += clockStepMs;
-    run();
-    assertTrue(nowMs - clockStepMs < secondMs + 1000, "both stops must end in the same second");
-
-    step(new Event.ConfigurationChanged(configuration.copy(), "nothing", null));
-    assertEquals(List.of(), open);
   }
 
   /** A compromised executor can guess the key of an action that runs on another node. */

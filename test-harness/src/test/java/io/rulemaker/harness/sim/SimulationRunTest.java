@@ -101,6 +101,11 @@ class SimulationRunTest {
   }
 
   @Test
+  void probeSupersedesOldMigrationAfterClockIsSetBack() {
+    assertClean(LongStream.of(1395186), seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
   void twoUndeliveredStopsLeaveNoPendingEntry() {
     assertClean(LongStream.of(1267462), seed -> SimulationRun.run(seed, null));
   }
