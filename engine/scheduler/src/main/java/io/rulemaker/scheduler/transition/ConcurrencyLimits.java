@@ -32,14 +32,26 @@ public final class ConcurrencyLimits {
     this.migrations = migrations <= 0 ? Integer.MAX_VALUE : migrations;
   }
 
-  /** Returns whether no further action of any kind can start on a node. */
-  boolean isFull(String node) {
-    return total >= batch || count(jobsByNode, node) >= nodeJobs;
+  /** Returns whether an action must wait for the batch limit or for the limit of its node. */
+  boolean isFullFor(GraphAction action) {
+    return (total >= batch || count(jobsByNode, action.node()) >= nodeJobs)
+        && !isConnectionMonitor(action);
+  }
+
+  /**
+   * Returns whether an action starts the monitor that detects the loss of a remote node. It must
+   * not wait, because actions for that node could occupy all slots in every transition.
+   */
+  private static boolean isConnectionMonitor(GraphAction action) {
+    return action.is(Task.MONITOR)
+        && action.intervalMs() > 0
+        && "pacemaker".equals(action.primitive().provider())
+        && "remote".equals(action.primitive().type());
   }
 
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
   boolean take(GraphAction action) {
-    if (isFull(action.node())) {
+    if (isFullFor(action)) {
       return false;
     }
     if (isMigration(action)

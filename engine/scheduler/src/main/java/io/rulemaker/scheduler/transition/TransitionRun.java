@@ -161,7 +161,7 @@ public final class TransitionRun {
         return item.action;
       }
       String node = item.action.node();
-      if (limits.isFull(node)) {
+      if (limits.isFullFor(item.action)) {
         queued.computeIfAbsent(node, name -> new PriorityQueue<>(IN_GRAPH_ORDER)).add(item);
         continue;
       }
