@@ -208,14 +208,19 @@ final class WorkingCib {
    * connection resource.
    */
   void remoteJoined(String node) {
+    keepingLocks(status.nodeState(node, node), () -> resetRemoteState(node));
+    clearHistory(new Event.HistoryCleared(node, null, true));
+    status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
+  }
+
+  private Element resetRemoteState(String node) {
     Element state = status.nodeState(node, node);
-    keepingLocks(state, () -> status.forget(state));
+    status.forget(state);
     state.set("expected", null); // The node may have been fenced earlier, but it is no longer down.
     if (state.has("node_fenced")) {
       state.set("node_fenced", "0");
     }
-    clearHistory(new Event.HistoryCleared(node, null, true));
-    status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
+    return state;
   }
 
   /** Keeps a node's shutdown locks across a change that discards or replaces its history. */
@@ -237,12 +242,14 @@ final class WorkingCib {
    * Records that an executor is unreachable by marking its connection as failed on every member.
    * Its resources can then be recovered without waiting for each member to try to connect.
    *
-   * @param unknown whether the executor's resources are unknown; if so, the node counts as never
-   *     seen and is fenced
+   * @param unknown whether the executor's resources are unknown; if so, its history is discarded
+   *     and it is fenced
    */
   void remoteLost(String node, boolean unknown, long nowSeconds) {
     if (unknown) {
-      status.drop(node);
+      LostExecutors.mark(resetRemoteState(node));
+    } else if (!expectedDown(node)) {
+      LostExecutors.markIfPossiblyActive(status, node, isShuttingDown(node));
     }
     for (Element state : status.nodeStates()) {
       if ("member".equals(state.get("join"))) {

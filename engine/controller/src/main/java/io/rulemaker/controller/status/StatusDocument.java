@@ -2,6 +2,7 @@ package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.scheduler.status.StatusReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -250,6 +251,7 @@ public final class StatusDocument {
     for (String tag : List.of("lrm", "transient_attributes")) {
       nodeState.children(tag).forEach(Element::detach);
     }
+    nodeState.set(StatusReader.NODE_LOST, null);
     histories.remove(nodeState);
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.FailCountAttributes;
+import io.rulemaker.controller.LostExecutors;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -134,7 +135,8 @@ public final class Executors {
     boolean reprobe =
         (registered.clearLost(node) && !restarted)
             || missed
-            || (markedLost && unprobed.isUnknown(node));
+            || (markedLost && unprobed.isUnknown(node))
+            || (before == null && LostExecutors.isMarked(control.cib(), node));
     if (reprobe || markedLost) {
       term.guard().beginAdmission();
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.lab.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -94,12 +95,18 @@ class FencingLabTest {
 
   @AfterEach
   void heal() throws LabException {
-    for (String host : new String[] {"node2", "node3"}) {
-      cluster.lab().faults().fenceAgent(host, "off", "ok");
-    }
     cluster.lab().powerOn("node1");
+    setPowerOffBehavior("ok");
     cluster.lab().powerOn("x1");
     cluster.settle();
+  }
+
+  private static void setPowerOffBehavior(String behavior) throws LabException {
+    for (String host : new String[] {"node1", "node2", "node3"}) {
+      if (cluster.lab().isOn(host)) {
+        cluster.lab().faults().fenceAgent(host, "off", behavior);
+      }
+    }
   }
 
   private static void awaitOnNode1() throws LabException {
@@ -182,16 +189,12 @@ class FencingLabTest {
   @Test
   void doesNotStartResourceWhileFencingFails() throws LabException {
     awaitOnNode1();
-    for (String host : new String[] {"node2", "node3"}) {
-      cluster.lab().faults().fenceAgent(host, "off", "fail");
-    }
+    setPowerOffBehavior("fail");
     cluster.lab().powerOff("node1");
     cluster.await("fencing failed", () -> fencing("node1", "failed") != null);
     assertEquals(0, startedElsewhere());
     long repairedAtMs = System.currentTimeMillis();
-    for (String host : new String[] {"node2", "node3"}) {
-      cluster.lab().faults().fenceAgent(host, "off", "ok");
-    }
+    setPowerOffBehavior("ok");
     cluster.await("r runs on another node", () -> startedElsewhere() > 0);
     assertTrue(startedElsewhere() >= repairedAtMs);
   }
@@ -211,5 +214,30 @@ class FencingLabTest {
     cluster.settle();
     assertEquals(Set.of("x2"), cluster.nodesOf("e"));
     assertEquals(Set.of("node1"), cluster.nodesOf("r"));
+  }
+
+  @Test
+  void refreshDoesNotStartResourceOfUnfencedExecutorElsewhere() throws LabException {
+    String state = STATE.replace("-r.", "-e.");
+    cluster.await("e runs on x1", () -> cluster.nodesOf("e").equals(Set.of("x1")));
+    cluster.settle();
+    setPowerOffBehavior("fail");
+    cluster.lab().faults().killService("x1");
+    try {
+      cluster.await("fencing failed", () -> fencing("x1", "failed") != null);
+      cluster.await("the connection is stopped", () -> cluster.nodesOf("x1").isEmpty());
+
+      assertThrows(
+          LabException.class,
+          () -> cluster.command("node2", "resource", "refresh", "e", "--node", "x1", "--wait"),
+          "e was started although x1 is not fenced");
+
+      assertTrue(started("x1", state) > 0);
+      assertEquals(0, started("x2", state), "e is active on both executors");
+    } finally {
+      setPowerOffBehavior("ok");
+      cluster.command("node2", "fence", "node", "x1", "--action", "off");
+    }
+    cluster.await("e runs on x2", () -> started("x2", state) > 0);
   }
 }
