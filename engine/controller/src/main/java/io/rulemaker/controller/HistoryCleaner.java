@@ -9,6 +9,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.status.StatusReader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +42,7 @@ final class HistoryCleaner {
   void clear(Event.HistoryCleared event) {
     List<String> ids = event.resource() == null ? null : primitives(event.resource());
     for (Element state : status.nodeStates()) {
-      if (event.node() == null || event.node().equals(state.get("uname"))) {
+      if (appliesTo(event, state)) {
         for (Element history : StatusDocument.historiesOf(state)) {
           String id = history.id();
           boolean selected = ids == null || ids.contains(stripInstanceNumber(id));
@@ -58,6 +59,18 @@ final class HistoryCleaner {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether to clear the history of a node. A refresh of all nodes skips those that are
+   * lost: they cannot be probed, so their resources would appear to be stopped.
+   */
+  private static boolean appliesTo(Event.HistoryCleared event, Element state) {
+    if (event.node() != null) {
+      return event.node().equals(state.get("uname"));
+    }
+    boolean lostMember = "down".equals(state.get("join")) && "member".equals(state.get("expected"));
+    return event.failuresOnly() || !(lostMember || state.has(StatusReader.NODE_LOST));
   }
 
   /** Clears the selected fail counts, and returns whether the history must be cleared too. */

@@ -50,6 +50,18 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
+  void refreshKeepsHistoryOfLostNodeUntilItIsFenced() {
+    cluster(true);
+    run();
+    step(new Event.MembershipChanged("n2", List.of(), List.of("n1"), List.of(), true));
+
+    step(new Event.HistoryCleared(null, null, false));
+
+    assertTrue(status().contains("operation_key=\"db_start_0\""), status());
+    assertFalse(status().contains("operation_key=\"db_monitor_0\""), status());
+  }
+
+  @Test
   void keepsPendingStopWhenStartDispatchedByEarlierLeaderFinishes() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
