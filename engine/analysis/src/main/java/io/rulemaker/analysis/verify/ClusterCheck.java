@@ -83,7 +83,7 @@ record ClusterCheck(Cluster cluster) {
       cluster.warn(
           section,
           "probes are disabled: a resource can be started twice after a leader change (split brain)",
-          "remove enable-startup-probes, or use resource-discovery on location constraints");
+          "remove enable-startup-probes, and set resource-discovery=never only on bans");
     }
   }
 
