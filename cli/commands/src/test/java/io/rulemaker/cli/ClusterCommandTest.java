@@ -509,6 +509,21 @@ class ClusterCommandTest {
   }
 
   @Test
+  void restoreValidatesKeyListBeforeItWrites() throws Exception {
+    String archive = craftedBackup("files" + config("s1").resolveSibling("enrolled-keys"), "1 x");
+    assertNothingIsRestored(archive, ExitCodes.BAD_INPUT);
+    assertTrue(err.toString().contains(archive), err::toString);
+  }
+
+  @Test
+  void restoreReportsTruncatedArchive() throws Exception {
+    Path archive = Path.of(craftedBackup("format", "1"));
+    Files.write(archive, new byte[0]);
+    assertNothingIsRestored(archive.toString(), ExitCodes.BAD_INPUT);
+    assertTrue(err.toString().contains("unexpected end of file"), err::toString);
+  }
+
+  @Test
   void restoreRejectsParentReferences() throws Exception {
     String entry = "files" + config("s1").resolveSibling("../victim");
     assertNothingIsRestored(craftedBackup(entry, "x"), ExitCodes.BAD_INPUT);

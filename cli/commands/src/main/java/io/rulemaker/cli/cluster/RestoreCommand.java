@@ -18,6 +18,8 @@ import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.https.ServerCertificate;
 import io.rulemaker.transport.Certificates;
+import io.rulemaker.transport.identity.KeyFiles;
+import io.rulemaker.transport.identity.KeyList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,10 +89,14 @@ public final class RestoreCommand implements Callable<Integer> {
       yaml = yaml.replaceFirst("(?m)^node:.*$", Matcher.quoteReplacement("node: " + node));
     }
     NodeConfig config = NodeConfigReader.parse(file, yaml);
+    KeyList keyList = keyList(files, config);
     try {
       if (entries.containsKey(BackupCommand.DOCUMENT)) {
         ClusterFiles.storeInitialDocument(
             config.data(), DocumentFile.read(entries.get(BackupCommand.DOCUMENT)).restored());
+      } else if (!config.role().isExecutor()) {
+        output.console.warn(
+            "warning: the archive has no cluster configuration; only another member can supply it");
       }
       files.put(file, yaml.getBytes(UTF_8));
       for (Map.Entry<Path, byte[]> each : files.entrySet()) {
@@ -112,7 +118,7 @@ public final class RestoreCommand implements Callable<Integer> {
       throw CANNOT_WRITE.exception(e, "Cannot restore the backup: %s", e);
     }
     HostKeys keys = new HostKeys(config);
-    keys.create(Certificates.newKeyPair(), keys.list());
+    keys.create(Certificates.newKeyPair(), keyList);
     String enroll = keys.enrollCommand();
     output.progress("This host is " + config.node() + " of cluster " + config.cluster() + ".");
     output.progress("Admit it on a member, or on all other restored hosts: " + enroll);
@@ -157,6 +163,22 @@ public final class RestoreCommand implements Callable<Integer> {
           archive, original.replaceAll("\\p{Cc}", "?"), file);
     }
     return entries;
+  }
+
+  private KeyList keyList(Map<Path, byte[]> files, NodeConfig config) {
+    Path path = new KeyFiles(config.key().toAbsolutePath().normalize()).list();
+    String corrupt = "Cannot restore '%s': its key list is missing or corrupt.".formatted(archive);
+    try {
+      KeyList list = KeyList.parse(new String(files.getOrDefault(path, new byte[0]), UTF_8));
+      if (list.cluster().isEmpty()) {
+        throw INVALID_INPUT.exception("%s", corrupt);
+      }
+      return list;
+    } catch (UnsupportedFormatException e) {
+      throw unsupported(e);
+    } catch (IllegalArgumentException e) {
+      throw INVALID_INPUT.exception(e, "%s", corrupt);
+    }
   }
 
   private AdminException unsupported(UnsupportedFormatException e) {

@@ -2,6 +2,7 @@ package io.rulemaker.admin.common;
 
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Reply;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -130,11 +131,14 @@ public final class AdminException extends RuntimeException {
 
   /**
    * Describes an I/O failure. For a missing file or denied access, the JDK's own message contains
-   * only the path.
+   * only the path, and for a truncated file there may be none.
    */
   private static String reason(IOException cause) {
     if (cause instanceof NoSuchFileException) {
       return "no such file or directory";
+    }
+    if (cause instanceof EOFException) {
+      return "unexpected end of file";
     }
     return cause instanceof AccessDeniedException ? "permission denied" : cause.getMessage();
   }
