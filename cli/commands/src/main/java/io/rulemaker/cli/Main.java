@@ -10,6 +10,8 @@ import io.rulemaker.cli.node.ToolCommand;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.tools.common.LocalProcess;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -41,7 +43,21 @@ public final class Main {
     if (args.length > 0 && args[0].equals(ToolCommand.NAME)) {
       System.exit(ToolCommand.run(List.of(args).subList(1, args.length), LocalProcess.current()));
     }
-    System.exit(run(args, console, extraCommands));
+    int exitCode = run(args, console, extraCommands);
+    if (exitCode == ExitCodes.OK && console.out().checkError() && !writesToPipe()) {
+      console.warn("Cannot write to standard output: the output is incomplete.");
+      exitCode = ExitCodes.CANNOT_WRITE;
+    }
+    System.exit(exitCode);
+  }
+
+  /** Returns whether standard output is a pipe, whose reader may stop early without an error. */
+  private static boolean writesToPipe() {
+    try {
+      return Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString().startsWith("pipe:");
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Runs a command and returns its exit code. */

@@ -207,6 +207,12 @@ class HostedStatusTest {
     assertEquals(new ChildCommand(1, "x"), shell("set -o pipefail; ./rulemaker status | head -c1"));
   }
 
+  @Test
+  void leavesWriteErrorToTheJvm() throws IOException {
+    serve(cluster);
+    assertEquals(new ChildCommand(125, ""), shell("commands/tool-client status > /dev/full"));
+  }
+
   private void installClient(int timeoutSeconds) throws IOException {
     String text =
         Files.readString(ROOT.resolve(CLIENT))
