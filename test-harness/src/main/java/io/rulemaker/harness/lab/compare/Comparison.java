@@ -110,6 +110,9 @@ public final class Comparison {
   static boolean measure(Benchmark benchmark, Settings settings, SaveMode mode)
       throws LabException {
     PerformancePage page = new PerformancePage(Path.of(settings.launcher()).getParent());
+    if (mode != SaveMode.NONE) {
+      LabIo.get("update the performance page", page::generate); // Fail before a long measurement.
+    }
     Conditions conditions = Conditions.before(page.checkout());
     Optional<Series> kept =
         mode == SaveMode.APPEND ? recorded(benchmark, page, conditions) : Optional.empty();

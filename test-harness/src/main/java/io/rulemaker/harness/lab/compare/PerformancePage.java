@@ -36,19 +36,27 @@ record PerformancePage(Path checkout) {
   void save(String id, Series series) throws IOException {
     Results results = results();
     results.series().put(id, series);
+    Map<Path, String> generated = generate(results); // Fails before any file has changed.
     results.write(resultsFile());
-    regenerate();
+    write(generated);
   }
 
   void regenerate() throws IOException {
-    for (Map.Entry<Path, String> file : generate().entrySet()) {
+    write(generate());
+  }
+
+  private static void write(Map<Path, String> files) throws IOException {
+    for (Map.Entry<Path, String> file : files.entrySet()) {
       Files.writeString(file.getKey(), file.getValue());
     }
   }
 
   /** Returns the content that the page and the plots must have. */
   Map<Path, String> generate() throws IOException {
-    Results results = results();
+    return generate(results());
+  }
+
+  private Map<Path, String> generate(Results results) throws IOException {
     FailoverReport failover = new FailoverReport(results);
     ScaleReport scale = new ScaleReport(results);
     String page = Files.readString(file("performance.md"));

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.compare;
 
+import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -14,8 +15,17 @@ record Results(SortedMap<String, Series> series) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   static Results read(Path file) throws IOException {
-    return new Results(
-        JSON.readValue(file.toFile(), new TypeReference<TreeMap<String, Series>>() {}));
+    String invalid = "'%s' is not a valid results file; restore it with Git".formatted(file);
+    try {
+      SortedMap<String, Series> series =
+          JSON.readValue(file.toFile(), new TypeReference<TreeMap<String, Series>>() {});
+      if (series == null) {
+        throw new IOException(invalid);
+      }
+      return new Results(series);
+    } catch (JacksonException e) {
+      throw new IOException(invalid, e);
+    }
   }
 
   void write(Path file) throws IOException {

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the generated parts of the performance page. {@code -Drulemaker.docs.rewrite=true}
@@ -72,6 +74,28 @@ class PerformancePageTest {
     assertTrue(measure(new Run(Map.of(Metric.START_MS, 60_000L)), SaveMode.APPEND));
 
     assertPageContains("(1 of 2 timed out)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "performance.md, no regions, has no region",
+    "performance/results.json, null, is not a valid results file",
+    "performance/results.json, {, is not a valid results file"
+  })
+  void damagedFileIsReportedBeforeAnythingIsSaved(String name, String content, String error)
+      throws IOException {
+    emptyPage();
+    Path results = checkout.resolve("docs/design/performance/results.json");
+    Files.writeString(checkout.resolve("docs/design").resolve(name), content);
+    String before = Files.readString(results);
+
+    LabException failure =
+        assertThrows(
+            LabException.class,
+            () -> measure(new Run(Map.of(Metric.START_MS, 1L)), SaveMode.REPLACE));
+
+    assertTrue(failure.getMessage().contains(error), failure.getMessage());
+    assertEquals(before, Files.readString(results));
   }
 
   @Test
