@@ -115,8 +115,8 @@ public final class SoakRun {
     if (options.stableLeader() && (sampledTerms.size() > 1 || !survivingService.leads())) {
       throw new InvariantViolation("the leader changed; terms: " + sampledTerms);
     }
-    if (!usage.notLevel().isEmpty()) {
-      throw new InvariantViolation("the usage does not level off: " + usage.notLevel());
+    if (!usage.failures().isEmpty()) {
+      throw new InvariantViolation(String.join(", ", usage.failures()));
     }
   }
 

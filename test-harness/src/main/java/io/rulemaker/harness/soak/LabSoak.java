@@ -124,7 +124,7 @@ public final class LabSoak {
       usage.print(out);
     }
     List<String> failures = new ArrayList<>(faults.failures());
-    usage.notLevel().forEach(gauge -> failures.add("'" + gauge + "' does not level off"));
+    failures.addAll(usage.failures());
     failures.forEach(failure -> out.accept("FAILED: " + failure));
     out.accept("%s after %d rounds".formatted(failures.isEmpty() ? "passed" : "failed", rounds));
     return failures.isEmpty();

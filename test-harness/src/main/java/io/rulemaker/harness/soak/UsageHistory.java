@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  */
 public final class UsageHistory {
   private static final int COLUMNS = 9;
+  private static final Verdict UNKNOWN = new Verdict(false, "UNKNOWN: too few samples");
 
   private final long durationMs;
   private final Map<Gauge, NavigableMap<Long, Long>> samples = new LinkedHashMap<>();
@@ -55,9 +56,16 @@ public final class UsageHistory {
     }
   }
 
-  /** Returns the names of the gauges that keep growing, or that have too few samples to tell. */
-  public List<String> notLevel() {
-    return samples.keySet().stream().filter(it -> !verdict(it).level()).map(Gauge::name).toList();
+  /** Describes each gauge that keeps growing, or that has too few samples to tell. */
+  public List<String> failures() {
+    return samples.keySet().stream()
+        .filter(gauge -> !verdict(gauge).level())
+        .map(
+            gauge ->
+                verdict(gauge).equals(UNKNOWN)
+                    ? "'%s' has too few samples; run a longer test".formatted(gauge.name())
+                    : "'%s' does not level off".formatted(gauge.name()))
+        .toList();
   }
 
   private record Verdict(boolean level, String text) {}
@@ -66,7 +74,7 @@ public final class UsageHistory {
     OptionalLong middle = median(gauge, 1, 3);
     OptionalLong last = median(gauge, 2, 3);
     if (middle.isEmpty() || last.isEmpty()) {
-      return new Verdict(false, "UNKNOWN: too few samples");
+      return UNKNOWN;
     }
     long growth = last.getAsLong() - middle.getAsLong();
     long tolerance = Math.max(gauge.slack(), middle.getAsLong() * gauge.percent() / 100);

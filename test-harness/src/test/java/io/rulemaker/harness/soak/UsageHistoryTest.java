@@ -23,7 +23,7 @@ class UsageHistoryTest {
     record("spike", 90, ms -> ms > 85 ? 9_000 : 1_000);
     record("two more threads", 90, ms -> ms < 60 ? 10 : 12);
 
-    assertEquals(List.of(), history.notLevel());
+    assertEquals(List.of(), history.failures());
   }
 
   @Test
@@ -32,6 +32,11 @@ class UsageHistoryTest {
     record("three more threads", 90, ms -> ms < 60 ? 10 : 13);
     record("ended early", 60, ms -> 1_000);
 
-    assertEquals(List.of("leak", "three more threads", "ended early"), history.notLevel());
+    assertEquals(
+        List.of(
+            "'leak' does not level off",
+            "'three more threads' does not level off",
+            "'ended early' has too few samples; run a longer test"),
+        history.failures());
   }
 }
