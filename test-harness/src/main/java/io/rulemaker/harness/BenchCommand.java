@@ -22,8 +22,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Benchmarks decisions on large clusters. */
 @Command(
@@ -36,7 +38,12 @@ import picocli.CommandLine.Parameters;
           + " decision after a monitor failure. The largest clusters need a larger heap:"
           + " RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
-    exitCodeList = {"0:success", "1:a measured process failed", "64:invalid option or argument"})
+    exitCodeList = {
+      "0:success",
+      "1:a measured process failed",
+      "64:invalid option or argument",
+      "78:a policy is invalid"
+    })
 final class BenchCommand extends HarnessCommand implements Callable<Integer> {
   private enum Measurement {
     PROCESSES,
@@ -44,6 +51,7 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
   }
 
   @Mixin private OptionChecks checks;
+  @Spec private CommandSpec spec;
 
   @Option(
       names = "--runs",
@@ -87,7 +95,12 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure, CibException, IOException, InterruptedException {
     checks.onlyIf(only != Measurement.PROCESSES, "to the warm JVM", "--policy");
+    checks.atLeast(1, "--runs", "--limit");
     List<Size> sizes = sizes();
+    List<PolicySource> samples =
+        policies.isEmpty() ? List.of(SchedulerBench.sampleUserRules()) : List.of();
+    PolicySet custom =
+        only == Measurement.PROCESSES ? null : EffectivePolicies.of(samples, policies);
     SchedulerBench bench =
         new SchedulerBench(
             List.of(launcher(), "simulate"), console.out(), runs, Duration.ofSeconds(limitSeconds));
@@ -103,9 +116,7 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
     }
     if (only != Measurement.PROCESSES) {
       bench.warm(sizes, PolicySet.builtIn());
-      List<PolicySource> samples =
-          policies.isEmpty() ? List.of(SchedulerBench.sampleUserRules()) : List.of();
-      bench.warm(sizes, EffectivePolicies.of(samples, policies));
+      bench.warm(sizes, custom);
     }
     return ExitCodes.OK;
   }
@@ -117,8 +128,13 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
         "Measure the latency and throughput of events sent to a follower in a three-member"
             + " cluster, over direct connections and over a Kafka broker."
       },
-      exitCodeList = {"0:success", "69:the cluster or the broker cannot be started"})
+      exitCodeList = {
+        "0:success",
+        "64:invalid option or argument",
+        "69:the cluster or the broker cannot be started"
+      })
   void bus(
+      @Mixin OptionChecks busChecks,
       @Option(
               names = "--events",
               defaultValue = "5000",
@@ -131,6 +147,11 @@ final class BenchCommand extends HarnessCommand implements Callable<Integer> {
               description = "Number of events in flight in the concurrent phase (default: 32).")
           int concurrency)
       throws CommandFailure, InterruptedException {
+    if (!spec.commandLine().getParseResult().matchedArgs().isEmpty()) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "The options and clusters of 'bench' do not apply to 'bench bus'.");
+    }
+    busChecks.atLeast(1, "--events", "--at-once");
     try {
       new BusBench(events, concurrency, this::print).run(brokerClassPath());
     } catch (IOException | LinkException e) {

@@ -1,6 +1,7 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.corpus.CaseResult;
@@ -19,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -89,19 +91,21 @@ final class ConformanceCommand extends HarnessCommand implements Callable<Intege
       description = "Number of cases to run in parallel (default: ${DEFAULT-VALUE}).")
   private int threads;
 
+  @Mixin private OptionChecks checks;
+
   ConformanceCommand(Console console) {
     super(console);
   }
 
   @Override
   public Integer call() throws Exception {
+    checks.atLeast(1, "--threads");
     Corpus corpus = open(directory.get());
     List<CorpusCase> cases = select(corpus);
     long clockSeconds = System.currentTimeMillis() / 1000;
     long start = System.nanoTime();
     List<CaseResult> results =
-        new CorpusRun(corpus, new Scheduler(PolicySet.builtIn()), clockSeconds)
-            .run(cases, Math.max(1, threads));
+        new CorpusRun(corpus, new Scheduler(PolicySet.builtIn()), clockSeconds).run(cases, threads);
     double seconds = (System.nanoTime() - start) / 1e9;
     CorpusReport report = new CorpusReport(results);
     if (output != null) {

@@ -28,6 +28,22 @@ abstract class HarnessCommand {
     console.flush();
   }
 
+  /**
+   * Creates the directory given with {@code --evidence}, so that it cannot fail after a long run.
+   */
+  static void checkEvidence(Path directory) throws CommandFailure {
+    try {
+      if (!directory.equals(DEFAULT_EVIDENCE)) {
+        Files.createDirectories(directory);
+      }
+    } catch (IOException e) {
+      throw new CommandFailure(
+          ExitCodes.USAGE,
+          "Invalid --evidence '%s': cannot create the directory.".formatted(directory),
+          e);
+    }
+  }
+
   static int exitCode(boolean passed) {
     return passed ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }

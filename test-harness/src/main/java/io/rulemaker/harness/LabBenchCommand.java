@@ -170,12 +170,9 @@ final class LabBenchCommand extends TemporaryLabCommand {
     checks.onlyIf(load, "to the load benchmark", "--seconds", "--busy");
     checks.onlyIf(safety || tools, "to the safety and tools benchmarks", "--runs");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
-    if (failureTimeoutMs != null && !FailureTimeout.isValid(failureTimeoutMs)) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "Invalid --failure-timeout '%d': expected %d to %d."
-              .formatted(failureTimeoutMs, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
-    }
+    checks.atLeast(1, "--runs", "--seconds", "--busy", "--brokers");
+    checks.between(FailureTimeout.MIN_MS, FailureTimeout.MAX_MS, "--failure-timeout");
+    checkEvidence(evidence);
     List<SafetyFault> faults = faults();
     checks.onlyIf(!tools, "to benchmarks other than tools", "--stack", "--failure-timeout");
     requireLab(tools || stackName == Stack.PACEMAKER);

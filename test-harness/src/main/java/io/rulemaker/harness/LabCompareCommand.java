@@ -76,10 +76,7 @@ final class LabCompareCommand extends TemporaryLabCommand {
     checks.onlyIf(!list, "without --list", "--runs", "--no-save", "--append", "--show-logs");
     checks.exclusive("--no-save", "--append");
     checks.onlyIf(comparison.hasFailovers(), "to the failover benchmarks", "--show-logs");
-    if (runs < 1) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "Invalid --runs '%d': expected at least 1.".formatted(runs));
-    }
+    checks.atLeast(1, "--runs");
     if (list) {
       comparison.ids().forEach(this::print);
       return ExitCodes.OK;

@@ -1,6 +1,7 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.GuestImage;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -74,16 +76,16 @@ final class LabFailoverCommand extends TemporaryLabCommand {
           "Directory in which to keep the logs of a failed setup (default: ${DEFAULT-VALUE}).")
   private Path evidence = DEFAULT_EVIDENCE;
 
+  @Mixin private OptionChecks checks;
+
   LabFailoverCommand(Console console) {
     super(console);
   }
 
   @Override
   int execute() throws CommandFailure {
-    if (runs < 1) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "Invalid --runs '" + runs + "': expected 1 or more.");
-    }
+    checks.atLeast(1, "--runs");
+    checkEvidence(evidence);
     if (setups.contains(FailoverSetup.DRBD) && !LabRequirements.has("mariadb")) {
       throw new CommandFailure(
           ExitCodes.UNAVAILABLE, "The drbd setup requires the package mariadb-client: install it.");

@@ -62,6 +62,7 @@ final class LabSoakCommand extends TemporaryLabCommand {
   @Override
   int execute() throws CommandFailure {
     long durationMs = Arguments.durationMs("--duration", duration);
+    checkEvidence(evidence);
     requireLab(false);
     Lab.removeAbandoned();
     RulemakerStack stack = kafka ? new RulemakerStack(brokerClassPath(), 1) : new RulemakerStack();

@@ -98,6 +98,7 @@ final class TryCommand extends HarnessCommand {
       throws CommandFailure, CibException, IOException {
     checks.onlyIf(files != null, "with FILE", "--changed");
     checks.onlyIf(files == null, "without FILE", "--first", "--count");
+    checks.atLeast(1, "--count", "--changed");
     if (!DifferentialRun.isPeerInstalled()) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
@@ -128,6 +129,7 @@ final class TryCommand extends HarnessCommand {
         "74:a file cannot be written"
       })
   int damage(
+      @Mixin OptionChecks checks,
       @Option(
               names = "--first",
               defaultValue = "1",
@@ -151,6 +153,7 @@ final class TryCommand extends HarnessCommand {
               description = "CIB files to corrupt, in addition to randomly generated CIBs.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
+    checks.atLeast(1, "--count");
     FuzzRun run = new FuzzRun(directory, this::print, files == null ? List.of() : files);
     FuzzRun.Result result = run.run(first, first + count);
     console.line(
@@ -176,6 +179,7 @@ final class TryCommand extends HarnessCommand {
         "1:an invariant was violated, or a cluster did not converge"
       })
   int faults(
+      @Mixin OptionChecks checks,
       @Mixin Seeds seeds,
       @Option(
               names = "--witness",
@@ -188,6 +192,7 @@ final class TryCommand extends HarnessCommand {
                       + " check that the resources recover within a time limit.")
           boolean liveness)
       throws CommandFailure {
+    checks.atLeast(1, "--count");
     if (liveness && witness) {
       throw new CommandFailure(
           ExitCodes.USAGE,
@@ -208,12 +213,14 @@ final class TryCommand extends HarnessCommand {
       },
       exitCodeList = {"0:all seeds passed", "1:a service failed, or a cluster did not converge"})
   int inputs(
+      @Mixin OptionChecks checks,
       @Mixin Seeds seeds,
       @Option(
               names = "--length",
               defaultValue = "200",
               description = "Number of fuzzed inputs to send to each cluster (default: 200).")
           int length) {
+    checks.atLeast(1, "--count", "--length");
     return simulate(seeds, (seed, trace) -> InputFuzzer.run(seed, length, trace));
   }
 
@@ -229,6 +236,7 @@ final class TryCommand extends HarnessCommand {
         "1:an invariant was violated, or a cluster did not converge"
       })
   int orders(
+      @Mixin OptionChecks checks,
       @Option(
               names = "--members",
               split = ",",
@@ -240,6 +248,7 @@ final class TryCommand extends HarnessCommand {
               defaultValue = "1",
               description = "Maximum number of delayed messages in each run (default: 1).")
           int late) {
+    checks.atLeast(0, "--late");
     long failed = 0;
     for (int size : sizes) {
       for (ExplorationCase explorationCase : ExplorationCase.of(size)) {
@@ -273,6 +282,7 @@ final class TryCommand extends HarnessCommand {
         "64:invalid option or argument"
       })
   int soak(
+      @Mixin OptionChecks checks,
       @Option(
               names = "--days",
               defaultValue = "365",
@@ -286,12 +296,8 @@ final class TryCommand extends HarnessCommand {
           boolean stableLeader,
       @Option(names = "--seed", defaultValue = "1", description = "Random seed (default: 1).")
           long seed,
-      @Option(names = "--trace", description = "Print every event.") boolean trace)
-      throws CommandFailure {
-    if (days < 1) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "Invalid --days '" + days + "': expected 1 or more.");
-    }
+      @Option(names = "--trace", description = "Print every event.") boolean trace) {
+    checks.atLeast(1, "--days");
     SoakRun.Options options = new SoakRun.Options(seed, days, kafka, stableLeader);
     SoakRun run = new SoakRun(options, trace ? console::line : null);
     SimulationVerdict verdict = run.run();
@@ -364,9 +370,11 @@ final class TryCommand extends HarnessCommand {
       exitCodeList = {
         "0:all phases completed",
         "1:a phase timed out",
+        "64:invalid option or argument",
         "69:the broker cannot be started"
       })
   int executors(
+      @Mixin OptionChecks checks,
       @Option(
               names = "--count",
               defaultValue = "300",
@@ -399,6 +407,10 @@ final class TryCommand extends HarnessCommand {
                       + " processes.")
           boolean kafka)
       throws InterruptedException, CommandFailure {
+    checks.atLeast(2, "--count");
+    checks.between(1, count - 1L, "--lost");
+    checks.between(0, count, "--places");
+    checks.atLeast(1, "--limit");
     ExecutorBench.Size size = new ExecutorBench.Size(count, lost, places);
     ExecutorBench bench =
         new ExecutorBench(size, limitSeconds * 1000L, IDLE_PERIOD_MS, this::print);

@@ -65,10 +65,12 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
   public record Size(boolean running, int nodes, int resources) {
     /** Parses a size such as {@code start-64x1000} or {@code running-64x1000}. */
     public static Size parse(String text) {
-      Matcher matcher = Pattern.compile("(start|running)-(\\d+)x(\\d+)").matcher(text);
+      Matcher matcher =
+          Pattern.compile("(start|running)-([1-9]\\d{0,5})x([1-9]\\d{0,5})").matcher(text);
       if (!matcher.matches()) {
         throw new IllegalArgumentException(
-            "invalid cluster '%s': expected start-NODESxRESOURCES or running-NODESxRESOURCES"
+            ("invalid cluster '%s': expected start-NODESxRESOURCES or running-NODESxRESOURCES,"
+                    + " with numbers from 1 to 999999")
                 .formatted(text));
       }
       return new Size(
