@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:the node shut down gracefully",
       "1:the node left the cluster without a graceful shutdown; see the log",
-      "65:all stored copies of the configuration are corrupt",
-      "69:a listen address, the node key or the local socket is unusable, or the node was"
+      "65:the stored configuration is corrupt in all copies, or has an unknown format",
+      "69:a listen address, the local socket, the keys or a start record is unusable, or the node was"
           + " fenced",
       "70:internal error",
       "78:node.yaml or a policy is invalid"
