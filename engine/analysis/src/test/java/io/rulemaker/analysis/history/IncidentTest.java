@@ -519,6 +519,11 @@ class IncidentTest {
 
     assertEquals(Timeline.ONGOING, builder.build().runPeriods().get(0).toMs());
     assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
+
+    operation(30_200, "start", "s2", "s1", 0, 10); // The connection to the executor.
+    assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
+    builder.idle(BEGIN_MS + 30_500);
+    assertEquals(Timeline.ONGOING, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
   }
 
   private void migrate(long atMs, String task, String node) {
