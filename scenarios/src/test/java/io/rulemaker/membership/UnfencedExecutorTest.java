@@ -3,13 +3,17 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.LostExecutors;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests a lost executor that cannot be fenced, and whose history omits a running resource. */
 class UnfencedExecutorTest {
@@ -85,6 +89,20 @@ class UnfencedExecutorTest {
     assertRecoveredOnlyAfterFencing();
   }
 
+  @ParameterizedTest
+  @CsvSource({"x, nodes", "x, resources", "c, nodes"})
+  void entriesOfLostNodeCannotBeDeletedUntilItIsDown(String node, String section) {
+    cluster.machine(node).kill();
+    cluster.until(() -> !cluster.fenced.isEmpty());
+
+    Reply.Refused refused = assertInstanceOf(Reply.Refused.class, delete(node, section));
+    assertTrue(refused.text().contains("rulemaker fence confirm " + node), refused.text());
+
+    cluster.machine(node).powerOff();
+    cluster.machine("b").answer(new Command.ConfirmDown(node));
+    assertInstanceOf(Reply.Done.class, delete(node, section));
+  }
+
   @Test
   void executorIsNoLongerLostOnceItRegistersWithNextLeader() {
     loseExecutor();
@@ -134,6 +152,14 @@ class UnfencedExecutorTest {
 
   private void refresh() {
     submit(new Event.HistoryCleared("db", "x", false));
+  }
+
+  private Reply delete(String name, String section) {
+    Element configuration = cluster.machine("b").state().cib().child("configuration").copy();
+    configuration.child(section).removeChildren(each -> name.equals(each.get("uname", each.id())));
+    return cluster
+        .machine("b")
+        .answer(new Command.ChangeConfiguration(null, configuration, "a deletion", "the test"));
   }
 
   private void submit(Event event) {

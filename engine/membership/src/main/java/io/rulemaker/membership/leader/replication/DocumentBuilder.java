@@ -19,7 +19,11 @@ import java.util.Optional;
 
 /** Builds the next CIB from a change, or rejects the change. */
 record DocumentBuilder(
-    LocalNode self, Quorum quorum, Housekeeping housekeeping, LeaderRecords records) {
+    LocalNode self,
+    Quorum quorum,
+    Housekeeping housekeeping,
+    LeaderRecords records,
+    NodeDeletionCheck deletions) {
 
   /**
    * Builds the CIB that results from a change, and stores it in {@link ConfigurationChange#cib}.
@@ -77,6 +81,7 @@ record DocumentBuilder(
         ? Optional.empty()
         : CibValidator.problem(change.cib)
             .or(() -> newTimeoutError(change.cib, active))
+            .or(() -> deletions.problem(active, change.cib))
             .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
 

@@ -60,7 +60,9 @@ public final class Replication {
     this.control = leader.control();
     this.records = new LeaderRecords(leader);
     this.housekeeping = new Housekeeping(leader);
-    this.builder = new DocumentBuilder(leader.member().self(), quorum, housekeeping, records);
+    this.builder =
+        new DocumentBuilder(
+            leader.member().self(), quorum, housekeeping, records, new NodeDeletionCheck(leader));
     this.writeQuorum =
         new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
     this.progress = new ReplicationProgress(leader);
