@@ -1,5 +1,7 @@
 package io.rulemaker.membership;
 
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -247,5 +249,54 @@ class ConfigurationTest {
     cluster.settle();
     String status = ScriptedCluster.text(cluster.machine("a").state().cib().child("status"));
     assertTrue(status.contains("name=\"hits\" value=\"2\""), status);
+  }
+
+  /** Adds XML to a section of the configuration, as {@code cibadmin --create} does. */
+  private static void create(ScriptedCluster cluster, String section, String xml)
+      throws CibException {
+    ScriptedCluster.Machine a = cluster.machine("a");
+    Element configuration = a.state().cib().child("configuration").copy();
+    configuration.child(section).add(CibReader.parse(xml, "the test"));
+    Command change = new Command.ChangeConfiguration(null, configuration, "created", "the test");
+    assertInstanceOf(Reply.Done.class, a.answer(change));
+    cluster.settle();
+  }
+
+  @Test
+  void appliesEveryRuleOfLocationConstraint() throws CibException {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    create(
+        cluster,
+        "constraints",
+        """
+        <rsc_location id="l" rsc="db">
+          <rule id="r1" score="100">
+            <expression id="e1" attribute="#uname" operation="eq" value="a"/></rule>
+          <rule id="r2" score="-INFINITY">
+            <expression id="e2" attribute="#uname" operation="ne" value="c"/></rule>
+        </rsc_location>
+        """);
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+  }
+
+  @Test
+  void olderSyntaxKeepsItsEffectAfterLeaderChange() throws CibException {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    String leader = cluster.machine("a").state().leader();
+    String other = leader.equals("c") ? "b" : "c";
+    String location = "<rsc_location id='%s' rsc='db' node='%s' score='%s'>%s</rsc_location>";
+    String expired =
+        """
+        <lifetime><rule id="t" score="0">
+          <date_expression id="d" operation="lt" end="2001-01-01"/></rule></lifetime>
+        """;
+    create(cluster, "constraints", location.formatted("prefer", other, "100", ""));
+    create(cluster, "constraints", location.formatted("ban", other, "-INFINITY", expired));
+    assertEquals(Set.of(other), cluster.nodesOf("db"));
+
+    cluster.machine(leader).powerOff();
+    cluster.run(3 * ScriptedCluster.LEASE_MS);
+    cluster.settle();
+    assertEquals(Set.of(other), cluster.nodesOf("db"));
   }
 }

@@ -1,63 +1,30 @@
 package io.rulemaker.cib;
 
-import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Upgrades location constraints from schema series 3: a constraint with several rules is split into
- * several constraints, and a lifetime becomes a condition of the rule (CF-15).
- */
+/** Converts the lifetime of a location constraint to a condition of each of its rules (CF-15). */
 record LocationUpgrade(Element constraints, UpgradeIdGenerator ids) {
   private static final List<String> TOP_LEVEL_ATTRIBUTES =
       List.of("score", "score-attribute", "role");
 
   void apply() {
-    if (constraints.children().stream().noneMatch(LocationUpgrade::needsUpgrade)) {
-      return;
-    }
-    List<Element> original = List.copyOf(constraints.children());
-    constraints.removeChildren(child -> true);
-    for (Element constraint : original) {
-      Element lifetime = constraint.child("lifetime");
-      constraint.removeChildren(child -> child.is("lifetime"));
-      if (constraint.is("rsc_location")) {
-        split(constraint, lifetime).forEach(constraints::add);
-      } else {
-        constraints.add(constraint);
+    for (Element location : constraints.children("rsc_location")) {
+      Element lifetime = location.child("lifetime");
+      if (lifetime != null) {
+        location.removeChildren(child -> child.is("lifetime"));
+        limit(location, lifetime);
       }
     }
   }
 
-  private static boolean needsUpgrade(Element constraint) {
-    return constraint.child("lifetime") != null
-        || constraint.is("rsc_location") && constraint.children("rule").size() > 1;
-  }
-
-  private List<Element> split(Element constraint, Element lifetime) {
-    List<Element> rules = constraint.children("rule");
-    if (rules.isEmpty()) {
-      if (lifetime != null && constraint.has("node")) {
-        constraint.add(combineWithLifetime(nodeRule(constraint), lifetime));
-        constraint.set("node", null).set("score", null).set("role", null);
-      }
-      return List.of(constraint);
+  private void limit(Element location, Element lifetime) {
+    List<Element> rules = location.children("rule");
+    if (rules.isEmpty() && location.has("node")) {
+      rules = List.of(nodeRule(location));
+      location.set("node", null).set("score", null).set("role", null);
     }
-    List<Element> result = new ArrayList<>();
-    for (Element rule : rules) {
-      Element single = rules.size() == 1 ? constraint : withoutRules(constraint, rule);
-      single.removeChildren(child -> child.is("rule"));
-      single.add(lifetime == null ? rule : combineWithLifetime(rule, lifetime));
-      result.add(single);
-    }
-    return result;
-  }
-
-  private Element withoutRules(Element constraint, Element rule) {
-    Element single = constraint.copyWithoutChildren();
-    constraint.children().stream()
-        .filter(child -> !child.is("rule"))
-        .forEach(child -> single.add(child.copy()));
-    return single.set("id", ids.of(constraint.id() + "-" + rule.get("id", rule.get("id-ref"))));
+    location.removeChildren(child -> child.is("rule"));
+    rules.forEach(rule -> location.add(combineWithLifetime(rule, lifetime)));
   }
 
   /** Creates a rule equivalent to a constraint that specifies a node. */

@@ -44,10 +44,20 @@ public final class SchemaUpgrade {
     Element configuration = cib.child("configuration");
     upgradeToSeries3(cib);
     if (series < 4) {
-      new UpgradeToSeries4(configuration).apply();
+      new UpgradeToSeries4(configuration).removeObsoleteSyntax();
     }
-    new LegacyDefaultsUpgrade(configuration).apply();
+    translate(configuration);
     cib.set("validate-with", LATEST_SCHEMA);
+  }
+
+  /**
+   * Replaces older syntax in a {@code <configuration>} with its current equivalent, in place. The
+   * schema name does not show whether this is necessary: a running cluster names the newest schema,
+   * but accepts the 3.x syntax that pcs and crmsh write.
+   */
+  public static void translate(Element configuration) {
+    new UpgradeToSeries4(configuration).translate();
+    new LegacyDefaultsUpgrade(configuration).apply();
   }
 
   /** Rewrites the syntax that the 3.x schemas no longer allow. Does not change the schema name. */

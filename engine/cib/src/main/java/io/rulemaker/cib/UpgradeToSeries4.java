@@ -32,12 +32,26 @@ final class UpgradeToSeries4 {
     this.ids = new UpgradeIdGenerator(configuration);
   }
 
-  void apply() {
-    configuration.walk(this::upgrade);
+  /** Removes what the 4.0 schema does not allow, and has no equivalent for. */
+  void removeObsoleteSyntax() {
+    configuration.walk(this::removeObsoleteSyntax);
     new ObsoleteAgentRemover(configuration).remove();
     Element topology = configuration.child("fencing-topology");
     if (topology != null) {
       topology.removeChildren(level -> level(level) > MAX_FENCING_LEVEL);
+    }
+    configuration.childrenOf("constraints").stream()
+        .filter(constraint -> !constraint.is("rsc_location"))
+        .forEach(constraint -> constraint.removeChildren(child -> child.is("lifetime")));
+  }
+
+  /** Replaces the 3.x syntax that has an equivalent. This loses nothing, and is idempotent. */
+  void translate() {
+    for (Element block : configuration.childrenOf("crm_config", "cluster_property_set")) {
+      block.children("nvpair").forEach(UpgradeToSeries4::translateProperty);
+    }
+    for (Element bundle : configuration.childrenOf("resources", "bundle")) {
+      bundle.children().forEach(UpgradeToSeries4::translateContainer);
     }
     configuration.childrenOf("nodes", "node").stream()
         .filter(node -> "ping".equals(node.get("type")))
@@ -56,13 +70,27 @@ final class UpgradeToSeries4 {
     return index.matches("\\d{1,18}") ? Long.parseLong(index) : 0;
   }
 
-  private void upgrade(Element element) {
-    if (BLOCKS.contains(element.name())) {
-      upgradeBlock(element);
+  private static void translateProperty(Element pair) {
+    String name = pair.get("name", "");
+    if (PROPERTIES.containsKey(name)) {
+      pair.set("name", PROPERTIES.get(name));
     }
+    boolean action = name.equals("stonith-action") || name.equals("fencing-action");
+    if (action && "poweroff".equals(pair.get("value"))) {
+      pair.set("value", "off");
+    }
+  }
+
+  private static void translateContainer(Element element) {
     if (CONTAINERS.contains(element.name()) && element.has("masters")) {
       String promotedMax = element.get("promoted-max", element.get("masters"));
       element.set("masters", null).set("promoted-max", promotedMax);
+    }
+  }
+
+  private void removeObsoleteSyntax(Element element) {
+    if (BLOCKS.contains(element.name())) {
+      upgradeBlock(element);
     } else if (element.is("date_spec")) {
       element.set("moon", null);
     }
@@ -79,7 +107,7 @@ final class UpgradeToSeries4 {
         }
         continue;
       }
-      if (!pair.has("value") || upgradePair(block, pair)) {
+      if (!pair.has("value") || isObsolete(block, pair)) {
         obsolete.add(pair);
       } else if (!unsets && first.putIfAbsent(pair.get("name", ""), pair) != null) {
         // Drop the duplicate: only the first nvpair with a given name has an effect (CF-18).
@@ -93,18 +121,9 @@ final class UpgradeToSeries4 {
     return "#default".equalsIgnoreCase(pair.get("value"));
   }
 
-  /**
-   * Upgrades an nvpair in place. Returns true if the new schema does not support it, so that it
-   * must be removed.
-   */
-  private boolean upgradePair(Element block, Element pair) {
+  private static boolean isObsolete(Element block, Element pair) {
     String name = pair.get("name", "");
     if (block.is("cluster_property_set")) {
-      pair.set("name", PROPERTIES.getOrDefault(name, name));
-      boolean action = name.equals("stonith-action") || name.equals("fencing-action");
-      if (action && "poweroff".equals(pair.get("value"))) {
-        pair.set("value", "off");
-      }
       return name.equals("remove-after-stop");
     }
     if (!block.is("meta_attributes")) {

@@ -191,13 +191,37 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void splitsLocationConstraintThatHasTwoRules() throws CibException {
+  void keepsIdAndRulesOfLocationConstraint() throws CibException {
+    String constraints =
+        "<constraints><rsc_location id='l' rsc='r'><rule id='a' score='1'/><rule id='b' score='2'/>"
+            + "</rsc_location></constraints>";
+    assertUpgrade("pacemaker-3.0", constraints, constraints);
+  }
+
+  @Test
+  void limitsEveryRuleOfLocationConstraintToItsLifetime() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<constraints><rsc_location id='l' rsc='r'><rule id='a' score='1'/><rule id='b' score='2'/>"
-            + "</rsc_location></constraints>",
-        "<constraints><rsc_location id='l-a' rsc='r'><rule id='a' score='1'/></rsc_location>"
-            + "<rsc_location id='l-b' rsc='r'><rule id='b' score='2'/></rsc_location></constraints>");
+            + "<lifetime><rule id='t'/></lifetime></rsc_location></constraints>",
+        "<constraints><rsc_location id='l' rsc='r'>"
+            + "<rule id='a-limited' score='1' boolean-op='and'><rule id='a'/><rule id='t-limit'/>"
+            + "</rule><rule id='b-limited' score='2' boolean-op='and'><rule id='b'/>"
+            + "<rule id='t-limit-2'/></rule></rsc_location></constraints>");
+  }
+
+  @Test
+  void translatesSchema3SyntaxEvenIfSchemaIsCurrent() throws CibException {
+    String configuration =
+        options(property("stonith-action", "poweroff"), property("crmd-transition-delay", "1s"))
+            + "<nodes><node id='1' uname='p' type='ping'/></nodes>"
+            + "<resources><master id='m'><primitive id='r'/></master>"
+            + "<bundle id='b'><docker image='i' masters='1'/></bundle></resources>"
+            + "<constraints><rsc_location id='l' rsc='m' node='n1' score='5'>"
+            + "<lifetime><rule id='t'/></lifetime></rsc_location></constraints>";
+    assertEquals(
+        CibWriter.write(upgraded("pacemaker-3.9", configuration)),
+        CibWriter.write(upgraded("pacemaker-4.0", configuration)));
   }
 
   @Test

@@ -45,6 +45,8 @@ final class WorkingCib {
   /** Takes ownership of a CIB in the newest schema, which is then modified in place. */
   WorkingCib(Element cib) {
     this.cib = cib;
+    // The stored configuration keeps the syntax in which it was written.
+    cib.children("configuration").forEach(SchemaUpgrade::translate);
     this.status = new StatusDocument(cib);
     this.cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();

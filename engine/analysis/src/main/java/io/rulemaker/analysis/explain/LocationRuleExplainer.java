@@ -1,28 +1,41 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.config.CibRuleEvaluator;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.LocationRule;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Explains why the rule of a location constraint does or does not match a node. */
 record LocationRuleExplainer(Cluster cluster, Resource resource, Node node) {
   /**
-   * Returns the conditions that decided the result of a constraint's rule, each with the actual
-   * value of its attribute. Returns an empty list if the source is not a constraint with a rule.
+   * Returns the conditions that decided the result of a constraint's rules, each with the actual
+   * value of its attribute. Of several rules, these are the ones that ban the node, or else those
+   * that apply to it. Returns an empty list if the source is not a constraint with a rule.
    */
   List<String> decidingConditions(String source) {
     // A constraint on one member of a group also contributes to the group.
-    return LocationRule.of(cluster, location -> source.equals(location.id())).stream()
-        .filter(rule -> rule.resource().rootIncludingBundle() == resource.rootIncludingBundle())
-        .min(Comparator.comparing(rule -> !concerns(rule)))
-        .map(this::decidingConditions)
-        .orElse(List.of());
+    List<LocationRule> rules =
+        LocationRule.of(cluster, location -> source.equals(location.id())).stream()
+            .filter(rule -> rule.resource().rootIncludingBundle() == resource.rootIncludingBundle())
+            .toList();
+    List<LocationRule> closest = preferring(rules, this::concerns);
+    rules = preferring(closest, rule -> rule.resource() == closest.get(0).resource());
+    rules = preferring(rules, rule -> rule.score(node).isPresent());
+    rules = preferring(rules, rule -> rule.score(node).orElse(0) <= -Score.INFINITY);
+    return rules.stream().flatMap(rule -> decidingConditions(rule).stream()).toList();
+  }
+
+  /** Returns the rules that satisfy a condition, or all rules if none does. */
+  private static List<LocationRule> preferring(
+      List<LocationRule> rules, Predicate<LocationRule> condition) {
+    List<LocationRule> matching = rules.stream().filter(condition).toList();
+    return matching.isEmpty() ? rules : matching;
   }
 
   /** Returns the deciding conditions as a clause such as " because 'x lt 1' is true (…)". */

@@ -56,4 +56,32 @@ class LocationRuleExplainerTest {
           explainer(target, "ne").unmatchedRules());
     }
   }
+
+  @Test
+  void namesOnlyTheRulesThatDecideTheScore() throws CibException {
+    String cib =
+        """
+        <cib><configuration><crm_config/>
+          <nodes><node id='1' uname='n1'/><node id='2' uname='n2'><instance_attributes id='a'>
+            <nvpair id='a1' name='uplink' value='1'/></instance_attributes></node></nodes>
+          <resources><primitive id='web' class='ocf' provider='test' type='Dummy'/></resources>
+          <constraints><rsc_location id='l' rsc='web'>
+            <rule id='r1' score='100'>
+              <expression id='e1' attribute='slow' operation='not_defined'/></rule>
+            <rule id='r2' score='-INFINITY'>
+              <expression id='e2' attribute='uplink' operation='not_defined'/></rule>
+          </rsc_location></constraints>
+        </configuration><status/></cib>
+        """;
+    ClusterSnapshot snapshot = new ClusterSnapshot(CibReader.parse(cib, "test"), 0);
+    Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
+    assertEquals(
+        List.of(
+            List.of("'not_defined uplink' is true (uplink is not set on n1)"),
+            List.of("'not_defined slow' is true (slow is not set on n2)")),
+        cluster.nodes.stream()
+            .map(node -> new LocationRuleExplainer(cluster, cluster.resource("web"), node))
+            .map(explainer -> explainer.decidingConditions("l"))
+            .toList());
+  }
 }

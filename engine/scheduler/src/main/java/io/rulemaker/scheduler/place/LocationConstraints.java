@@ -11,10 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.Consumer;
 
-/** Parses {@code <rsc_location>} (PL-7, PL-8) into one fact per referenced resource. */
+/** Parses {@code <rsc_location>} (PL-7, PL-8) into one fact per resource and rule. */
 final class LocationConstraints {
   private final Cluster cluster;
   private final ConstraintIdResolver names;
@@ -104,10 +103,11 @@ final class LocationConstraints {
       addNode(constraint, resource, role, score, node);
       return;
     }
-    Element rule = constraint.child("rule");
-    rule = rule == null ? null : cluster.document.resolve(rule);
-    if (rule != null) {
-      rules.accept(new LocationRule(cluster, constraint, resource, rule, matches));
+    for (Element written : constraint.children("rule")) {
+      Element rule = cluster.document.resolve(written);
+      if (rule != null) {
+        rules.accept(new LocationRule(cluster, constraint, resource, rule, matches));
+      }
     }
   }
 
@@ -127,25 +127,13 @@ final class LocationConstraints {
   private void addRule(LocationRule rule) {
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (Node node : cluster.nodes) {
-      if (rule.passes(rule.rule(), node)) {
-        score(rule, node).ifPresent(value -> scores.put(node.name, value));
-      }
+      rule.score(node).ifPresent(value -> scores.put(node.name, value));
     }
     // Keep a constraint with resource-discovery=exclusive even if its rule matches no node, because
     // it then bans the resource from all nodes (PL-7).
     if (!scores.isEmpty() || probes(rule.constraint()) == ProbeMode.EXCLUSIVE) {
       add(rule.constraint(), rule.resource(), scores, rule.rule().get("role"));
     }
-  }
-
-  /** Returns a rule's score, or empty if its node attribute is unset or invalid (PL-8). */
-  private OptionalInt score(LocationRule rule, Node node) {
-    String attribute = rule.scoreAttribute();
-    if (attribute == null) {
-      return OptionalInt.of(cluster.options().score(rule.rule().get("score")).orElse(0));
-    }
-    Node source = rule.scoreSource(node);
-    return cluster.options().score(source == null ? null : source.attribute(attribute));
   }
 
   private void add(

@@ -9,11 +9,12 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 
 /**
- * The rule of a location constraint for one of the resources that the constraint selects (PL-8).
- * Both placement and {@code explain} evaluate rules through this class.
+ * A rule of a location constraint for one of the resources that the constraint selects (PL-8). Both
+ * placement and {@code explain} evaluate rules through this class.
  *
  * @param rule the rule, with its reference resolved
  * @param matches the submatches of {@code rsc-pattern}; null if the constraint has no pattern
@@ -45,6 +46,19 @@ public record LocationRule(
             null,
             matches);
     return CibRuleEvaluator.passes(cluster, part, input);
+  }
+
+  /** Returns the score that the rule gives a node, or empty if it does not apply there (PL-8). */
+  public OptionalInt score(Node node) {
+    if (!passes(rule, node)) {
+      return OptionalInt.empty();
+    }
+    String attribute = scoreAttribute();
+    if (attribute == null) {
+      return OptionalInt.of(cluster.options().score(rule.get("score")).orElse(0));
+    }
+    Node source = scoreSource(node);
+    return cluster.options().score(source == null ? null : source.attribute(attribute));
   }
 
   /** Returns the name of the node attribute that holds the score; null if the score is fixed. */

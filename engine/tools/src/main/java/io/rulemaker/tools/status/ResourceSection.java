@@ -1,18 +1,21 @@
 package io.rulemaker.tools.status;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Ticket;
+import io.rulemaker.scheduler.place.LocationRule;
 import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes the resource list, and the tickets and bans that restrict the resources. */
 public record ResourceSection(View view, Page page) {
@@ -77,20 +80,27 @@ public record ResourceSection(View view, Page page) {
    * have been read already.
    */
   public void writeBans(String prefix) {
-    Map<String, String> ids = banIds();
+    Set<String> constraints = new HashSet<>();
+    view.cluster().cib.descendants("rsc_location").forEach(each -> constraints.add(each.id()));
+    Map<String, List<LocationRule>> rules =
+        LocationRule.of(view.cluster(), constraint -> constraint.id() != null).stream()
+            .collect(Collectors.groupingBy(rule -> rule.constraint().id()));
     List<String> lines = new ArrayList<>();
     XmlNode list = new XmlNode("bans");
     List<Node> nodes = view.cluster().nodes;
     List<LocationPreference> locations = view.cluster().locations;
     for (int i = locations.size() - 1; i >= 0; i--) {
       LocationPreference ban = locations.get(i);
-      if (ids.containsKey(ban.id())
-          && ids.get(ban.id()).startsWith(prefix)
+      if (constraints.contains(ban.id())
           && (view.selection().names(ban.resource())
               || view.selection().names(ban.resource().top()))) {
         for (int n = nodes.size() - 1; n >= 0; n--) {
-          if (ban.scores().getOrDefault(nodes.get(n), 0) < 0) {
-            lines.add(ban(ids.get(ban.id()), ban, nodes.get(n), list));
+          Node node = nodes.get(n);
+          if (ban.scores().getOrDefault(node, 0) < 0) {
+            String id = banId(ban, node, rules.getOrDefault(ban.id(), List.of()));
+            if (id.startsWith(prefix)) {
+              lines.add(ban(id, ban, node, list));
+            }
           }
         }
       }
@@ -101,14 +111,14 @@ public record ResourceSection(View view, Page page) {
     }
   }
 
-  /** Returns the ID to display for each location constraint: the ID of its rule if it has one. */
-  private Map<String, String> banIds() {
-    Map<String, String> ids = new HashMap<>();
-    for (Element constraint : view.cluster().cib.descendants("rsc_location")) {
-      Element rule = constraint.child("rule");
-      ids.put(constraint.id(), rule == null ? constraint.id() : rule.get("id", constraint.id()));
-    }
-    return ids;
+  /** Returns the ID of the rule that gave a node its score, or else the ID of the constraint. */
+  private static String banId(LocationPreference ban, Node node, List<LocationRule> rules) {
+    OptionalInt score = OptionalInt.of(ban.scores().get(node));
+    return rules.stream()
+        .filter(rule -> rule.score(node).equals(score))
+        .map(rule -> rule.rule().get("id", ban.id()))
+        .findFirst()
+        .orElse(ban.id());
   }
 
   private String ban(String id, LocationPreference ban, Node node, XmlNode list) {
