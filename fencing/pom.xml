@@ -12,10 +12,6 @@
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-membership</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-agents</artifactId>
     </dependency>
     <dependency>

@@ -25,6 +25,10 @@
       <artifactId>rulemaker-fencing</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-membership</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

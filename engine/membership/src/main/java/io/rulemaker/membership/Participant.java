@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import io.rulemaker.controller.port.SelfFencing;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 import java.util.Optional;

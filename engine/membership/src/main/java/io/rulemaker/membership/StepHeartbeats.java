@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.SelfFencing;
 
 /**
  * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.SelfFencing.Standing;
 import io.rulemaker.membership.MemberInput.MessageReceived;
-import io.rulemaker.membership.SelfFencing.Standing;
 import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import java.util.List;

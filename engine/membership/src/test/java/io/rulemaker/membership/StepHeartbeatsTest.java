@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.port.SelfFencing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,9 +4,9 @@ import static io.rulemaker.fencing.watchdog.WatchdogState.NO_DEADLINE;
 import static io.rulemaker.scheduler.config.FailureTimeout.WATCHDOG_CLOSE_MARGIN_MS;
 import static io.rulemaker.scheduler.config.FailureTimeout.WATCHDOG_FEED_INTERVAL_MS;
 
-import io.rulemaker.membership.SelfFencing;
-import io.rulemaker.membership.SelfFencing.Mode;
-import io.rulemaker.membership.SelfFencing.Standing;
+import io.rulemaker.controller.port.SelfFencing;
+import io.rulemaker.controller.port.SelfFencing.Mode;
+import io.rulemaker.controller.port.SelfFencing.Standing;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;

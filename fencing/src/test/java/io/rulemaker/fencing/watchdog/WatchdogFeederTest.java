@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.membership.SelfFencing;
-import io.rulemaker.membership.SelfFencing.Mode;
-import io.rulemaker.membership.SelfFencing.Standing;
+import io.rulemaker.controller.port.SelfFencing;
+import io.rulemaker.controller.port.SelfFencing.Mode;
+import io.rulemaker.controller.port.SelfFencing.Standing;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.membership.SelfFencing.Mode;
+import io.rulemaker.controller.port.SelfFencing.Mode;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 

@@ -2,13 +2,13 @@ package io.rulemaker.node.runtime;
 
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.SelfFencing;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.membership.SelfFencing;
 import io.rulemaker.membership.StepHeartbeats;
 import io.rulemaker.node.channel.MemberClient;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.rulemaker.membership;
+package io.rulemaker.controller.port;
 
 import io.rulemaker.scheduler.config.FailureTimeout;
 
