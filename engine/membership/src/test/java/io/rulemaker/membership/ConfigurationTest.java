@@ -1,12 +1,12 @@
 package io.rulemaker.membership;
 
-import io.rulemaker.cib.CibReader;
-import io.rulemaker.cib.CibException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
@@ -256,7 +256,7 @@ class ConfigurationTest {
       throws CibException {
     ScriptedCluster.Machine a = cluster.machine("a");
     Element configuration = a.state().cib().child("configuration").copy();
-    configuration.child(section).add(CibReader.parse(xml, "the test"));
+    configuration.child(section).add(CibReader.parse("<cib>" + xml + "</cib>", "the test").children().get(0).copy());
     Command change = new Command.ChangeConfiguration(null, configuration, "created", "the test");
     assertInstanceOf(Reply.Done.class, a.answer(change));
     cluster.settle();

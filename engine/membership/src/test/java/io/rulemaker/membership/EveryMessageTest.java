@@ -83,7 +83,7 @@ class EveryMessageTest {
 
   @Test
   void protocolReferenceListsEveryMessage() throws IOException {
-    String document = Files.readString(Path.of("../docs/design/protocol.md"));
+    String document = Files.readString(Path.of("../../docs/design/protocol.md"));
     for (Class<?> type : MemberMessage.class.getPermittedSubclasses()) {
       if (type != MemberMessage.class) {
         assertTrue(document.contains("`" + type.getSimpleName() + "`"), type.getSimpleName());
