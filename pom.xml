@@ -407,6 +407,14 @@
             <!-- The test JVMs of all modules share the policies that they compile. -->
             <rulemaker.policy.cache>${maven.multiModuleProjectDirectory}/target/policy-cache</rulemaker.policy.cache>
           </systemPropertyVariables>
+          <properties>
+            <!-- Settings for fuzzing. Clients are meant to supply XPath expressions and patterns. -->
+            <configurationParameters>
+              jazzer.instrument=io.rulemaker.**
+              jazzer.custom_hook_includes=io.rulemaker.**
+              jazzer.disabled_hooks=com.code_intelligence.jazzer.sanitizers.XPathInjection:com.code_intelligence.jazzer.sanitizers.RegexInjection
+            </configurationParameters>
+          </properties>
           <!-- This order happens to start the slowest classes first. -->
           <runOrder>reversealphabetical</runOrder>
         </configuration>

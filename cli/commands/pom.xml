@@ -41,12 +41,6 @@
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-transport</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-node</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -89,6 +89,11 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -119,13 +124,14 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Other modules' tests use this helper. The jar must exist even if it is empty. -->
+            <!-- Other modules' tests use these helpers. The jar must exist even if it is empty. -->
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <skip>false</skip>
               <includes>
+                <include>**/Browser*.class</include>
                 <include>**/HttpsTest*.class</include>
               </includes>
             </configuration>

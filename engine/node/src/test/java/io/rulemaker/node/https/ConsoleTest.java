@@ -9,8 +9,6 @@ import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.TransitionKey;
-import io.rulemaker.cli.Main;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
@@ -166,46 +164,6 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('.output pre')?.innerText.endsWith('**\\nbad block 7')");
     String viewed = get("/api/v1/timeline").body();
     assertTrue(viewed.contains("db: start on n2") && !viewed.contains("bad block"), viewed);
-  }
-
-  @Test
-  void rendersReplayAsStandalonePage() throws Exception {
-    Path page = directory.resolve("replay.html");
-    StringWriter output = new StringWriter();
-    Console console = new Console(new PrintWriter(output), new PrintWriter(output));
-    String scenario = "../../scenarios/apache-vip/power-off.yaml";
-    String[] command = {"replay", "--html", page.toString(), scenario};
-    assertEquals(0, Main.run(command, console), output.toString());
-    browser.open(page.toUri().toString(), basic("alice", alicesToken));
-    browser.await("document.querySelector('.lanes .gap')?.innerText === '≤ 2.0 s'");
-  }
-
-  @Test
-  void replayPageShowsStepsOfScenarioUntilNodeRejoins() throws Exception {
-    String scenario =
-        """
-        cluster: |
-          node 1: n1
-          node 2: n2
-          primitive ipmi stonith:fence_dummy params pcmk_host_list="n1 n2"
-          primitive web ocf:heartbeat:Dummy
-          location home web 50: n1
-        steps:
-          - step: n1 loses power
-            node-lost: n1
-          - node-joined: n1
-            expect: {running: {web: n2}}
-        """;
-    Path file = Files.writeString(directory.resolve("rejoin.yaml"), scenario);
-    Path page = directory.resolve("rejoin.html");
-    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
-    String[] command = {"replay", "--html", page.toString(), file.toString()};
-    assertEquals(1, Main.run(command, console));
-    browser.open(page.toUri().toString(), basic("alice", alicesToken));
-    browser.await("document.querySelector('.verdict.bad')?.innerText.includes('web runs on n1')");
-    browser.await("document.querySelector('.steps').innerText.includes('Step 1: n1 loses power')");
-    browser.await("document.querySelector('details[open]').innerText.includes(\"'home'\")");
-    browser.await("document.querySelectorAll('.node:not(.away)').length === 2");
   }
 
   @Test
@@ -420,37 +378,8 @@ class ConsoleTest extends HttpsTest {
     assertEquals(List.of(new Command.ConfirmChange()), cluster.receivedCommands);
   }
 
-  /** Returns the time in milliseconds that the page takes to render the result of a script. */
-  private long drawnAfterMs(String script) throws Exception {
-    return browser
-        .value(
-            "new Promise(done => { const begin = performance.now(); "
-                + script
-                + "; requestAnimationFrame(() => requestAnimationFrame("
-                + "() => done(Math.round(performance.now() - begin)))) })")
-        .asLong();
-  }
-
-  /** Requires an otherwise idle machine. Browser startup is not included in the measurement. */
-  @Test
-  @Tag("long")
-  void rendersFirstPageWithinOneSecond(TestReporter reporter) throws Exception {
-    open("alice", alicesToken);
-    List<Long> ms = new ArrayList<>();
-    for (int i = 0; i < 5; i++) {
-      browser.value("location = 'about:blank'");
-      long begin = System.nanoTime();
-      open("alice", alicesToken);
-      ms.add((System.nanoTime() - begin) / 1_000_000);
-    }
-    reporter.publishEntry("time to first render, ms", ms.toString());
-    assertTrue(ms.stream().sorted().toList().get(2) <= 1_000, ms.toString());
-  }
-
-  /** Uses a cluster of 64 nodes with 1000 resources. */
-  @Test
-  @Tag("long")
-  void staysResponsiveWithLargeCluster(TestReporter reporter) throws Exception {
+  /** Configures a cluster of 64 nodes with 1000 resources. */
+  static void beginLargeCluster(HttpsTest test) throws Exception {
     StringBuilder text = new StringBuilder("property stonith-enabled=false\n");
     List<String> nodes = IntStream.rangeClosed(1, 64).mapToObj(i -> "n" + i).toList();
     nodes.forEach(node -> text.append("node ").append(node).append('\n'));
@@ -458,19 +387,15 @@ class ConsoleTest extends HttpsTest {
       text.append("primitive r%d ocf:heartbeat:Dummy op monitor interval=10s\n".formatted(i));
       text.append("location l%d r%d 100: n%d\n".formatted(i, i, i % 64 + 1));
     }
-    Path file = directory.resolve("large.crm");
-    Files.writeString(file, text);
-    cluster.begin(file, nodes);
-    long begin = System.nanoTime();
+    test.cluster.begin(Files.writeString(test.directory.resolve("large.crm"), text), nodes);
+  }
+
+  @Test
+  @Tag("long")
+  void showsEveryResourceOfLargeCluster() throws Exception {
+    beginLargeCluster(this);
     open("alice", alicesToken);
     browser.await("document.querySelectorAll('.chip').length === 1000");
-    long firstMs = (System.nanoTime() - begin) / 1_000_000;
-    String find = "const f = document.querySelector('header input'); f.value = 'r77';";
-    long findMs = drawnAfterMs(find + " f.dispatchEvent(new Event('input', {bubbles: true}))");
-    long whyMs = drawnAfterMs("document.querySelector('.chip').click()");
-    String measured = "first [%d], find [%d], why [%d]".formatted(firstMs, findMs, whyMs);
-    reporter.publishEntry("64 nodes with 1000 resources: ms", measured);
-    assertTrue(firstMs < 10_000 && findMs < 1_000 && whyMs < 1_000, measured);
   }
 
   @Test

@@ -31,7 +31,7 @@ public final class Browser implements AutoCloseable {
   private static final int TIMEOUT_MS = 20_000;
 
   /** Script errors and content security policy violations reported by the browser. */
-  final List<String> errors = new CopyOnWriteArrayList<>();
+  public final List<String> errors = new CopyOnWriteArrayList<>();
 
   private final Map<Integer, CompletableFuture<JsonNode>> responses = new ConcurrentHashMap<>();
   private final Process process;

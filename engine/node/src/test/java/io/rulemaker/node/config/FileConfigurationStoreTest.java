@@ -1,4 +1,4 @@
-package io.rulemaker.cli.node;
+package io.rulemaker.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,7 +11,6 @@ import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.store.FileConfigurationStore;
-import io.rulemaker.node.config.LocalDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

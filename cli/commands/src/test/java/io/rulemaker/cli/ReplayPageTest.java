@@ -1,0 +1,85 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.node.https.Browser;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the page of {@code replay --html} in a real browser. */
+@Tag("system")
+@Timeout(120)
+class ReplayPageTest {
+  @TempDir static Path directory;
+  private static Browser browser;
+
+  @BeforeAll
+  static void start() throws Exception {
+    assumeTrue(Browser.isInstalled(), "chromium is not installed");
+    browser = new Browser(directory.resolve("profile"));
+  }
+
+  @AfterAll
+  static void end() throws Exception {
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  @AfterEach
+  void assertNoBrowserErrors() {
+    assertEquals(List.of(), browser.errors);
+  }
+
+  @Test
+  void rendersReplayAsStandalonePage() throws Exception {
+    Path page = directory.resolve("replay.html");
+    StringWriter output = new StringWriter();
+    Console console = new Console(new PrintWriter(output), new PrintWriter(output));
+    String scenario = "../../scenarios/apache-vip/power-off.yaml";
+    String[] command = {"replay", "--html", page.toString(), scenario};
+    assertEquals(0, Main.run(command, console), output.toString());
+    browser.open(page.toUri().toString(), null);
+    browser.await("document.querySelector('.lanes .gap')?.innerText === '≤ 2.0 s'");
+  }
+
+  @Test
+  void replayPageShowsStepsOfScenarioUntilNodeRejoins() throws Exception {
+    String scenario =
+        """
+        cluster: |
+          node 1: n1
+          node 2: n2
+          primitive ipmi stonith:fence_dummy params pcmk_host_list="n1 n2"
+          primitive web ocf:heartbeat:Dummy
+          location home web 50: n1
+        steps:
+          - step: n1 loses power
+            node-lost: n1
+          - node-joined: n1
+            expect: {running: {web: n2}}
+        """;
+    Path file = Files.writeString(directory.resolve("rejoin.yaml"), scenario);
+    Path page = directory.resolve("rejoin.html");
+    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
+    String[] command = {"replay", "--html", page.toString(), file.toString()};
+    assertEquals(1, Main.run(command, console));
+    browser.open(page.toUri().toString(), null);
+    browser.await("document.querySelector('.verdict.bad')?.innerText.includes('web runs on n1')");
+    browser.await("document.querySelector('.steps').innerText.includes('Step 1: n1 loses power')");
+    browser.await("document.querySelector('details[open]').innerText.includes(\"'home'\")");
+    browser.await("document.querySelectorAll('.node:not(.away)').length === 2");
+  }
+}
