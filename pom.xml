@@ -40,8 +40,8 @@
     <!-- Earlier versions do not report the tests that an assumption in @BeforeAll skips. -->
     <surefire.version>3.6.0</surefire.version>
     <jacoco.version>0.8.13</jacoco.version>
-    <!-- -DexcludedGroups=none also runs the tests tagged "long". -->
-    <excludedGroups>long</excludedGroups>
+    <!-- The JUnit tags of the other test tiers; see ./check. -DexcludedGroups=none runs all. -->
+    <excludedGroups>system,long</excludedGroups>
     <!-- The conformance corpus, which is not part of this repository; see CONTRIBUTING.md. -->
     <rulemaker.cts>${maven.multiModuleProjectDirectory}/../shared/cts-scheduler</rulemaker.cts>
     <!-- The number of JVMs that share the test classes of a module. Modules whose tests mostly

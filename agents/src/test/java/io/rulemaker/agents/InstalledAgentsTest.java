@@ -11,12 +11,14 @@ import io.rulemaker.controller.port.AgentParameterTraits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the agents that Linux distributions ship. */
+@Tag("system")
 class InstalledAgentsTest {
   @TempDir Path directory;
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rulemaker.agents.process.ProcessRunner;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a responsive device passes verification only if it would fence the right machine. */
@@ -55,6 +56,7 @@ class DeviceCheckTest {
   }
 
   @Test
+  @Tag("system")
   void identifiesManagementControllerByAddressInsteadOfPlug() {
     try (ProcessRunner processes = new ProcessRunner(200, 1)) {
       FenceAgents agents = new FenceAgents(Path.of("/usr/sbin"), processes);

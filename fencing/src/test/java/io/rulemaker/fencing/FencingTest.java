@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -253,6 +254,7 @@ class FencingTest {
   }
 
   @Test
+  @Tag("system")
   void readsMetadataOfInstalledAgent() {
     FenceAgents installed = new FenceAgents(Path.of("/usr/sbin"), processes);
     assumeTrue(

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the checks of the formal model; see {@code model/README.md}. */
+@Tag("system")
 class ProtocolModelTest {
   static List<String> quickChecks() {
     return List.of(

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the PID file of an agent against a golden file. This process stands in for the agent. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+@Tag("system")
 class RunningAgentsTest {
   private static final long PID = ProcessHandle.current().pid();
   private static final ProcessSpec AGENT =

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.common.command.ExitCodes;
 import java.io.File;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Runs a command in its own process, whose standard output cannot be written. */
 @EnabledOnOs(OS.LINUX)
+@Tag("system")
 class StandardOutputTest {
   private final ProcessBuilder version =
       new ProcessBuilder(

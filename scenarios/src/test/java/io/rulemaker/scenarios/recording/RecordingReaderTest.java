@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -134,6 +135,7 @@ class RecordingReaderTest {
   }
 
   @Test
+  @Tag("system")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "lists the open files in /proc")
   void closesFileWithInvalidHeader() throws Exception {
     Path file = Files.writeString(directory.resolve("r.jsonl"), "nonsense\n").toRealPath();

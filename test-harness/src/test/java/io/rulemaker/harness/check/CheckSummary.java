@@ -25,13 +25,25 @@ import org.xml.sax.helpers.DefaultHandler;
  */
 public final class CheckSummary {
   private static final String COVERAGE_CSV = "target/coverage/coverage.csv";
-  private static final String NO_REASON = "NO REASON GIVEN";
+  private static final String NO_REASON = "no reason given";
 
-  /**
-   * The skip reason that Testcontainers reports without Docker. This is the only skip reason that
-   * {@code --all} accepts.
-   */
-  private static final String NO_CONTAINER_ENGINE = "Docker is not available";
+  /** The tests that a run of {@code ./check} selects. */
+  enum Tier {
+    DEFAULT("./check --system runs the tests that need other programs or root."),
+    SYSTEM("./check --all also runs the long tests."),
+    ALL("All tiers were run.");
+
+    private final String otherTests;
+
+    Tier(String otherTests) {
+      this.otherTests = otherTests;
+    }
+
+    /** The corpus is not part of the repository, so a new clone must pass without it. */
+    boolean allowsSkip(String reason) {
+      return this == DEFAULT && reason.startsWith("no conformance corpus");
+    }
+  }
 
   private final Path root;
   private final PrintStream out;
@@ -47,32 +59,29 @@ public final class CheckSummary {
   /**
    * Summarizes the build in the working directory, and exits with 0 if it passed, otherwise with 1.
    *
-   * @param args the exit code of Maven, and {@code true} if all suites were requested
+   * @param args the exit code of Maven, and the name of the {@link Tier}
    */
   public static void main(String[] args) throws IOException, ParserConfigurationException {
     CheckSummary summary = new CheckSummary(Path.of("."), System.out);
-    System.exit(summary.print(Integer.parseInt(args[0]), Boolean.parseBoolean(args[1])) ? 0 : 1);
+    System.exit(summary.print(Integer.parseInt(args[0]), Tier.valueOf(args[1])) ? 0 : 1);
   }
 
   /** Prints the summary, and returns whether the build passed. */
-  boolean print(int mavenExitCode, boolean allSuites)
-      throws IOException, ParserConfigurationException {
+  boolean print(int mavenExitCode, Tier tier) throws IOException, ParserConfigurationException {
     readReports();
     int skipped = skippedByReason.values().stream().mapToInt(List::size).sum();
     out.printf("%nTests: %d passed, %d failed, %d skipped%n", passed, failed.size(), skipped);
     printTests("Failed", failed);
     skippedByReason.forEach((reason, tests) -> printTests("Skipped (" + reason + ")", tests));
     out.println();
-    if (!allSuites) {
-      out.println("Tests tagged \"long\" were not run; ./check --all includes them.");
-    }
+    out.println(tier.otherTests);
     printCoverage();
-    List<String> problems = problems(mavenExitCode, allSuites);
+    List<String> problems = problems(mavenExitCode, tier);
     out.println(problems.isEmpty() ? "PASSED" : "FAILED: " + String.join("; ", problems));
     return problems.isEmpty();
   }
 
-  private List<String> problems(int mavenExitCode, boolean allSuites) {
+  private List<String> problems(int mavenExitCode, Tier tier) {
     List<String> problems = new ArrayList<>();
     if (mavenExitCode != 0) {
       problems.add("the build failed (see above), so later modules may not have been tested");
@@ -80,12 +89,11 @@ public final class CheckSummary {
     if (!failed.isEmpty()) {
       problems.add("tests failed");
     }
-    if (skippedByReason.containsKey(NO_REASON)) {
-      problems.add("every assumption and @Disabled needs a reason");
+    if (!skippedByReason.keySet().stream().allMatch(tier::allowsSkip)) {
+      problems.add("tests were skipped");
     }
-    if (allSuites
-        && !skippedByReason.keySet().stream().allMatch(why -> why.contains(NO_CONTAINER_ENGINE))) {
-      problems.add("--all allows a skip only if there is no container engine");
+    if (mavenExitCode == 0 && passed == 0 && failed.isEmpty()) {
+      problems.add("no test was run");
     }
     return problems;
   }

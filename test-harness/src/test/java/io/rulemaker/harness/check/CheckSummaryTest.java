@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.harness.check.CheckSummary.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -21,8 +22,8 @@ class CheckSummaryTest {
       "<skipped type='org.opentest4j.TestAbortedException'>org.opentest4j.TestAbortedException";
   private static final String STACK = "\n\tat org.junit.Assumptions(Assumptions.java:1)</skipped>";
   private static final String NO_ROOT = ABORTED + ": Assumption failed: needs\nroot" + STACK;
-  private static final String NO_DOCKER =
-      "<skipped message='disabledWithoutDocker is true and Docker is not available'/>";
+  private static final String NO_CORPUS =
+      ABORTED + ": Assumption failed: no conformance corpus; set it" + STACK;
 
   @TempDir Path root;
   private String output;
@@ -39,10 +40,10 @@ class CheckSummaryTest {
             .formatted(test, outcome));
   }
 
-  private boolean passes(int mavenExitCode, boolean allSuites) throws Exception {
+  private boolean passes(int mavenExitCode, Tier tier) throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     boolean passed =
-        new CheckSummary(root, new PrintStream(bytes, true, UTF_8)).print(mavenExitCode, allSuites);
+        new CheckSummary(root, new PrintStream(bytes, true, UTF_8)).print(mavenExitCode, tier);
     output = bytes.toString(UTF_8);
     return passed;
   }
@@ -54,7 +55,7 @@ class CheckSummaryTest {
     report("lab", "CTest", NO_ROOT);
     report("lab", "DTest", "<skipped message='needs a second disk'/>");
 
-    assertTrue(passes(0, false));
+    assertFalse(passes(0, Tier.DEFAULT));
     assertEquals(
         """
 
@@ -67,21 +68,27 @@ class CheckSummaryTest {
           BTest.works
           CTest.works
 
-        Tests tagged "long" were not run; ./check --all includes them.
+        ./check --system runs the tests that need other programs or root.
         Coverage was not measured; ./check --coverage measures it.
-        PASSED
+        FAILED: tests were skipped
         """,
         output);
   }
 
   @Test
-  void fullRunAllowsSkipsOnlyIfDockerIsUnavailable() throws Exception {
-    report("transport", "ATest", NO_DOCKER);
-    assertTrue(passes(0, true));
+  void allowsOnlyCorpusToBeSkippedAndOnlyInDefaultTier() throws Exception {
+    report("rules", "ATest", "");
+    report("lab", "BTest", NO_CORPUS);
 
-    report("lab", "BTest", NO_ROOT);
-    assertFalse(passes(0, true));
-    assertTrue(output.contains("FAILED: --all allows a skip only"), output);
+    assertTrue(passes(0, Tier.DEFAULT));
+    assertFalse(passes(0, Tier.SYSTEM));
+    assertFalse(passes(0, Tier.ALL));
+  }
+
+  @Test
+  void failsIfNoTestWasRun() throws Exception {
+    assertFalse(passes(0, Tier.SYSTEM));
+    assertTrue(output.contains("FAILED: no test was run"), output);
   }
 
   @ParameterizedTest
@@ -95,8 +102,8 @@ class CheckSummaryTest {
   void failsOnSkipWithoutReason(String outcome) throws Exception {
     report("rules", "ATest", outcome);
 
-    assertFalse(passes(0, false));
-    assertTrue(output.contains("Skipped (NO REASON GIVEN):\n  ATest.works\n"), output);
+    assertFalse(passes(0, Tier.DEFAULT));
+    assertTrue(output.contains("Skipped (no reason given):\n  ATest.works\n"), output);
   }
 
   @ParameterizedTest
@@ -104,7 +111,7 @@ class CheckSummaryTest {
   void failsOnFailedTestEvenIfMavenIgnoredIt(String outcome) throws Exception {
     report("rules", "ATest", outcome);
 
-    assertFalse(passes(0, false));
+    assertFalse(passes(0, Tier.DEFAULT));
     assertTrue(output.contains("Failed:\n  ATest.works\n"), output);
   }
 
@@ -112,7 +119,7 @@ class CheckSummaryTest {
   void listsSkippedTestsEvenIfBuildFailed() throws Exception {
     report("rules", "ATest", NO_ROOT);
 
-    assertFalse(passes(1, false));
+    assertFalse(passes(1, Tier.DEFAULT));
     assertTrue(output.contains("Skipped (needs root):\n  ATest.works\n"), output);
     assertTrue(output.contains("FAILED: the build failed"), output);
   }
@@ -121,12 +128,13 @@ class CheckSummaryTest {
   void failsOnTruncatedReport() throws Exception {
     write("rules/target/surefire-reports/TEST-io.ATest.xml", "<testsuite><testc");
 
-    assertFalse(passes(0, false));
+    assertFalse(passes(0, Tier.DEFAULT));
     assertTrue(output.contains("TEST-io.ATest.xml is unreadable"), output);
   }
 
   @Test
   void sumsCoverageOverAllClasses() throws Exception {
+    report("rules", "ATest", "");
     write(
         "target/coverage/coverage.csv",
         """
@@ -135,7 +143,7 @@ class CheckSummaryTest {
         B,2,0,0,70
         """);
 
-    assertTrue(passes(0, false));
+    assertTrue(passes(0, Tier.DEFAULT));
     assertTrue(output.contains("Coverage: lines 90% (90 of 100), branches 25% (1 of 4)"), output);
   }
 }

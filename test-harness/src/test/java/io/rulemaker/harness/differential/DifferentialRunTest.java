@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares a few random clusters with {@code crm_simulate}, if it is installed. */
+@Tag("system")
 class DifferentialRunTest {
   private static final long NOW = 1_700_000_000L;
 

@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that lab hosts are isolated from each other and that injected faults take effect. */
+@Tag("system")
 class LabTest {
   private static final List<LabHost> HOSTS =
       List.of(new LabHost("a", "10.77.1.1"), new LabHost("b", "10.77.1.2"));

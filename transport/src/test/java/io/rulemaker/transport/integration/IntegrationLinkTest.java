@@ -33,7 +33,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -45,12 +45,6 @@ class IntegrationLinkTest {
   private static final Path MOSQUITTO = Path.of("/usr/sbin/mosquitto");
 
   private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
-
-  /** Starts the broker here, so that its startup does not count against the timeout of a test. */
-  @BeforeAll
-  static void startBroker() throws Exception {
-    SharedBroker.get();
-  }
 
   private static IntegrationLink link(Kind kind, boolean receives, Map<String, String> parameters) {
     Integration integration = new Integration("one", kind, receives, parameters);
@@ -190,6 +184,8 @@ class IntegrationLinkTest {
   }
 
   @Test
+  @Tag("system")
+  @Timeout(300) // This includes the start of the broker.
   void sendsAndReceivesThroughKafkaTopic() throws Exception {
     String brokers = SharedBroker.get().address();
     createTopic(brokers, "events");
@@ -208,6 +204,7 @@ class IntegrationLinkTest {
   }
 
   @Test
+  @Tag("system")
   void sendsAndReceivesThroughMqttTopic() throws Exception {
     assumeTrue(Files.isExecutable(MOSQUITTO), MOSQUITTO + " is not installed");
     int port = FreePorts.one();

@@ -13,6 +13,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests a member on a broker with ACLs. The permissions in docs/reference/kafka.md are sufficient
  * and necessary, and the command that is suggested for a missing permission fixes the problem.
  */
+@Tag("system")
 class KafkaPermissionsTest {
   private static SecureBroker broker;
   private static Path key;

@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests TLS and SASL against a real broker: working setups, and the error messages for broken ones.
  */
+@Tag("system")
 class KafkaSecurityTest {
   private static SecureBroker broker;
   private static Path key;

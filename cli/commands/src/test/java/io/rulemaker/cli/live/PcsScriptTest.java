@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class PcsScriptTest extends LiveConnectionTest {
   }
 
   @Test
+  @Tag("system")
   void placesResourceAsScriptSpecifies() throws IOException {
     assumePcs();
     String text =
@@ -57,6 +59,7 @@ class PcsScriptTest extends LiveConnectionTest {
   }
 
   @Test
+  @Tag("system")
   void reportsLineAndMessageOfFailedCommand() throws IOException {
     assumePcs();
     refused(65, "verify", "-x", script("\npcs resource meta typo priority=1\n").toString());

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses strace to verify that the program syncs the files it writes to disk. */
+@Tag("system")
 class DurableWritesTest {
   private static final String STRACE = "/usr/bin/strace";
 

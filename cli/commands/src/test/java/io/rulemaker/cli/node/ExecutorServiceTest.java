@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests two members and two executors running as processes, with real agents, on each bus. */
 @Timeout(300)
+@Tag("system")
 class ExecutorServiceTest {
 
   /** A constraint that allows the resource to run only on executors. */

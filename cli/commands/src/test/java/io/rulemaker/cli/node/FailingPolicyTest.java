@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests failing custom policies in a running service with real resource agents. */
 @Timeout(400)
+@Tag("system")
 class FailingPolicyTest {
   private static final String BAN =
       """

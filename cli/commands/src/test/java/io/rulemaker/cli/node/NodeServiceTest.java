@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  * graceful shutdown.
  */
 @Timeout(420)
+@Tag("system")
 class NodeServiceTest {
   private static final long TIMEOUT_MS = 90_000;
 

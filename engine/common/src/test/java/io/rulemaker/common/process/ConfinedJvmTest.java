@@ -77,6 +77,7 @@ class ConfinedJvmTest {
   }
 
   @Test
+  @Tag("system")
   void processDoesNotInheritRealTimePriority() throws Exception {
     FutureTask<String> policy =
         new FutureTask<>(
@@ -96,6 +97,7 @@ class ConfinedJvmTest {
   }
 
   @Test
+  @Tag("system")
   void hostileCodeCannotReachFilesNetworkOrProcesses() throws Exception {
     // File permissions allow everything here, so only the confinement can prevent it.
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class AlertRunnerTest {
   }
 
   @Test
+  @Tag("system")
   void runsSampleAlertAgentFromTheDistribution() throws IOException, InterruptedException {
     assumeTrue(Files.exists(SAMPLE), "'" + SAMPLE + "' is not installed");
     Path agent = Files.copy(SAMPLE, directory.resolve("alert_file.sh"));

@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class CertificatesTest {
   }
 
   @Test
+  @Tag("system")
   void generatedCertificateContainsNamesAndAddresses() throws Exception {
     ServerCertificate made = ServerCertificate.read(sharedDirectory.resolve("1"));
     String names = made.chain().get(0).getSubjectAlternativeNames().toString();

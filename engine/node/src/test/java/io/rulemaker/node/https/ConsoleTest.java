@@ -17,11 +17,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,11 +28,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the web console in a real browser. */
 @Timeout(120)
+@Tag("system")
 class ConsoleTest extends HttpsTest {
   private static final int TAB = 9;
   private static final int ENTER = 13;

@@ -20,11 +20,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Verifies that the documented dashboard and alert rules work in a real Prometheus. */
 @Timeout(120)
+@Tag("system")
 class PrometheusTest extends HttpsTest {
   private static final Path MONITORING = Path.of("../../docs/monitoring").toAbsolutePath();
   private static final Path PROGRAM = Path.of("/usr/bin/prometheus");

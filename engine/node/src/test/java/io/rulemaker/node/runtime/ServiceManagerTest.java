@@ -8,6 +8,7 @@ import com.sun.jna.NativeLong;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that sd_notify messages arrive at the systemd socket. */
 @EnabledOnOs(OS.LINUX)
+@Tag("system")
 class ServiceManagerTest {
   @TempDir Path directory;
 

@@ -29,6 +29,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the real client, as installed for agents, against the server. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
+@Tag("system")
 class ToolServerTest {
   private static final String USER = System.getProperty("user.name");
 

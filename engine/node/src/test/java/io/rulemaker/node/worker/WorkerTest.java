@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -104,6 +105,7 @@ class WorkerTest {
   }
 
   @Test
+  @Tag("system")
   void doesNotRaiseSessionPriorityOfDecisionWorker() throws Exception {
     assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "the kernel has no autogroups");
     WorkerLimits limits = new WorkerLimits(48, ManualTimers.TIMEOUT_MS);

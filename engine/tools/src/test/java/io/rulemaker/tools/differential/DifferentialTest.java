@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.xml.sax.SAXException;
  * Runs each {@link Case} with the installed Pacemaker tools and with ours, and compares exit codes,
  * output and files. {@code -Dcases=REGEX} selects cases by file name and line number.
  */
+@Tag("system")
 class DifferentialTest {
 
   private static final String API_SCHEMA = "/usr/share/pacemaker/api/api-result.rng";

@@ -13,12 +13,14 @@ import io.rulemaker.harness.lab.application.ApplicationCatalog;
 import io.rulemaker.harness.lab.application.LifecycleResult;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the applications in the catalog that start quickly. The {@code lab applications} command
  * tests the whole catalog.
  */
+@Tag("system")
 class ApplicationsLabTest {
   private static final Path CATALOG = Path.of("..", "scenarios", "applications");
   private static final Path EVIDENCE =

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * executor. Uses real agents, whose monitors cannot detect an instance that was started with the
  * old parameters.
  */
+@Tag("system")
 class ChangesLabTest {
   private static final List<LabHost> HOSTS =
       List.of(

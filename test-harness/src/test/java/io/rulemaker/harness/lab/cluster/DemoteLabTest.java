@@ -9,12 +9,14 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Verifies that a promoted instance whose monitor has on-fail=demote is demoted, not stopped, when
  * that monitor fails.
  */
+@Tag("system")
 class DemoteLabTest {
   /** The file in which the agent records its calls. */
   private static final String CALLS = "/run/stateful-calls";

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * drbdsetup}, which needs the kernel module, is stubbed. The DRBD 8.4 handlers are tested on guest
  * kernels.
  */
+@Tag("system")
 class DrbdHandlerLabTest {
   private static final String FENCE = "/usr/lib/drbd/crm-fence-peer.9.sh";
   private static final String UNFENCE = "/usr/lib/drbd/crm-unfence-peer.9.sh";

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs the same failover scenario (Apache with a virtual IP) on every message bus: as an in-process
  * replay, and with real services over JGroups and Kafka.
  */
+@Tag("system")
 class EveryBusTest {
   private static final String SCENARIO = "apache-vip/power-off.yaml";
   private static final String PAGE = "http://192.168.1.26/";

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * Powers off the active node and verifies that its resources start elsewhere only after a real
  * power fence agent has confirmed the fencing. Covers both members and executors.
  */
+@Tag("system")
 class FencingLabTest {
   private static final String STATE = "/run/resource-agents/Dummy-r.state";
 

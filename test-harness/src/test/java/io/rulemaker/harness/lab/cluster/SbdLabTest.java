@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Fences with the distribution's sbd daemon and fence_sbd on a shared loop device. A reset by sbd
  * terminates only the PID namespace of its lab host.
  */
-@Tag("long")
+@Tag("system")
 class SbdLabTest {
   private static final String[] PROGRAMS = {
     "/usr/sbin/sbd", "/usr/sbin/fence_sbd", "/usr/lib/ocf/resource.d/heartbeat/Dummy"
@@ -49,6 +49,7 @@ class SbdLabTest {
   }
 
   @Test
+  @Tag("long")
   void poisonPillFencingFailsIfTargetHasNoSbdDaemon() throws LabException {
     startCluster();
     startDaemon("node2");
@@ -69,6 +70,7 @@ class SbdLabTest {
   }
 
   @Test
+  @Tag("long")
   void nodeRunsResourcesOnlyWhileItsSbdDaemonRuns() throws LabException {
     startCluster();
     cluster.command("node2", "resource", "stop", "db");
@@ -117,6 +119,7 @@ class SbdLabTest {
   }
 
   @Test
+  @Tag("long")
   void systemdUnitResetsNodeIfSbdExitsWhileInUse() throws LabException, IOException {
     cluster = LiveCluster.bare("sbd", LabPlan.numbered(1), "/usr/sbin/sbd", "/lib/systemd/systemd");
     lab = cluster.lab();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Verifies that a partition of a two-node cluster has the same outcome on real hosts as in a
  * replay.
  */
-@Tag("long")
+@Tag("system")
 class SplitLabTest {
   private static final String AGENT = "/usr/lib/ocf/resource.d/heartbeat/Dummy";
   private static LiveCluster cluster;

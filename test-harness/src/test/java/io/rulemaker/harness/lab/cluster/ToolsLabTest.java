@@ -8,9 +8,11 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the low-level tools inside a real node service, called by agents and by other users. */
+@Tag("system")
 class ToolsLabTest {
   private static final String HOST = "node1";
   private static final String AGENTS = "/usr/lib/ocf/resource.d/pacemaker/";

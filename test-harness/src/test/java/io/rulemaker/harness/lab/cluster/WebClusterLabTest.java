@@ -8,12 +8,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs the apache-vip example cluster with real processes: Apache behind a virtual address on two
  * hosts, tested from a separate client.
  */
+@Tag("system")
 class WebClusterLabTest {
   private static final String PAGE = "http://192.168.1.26/";
   private static LiveCluster cluster;

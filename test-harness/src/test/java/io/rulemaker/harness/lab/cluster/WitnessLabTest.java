@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Tests two hosts with watchdogs, a witness and no fence device. {@code lab bench safety --stack
  * rulemaker-witness} covers many more faults.
  */
-@Tag("long")
+@Tag("system")
 class WitnessLabTest {
   private static final String STATE = "/run/r.state";
 
