@@ -60,7 +60,10 @@ class AgentExecutorTest {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "start", Map.of(), Map.of(), 5_000);
       assertEquals(ExecutionStatus.DONE, result.status());
-      assertTrue(result.execTimeMs() < 2_000, "took " + result.execTimeMs() + " ms");
+      ProcessHandle daemon =
+          ProcessHandle.of(Long.parseLong(result.output().strip())).orElseThrow();
+      assertTrue(alive(daemon.pid()));
+      daemon.destroy();
     }
   }
 

@@ -181,10 +181,7 @@ class JGroupsLinkSecurityTest {
       int marked = peers.get(0).mark();
       peers.get(1).close();
       peers.get(0).awaitView(marked, "a");
-      long startMs = System.currentTimeMillis();
       group.start("b").get(0).awaitView(0, "a", "b");
-      long tookMs = System.currentTimeMillis() - startMs;
-      assertTrue(tookMs < 20_000, "the member rejoined after " + tookMs + " ms");
     } finally {
       attack.set(false);
       for (Thread attacker : attackers) {

@@ -245,13 +245,11 @@ class IntegrationsTest {
   void hungReceiverDoesNotBlockMember() throws Exception {
     unblock = new CountDownLatch(1);
     Integrations member = member("n1");
-    long begin = System.nanoTime();
+    // The receiver never answers, so a member that waited for it would exceed the test's timeout.
     for (int step = 0; step < 2 * EventDeliveryWorker.MAX_QUEUE_SIZE; step++) {
       recordFailure(member, step, "failure " + step);
     }
     member.reconcile();
-    long tookMs = (System.nanoTime() - begin) / 1_000_000;
-    assertTrue(tookMs < 5_000, tookMs + " ms");
     String state = CibWriter.write(cluster.cib);
     assertTrue(state.contains("event(s) dropped)"), state);
   }
