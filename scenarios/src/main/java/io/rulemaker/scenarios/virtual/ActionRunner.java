@@ -64,7 +64,7 @@ final class ActionRunner {
   }
 
   private void runAgent(OperationRequest request, Consumer<OperationResult> whenDone) {
-    Executor agents = ConnectionAgent.isFor(request.agent()) ? connections : machine.agents();
+    Executor agents = request.agent().isRemoteConnection() ? connections : machine.agents();
     agents.perform(
         request,
         result -> {

@@ -4,7 +4,6 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.AgentId;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -53,8 +52,8 @@ public final class CibQueries {
 
   /** Returns whether a primitive is the connection to an executor rather than a service. */
   public static boolean isConnection(Element primitive) {
-    return ConnectionAgent.isFor(
-        new AgentId(primitive.get("class"), primitive.get("provider"), primitive.get("type")));
+    return new AgentId(primitive.get("class"), primitive.get("provider"), primitive.get("type"))
+        .isRemoteConnection();
   }
 
   /** Returns the top-level primitives and groups, excluding fence devices. */

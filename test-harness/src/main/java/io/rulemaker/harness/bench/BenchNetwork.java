@@ -202,7 +202,7 @@ final class BenchNetwork implements AutoCloseable {
       this.channel = channels == null ? null : channels.apply(name);
       Executor agents =
           (request, whenDone) -> {
-            if (ConnectionAgent.isFor(request.agent())) {
+            if (request.agent().isRemoteConnection()) {
               connections.perform(request, whenDone);
             } else {
               whenDone.accept(result(request));

@@ -5,7 +5,6 @@ import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ public final class AgentCheck {
   }
 
   private void check(AgentUse use, List<Problem> problems) {
-    if (ConnectionAgent.isFor(use.agent()) || !use.agent().isPossible()) {
+    if (use.agent().isRemoteConnection() || !use.agent().isPossible()) {
       return;
     }
     if (agents.lacks(use.agent())) {

@@ -30,6 +30,11 @@ public record AgentId(String standard, String provider, String type) {
     return standard.equals("stonith");
   }
 
+  /** Returns whether this is the agent of the connection to a remote node or an executor. */
+  public boolean isRemoteConnection() {
+    return "ocf".equals(standard) && "pacemaker".equals(provider) && "remote".equals(type);
+  }
+
   /**
    * Parses an agent ID such as {@code ocf:heartbeat:IPaddr2} or {@code lsb:nmb}.
    *

@@ -1,6 +1,5 @@
 package io.rulemaker.membership.executor;
 
-import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
@@ -40,15 +39,9 @@ public final class ConnectionAgent implements Executor {
     this.timers = timers;
   }
 
-  public static boolean isFor(AgentId agent) {
-    return "ocf".equals(agent.standard())
-        && "pacemaker".equals(agent.provider())
-        && "remote".equals(agent.type());
-  }
-
   /** Returns whether an operation can succeed only if its executor is connected. */
   public static boolean requiresConnection(OperationRequest request) {
-    return isFor(request.agent()) && starts(request);
+    return request.agent().isRemoteConnection() && starts(request);
   }
 
   /**
@@ -56,7 +49,7 @@ public final class ConnectionAgent implements Executor {
    * Probes change nothing, and a connection exists only in the memory of this process.
    */
   public static boolean hasSideEffects(OperationRequest request) {
-    return !request.probes() && !isFor(request.agent());
+    return !request.probes() && !request.agent().isRemoteConnection();
   }
 
   private static boolean starts(OperationRequest request) {

@@ -88,7 +88,7 @@ public final class LocalWorker implements AutoCloseable {
     Executor all =
         (request, whenDone) -> {
           Executor one = request.agent().standard().equals("stonith") ? devices : guarded;
-          (ConnectionAgent.isFor(request.agent()) ? connections : one).perform(request, whenDone);
+          (request.agent().isRemoteConnection() ? connections : one).perform(request, whenDone);
         };
     this.executor =
         new LocalExecutor(all, started, ActionIdentityVariables::marked, timers, this::report);

@@ -4,7 +4,6 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +80,7 @@ public final class StartBarrier {
    */
   private static boolean isActivating(PerformOperation action) {
     return action.request().type().isActivating()
-        && !ConnectionAgent.isFor(action.request().agent());
+        && !action.request().agent().isRemoteConnection();
   }
 
   private boolean isUnseen(PerformOperation action) {

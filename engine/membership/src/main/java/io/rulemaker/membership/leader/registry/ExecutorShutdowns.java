@@ -11,7 +11,6 @@ import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.UnprobedExecutors;
 import io.rulemaker.membership.lease.Term;
@@ -137,7 +136,7 @@ public final class ExecutorShutdowns {
    */
   public Optional<Event> handleResult(Event event) {
     if (!(event instanceof OperationFinished done)
-        || !ConnectionAgent.isFor(done.request().agent())
+        || !done.request().agent().isRemoteConnection()
         || !done.request().is(Task.STOP)
         || done.result().status() != ExecutionStatus.DONE
         || done.result().exitCode() != ExitCode.OK) {
