@@ -11,11 +11,9 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -35,9 +33,6 @@ public final class LocalExecutor {
 
   /** The term of operations that this executor initiates itself; higher than any leader's term. */
   private static final long LOCAL_TERM = Long.MAX_VALUE;
-
-  /** The resources that {@link #probeStartedResources} reported, until they are stopped. */
-  private final Set<String> reportedActive = new HashSet<>();
 
   private final Executor agents;
   private final StartedResources started;
@@ -84,9 +79,8 @@ public final class LocalExecutor {
   }
 
   /**
-   * Probes the resources started by a previous run of the service and reports those that are still
-   * active. No leader would probe such a resource if its configuration has since been changed or
-   * removed.
+   * Probes the resources started by a previous run of the service and reports the results. No
+   * leader would probe such a resource if its configuration has since been changed or removed.
    *
    * @param instance the instance ID of this node's service, used in the transition keys of the
    *     reports
@@ -180,23 +174,7 @@ public final class LocalExecutor {
 
   /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation action, OperationResult result) {
-    String resource = action.request().resource();
-    boolean local = action.term() == LOCAL_TERM;
-    if (local && StartedResources.isAbsent(result)) {
-      if (!reportedActive.remove(resource)) {
-        return; // The leader already assumes that the resource is stopped.
-      }
-    } else if (local) {
-      reportedActive.add(resource);
-    } else if (action.request().is(Task.STOP)) {
-      reportedActive.remove(resource);
-    }
-    TransitionKey key =
-        local && StartedResources.isActive(result)
-            ? new TransitionKey(0, 0, result.exitCode(), action.key().controller())
-            : action.key();
-    outbox.add(
-        () -> reports.accept(new OperationFinished(key, action.node(), action.request(), result)));
+    outbox.add(() -> reports.accept(action.finished(result)));
   }
 
   /**
@@ -208,12 +186,14 @@ public final class LocalExecutor {
    */
   void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
     OperationRequest requested = action.request();
-    if (started.isDeletedAndInactive(requested)) {
-      outbox.add(() -> locked(() -> whenDone.accept(action, OperationResult.done(ExitCode.OK))));
+    if (started.isUndefinedAndInactive(requested)) {
+      int exitCode = requested.probes() ? ExitCode.NOT_RUNNING : ExitCode.OK;
+      outbox.add(() -> locked(() -> whenDone.accept(action, OperationResult.done(exitCode))));
       return;
     }
     boolean starts = requested.is(Task.START);
-    if (!(starts || requested.probes()) || !started.differsFromStart(requested)) {
+    boolean probesDefinition = requested.probes() && !requested.lacksDefinition();
+    if (!(starts || probesDefinition) || !started.differsFromStart(requested)) {
       callAgent(action, started.effectiveRequest(requested), whenDone);
       return;
     }

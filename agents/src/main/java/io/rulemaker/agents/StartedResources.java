@@ -78,11 +78,11 @@ final class StartedResources {
   }
 
   /**
-   * Returns whether a request targets a deleted OCF resource that is not active on this node. Its
+   * Returns whether a request lacks the definition of an OCF resource that is not active here. Its
    * agent must not be called, because without parameters it would fail or act on another instance.
    */
-  boolean isDeletedAndInactive(OperationRequest requested) {
-    return requested.targetsDeletedResource()
+  boolean isUndefinedAndInactive(OperationRequest requested) {
+    return requested.lacksDefinition()
         && requested.agent().standard().equals("ocf")
         && !started.containsKey(requested.resource());
   }
@@ -98,7 +98,7 @@ final class StartedResources {
    * the parameters that the resource was started with.
    */
   OperationRequest effectiveRequest(OperationRequest requested) {
-    return TASKS_USING_START_PARAMETERS.contains(requested.type())
+    return TASKS_USING_START_PARAMETERS.contains(requested.type()) || requested.lacksDefinition()
         ? withStartParameters(requested)
         : requested;
   }
@@ -112,6 +112,7 @@ final class StartedResources {
     Map<String, String> parameters = new HashMap<>(requested.parameters());
     parameters.keySet().retainAll(OPERATION_PARAMETERS);
     parameters.putAll(resourceParameters(known));
+    parameters.computeIfAbsent("crm_feature_set", known.parameters()::get);
     Map<String, String> meta = new HashMap<>(requested.meta());
     for (String name : CLONE_META_ATTRIBUTES) {
       meta.computeIfAbsent(name, known.meta()::get);

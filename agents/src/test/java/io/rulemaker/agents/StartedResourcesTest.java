@@ -116,10 +116,10 @@ class StartedResourcesTest {
     dispatch("start", ADDRESS, ip(1));
     OperationRequest stop =
         new OperationRequest("vip", ADDRESS, "stop", 0, "n1", Map.of(), Map.of(), 20_000, 0);
-    dispatch(stop.forDeletedResource());
+    dispatch(stop.withoutDefinition());
     assertEquals(Set.of(), up);
     failing.put("stop", ExitCode.NOT_CONFIGURED); // The reaction of Filesystem to no parameters.
-    assertEquals(ExitCode.OK, dispatch(stop.forDeletedResource()).result().exitCode());
+    assertEquals(ExitCode.OK, dispatch(stop.withoutDefinition()).result().exitCode());
     assertEquals(ExitCode.NOT_CONFIGURED, dispatch(stop).result().exitCode());
   }
 
@@ -204,19 +204,19 @@ class StartedResourcesTest {
   }
 
   @Test
-  void reportsStillActiveResourcesAfterServiceRestart() {
+  void probesStartedResourcesAfterServiceRestart() {
     dispatch("start", ADDRESS, ip(1));
     reports.clear();
     executor = service();
     executor.probeStartedResources("second");
     assertEquals(1, reports.size());
     assertEquals(ip(1), reports.get(0).request().parameters());
-    assertEquals(0, reports.get(0).key().targetRc(), "a running resource is not a failure");
+    assertEquals(ExitCode.OK, reports.get(0).result().exitCode());
     reports.clear();
     up.clear();
     executor = service();
     executor.probeStartedResources("third");
-    assertEquals(List.of(), reports, "a stopped resource is not reported");
+    assertEquals(ExitCode.NOT_RUNNING, reports.get(0).result().exitCode());
     assertEquals(Map.of(), stored);
   }
 

@@ -14,6 +14,7 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.ControllerTimer;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingRequest;
@@ -35,6 +36,7 @@ import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.fixtures.GoldenFile;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Voting;
@@ -54,6 +56,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that messages survive a round trip and stay compatible across versions. */
 class WireFormatTest {
+  private static final List<Hold> HOLDS =
+      List.of(new Hold("db", AgentId.parse("ocf:heartbeat:Dummy"), true, true, "web1", null));
+
   private static final TransitionKey KEY = new TransitionKey(3, 17, 7, "u-u-i-d");
   private static final OperationRequest REQUEST =
       new OperationRequest(
@@ -93,6 +98,8 @@ class WireFormatTest {
         new Event.RemoteLeft("box1"),
         new Event.RemoteLost("box1", true),
         new Event.ClockStepped(),
+        new Event.HoldersChanged(
+            List.of(new Holder("web3", Holder.Contact.LEFT, "db", false)), true),
         new Event.PoliciesChanged(),
         new Event.DecisionsPaused(true),
         new Event.TimerFired(new ControllerTimer(ControllerTimer.Kind.ACTION, 2, 5, 3)),
@@ -164,7 +171,7 @@ class WireFormatTest {
         new MemberMessage.ReplicateResponse(129, 4, null),
         new MemberMessage.CheckPoliciesResponse(129, 5, "site.drl:3: unknown fact"),
         new MemberMessage.Resync(129),
-        new MemberMessage.RegisterExecutor(129, "box1#1", 7, 9, List.of("web")),
+        new MemberMessage.RegisterExecutor(129, "box1#1", 7, 9, List.of("web"), HOLDS),
         new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", true, false),
         new MemberMessage.ExecutorProbed(129, "box1#1"),
         new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
@@ -172,7 +179,7 @@ class WireFormatTest {
         new MemberMessage.Report(
             "web2#1", 6, new Event.OperationFinished(KEY, "web1", REQUEST, RESULT), null),
         new MemberMessage.FencedInstance(129, "web3", "web3#2"),
-        new MemberMessage.LeaveRequest(129, "web3#2"),
+        new MemberMessage.LeaveRequest(129, "web3#2", HOLDS),
         new MemberMessage.LeaveResponse(129, "web3#2"));
   }
 
@@ -315,7 +322,8 @@ class WireFormatTest {
             List.of(
                 new MemberMessage.Report("web2#1", 6, new Event.ShutdownRequested("web2"), null)),
             List.of(KEY.toString()),
-            true));
+            true,
+            HOLDS));
   }
 
   private static MemberMessage.StatusSnapshot status(Element cib) {
@@ -416,7 +424,7 @@ class WireFormatTest {
             {"schema":1,"sender":"x1","number":1,
              "body":{"is":"RegisterExecutor","term":64,"instance":"x1#1"}}""");
     assertEquals(
-        new MemberMessage.RegisterExecutor(64, "x1#1", 0, 0, List.of()),
+        new MemberMessage.RegisterExecutor(64, "x1#1", 0, 0, List.of(), List.of()),
         wire.read(executor).orElseThrow().message());
   }
 

@@ -79,13 +79,13 @@ final class ActionStarter {
   private void perform(GraphAction action, Step step) {
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
-    long longestMs = timeouts.longestMs(cib.element(), request.resource());
+    long longestMs = longestTimeoutMs(request.resource());
     if (!action.executor().equals(action.node()) && longestMs > request.timeoutMs()) {
       request = request.withLongestTimeout(longestMs);
     }
     boolean deactivates = action.is(Task.STOP) || action.is(Task.DEMOTE);
     if (deactivates && !cib.isConfigured(request.resource())) {
-      request = request.forDeletedResource();
+      request = request.withoutDefinition();
     }
     controller.records().recordPending(action, key, step.nowSeconds());
     step.add(new PerformOperation(key, term, action.executor(), request));
@@ -99,6 +99,10 @@ final class ActionStarter {
       long queueMs = longestMs - OperationRequest.DEFAULT_TIMEOUT_MS;
       expectResponse(action, delayMs + queueMs + request.timeoutMs(), step);
     }
+  }
+
+  long longestTimeoutMs(String resource) {
+    return timeouts.longestMs(cib.element(), resource);
   }
 
   private void fence(GraphAction action, Step step) {

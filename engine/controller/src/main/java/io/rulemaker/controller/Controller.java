@@ -179,6 +179,21 @@ public final class Controller {
     return settings.fencingTimeoutMs();
   }
 
+  /** Returns the cluster's {@code fencing-action}. */
+  public String fencingAction() {
+    return settings.options().fencingAction;
+  }
+
+  /** Returns the longest timeout among the operations of a resource, in ms. */
+  public long longestTimeoutMs(String resource) {
+    return starter.longestTimeoutMs(resource);
+  }
+
+  /** Returns whether the configuration has the resource of an instance. */
+  public boolean isConfigured(String instance) {
+    return cib.isConfigured(instance);
+  }
+
   /**
    * Returns whether watchdog fencing was inactive in the latest decision; false before the first
    * decision.
@@ -460,7 +475,7 @@ public final class Controller {
     }
   }
 
-  Identity identity() {
+  public Identity identity() {
     return identity;
   }
 

@@ -259,6 +259,17 @@ public sealed interface Event extends Message {
     }
   }
 
+  /**
+   * The nodes that the exclusion check reports as possible holders of resources have changed.
+   *
+   * @param unblocked whether an action that the check refused is safe now
+   */
+  record HoldersChanged(List<Holder> holders, boolean unblocked) implements Event {
+    public HoldersChanged {
+      holders = Require.all(holders, "holders");
+    }
+  }
+
   /** A local policy file changed, or an operator enabled a disabled policy. */
   record PoliciesChanged() implements Event {}
 

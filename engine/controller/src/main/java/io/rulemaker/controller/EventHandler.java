@@ -60,6 +60,12 @@ final class EventHandler {
       results.handleOperation(e, step);
     } else if (event instanceof Event.FencingFinished e) {
       results.handleFencing(e, step);
+    } else if (event instanceof Event.HoldersChanged e) {
+      Holder.write(cib.element(), Holder.REPORTED, e.holders());
+      cib.statusChanged();
+      if (e.unblocked()) {
+        controller.requestDecision("a blocked resource is no longer held by another node");
+      }
     } else if (event instanceof Event.ClockStepped) {
       controller.abortAndDecide("the system clock changed");
     } else if (event instanceof Event.PoliciesChanged) {

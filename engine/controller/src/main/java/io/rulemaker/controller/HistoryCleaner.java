@@ -62,15 +62,14 @@ final class HistoryCleaner {
   }
 
   /**
-   * Returns whether to clear the history of a node. A refresh of all nodes skips those that are
-   * lost: they cannot be probed, so their resources would appear to be stopped.
+   * Returns whether to clear the history of a node. A lost node is skipped: it cannot be probed, so
+   * its resources would appear to be stopped.
    */
   private static boolean appliesTo(Event.HistoryCleared event, Element state) {
-    if (event.node() != null) {
-      return event.node().equals(state.get("uname"));
-    }
     boolean lostMember = "down".equals(state.get("join")) && "member".equals(state.get("expected"));
-    return event.failuresOnly() || !(lostMember || state.has(StatusReader.NODE_LOST));
+    return (event.node() == null || event.node().equals(state.get("uname")))
+        && !lostMember
+        && !state.has(StatusReader.NODE_LOST);
   }
 
   /** Clears the selected fail counts, and returns whether the history must be cleared too. */

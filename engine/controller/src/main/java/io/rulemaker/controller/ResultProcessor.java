@@ -45,8 +45,22 @@ final class ResultProcessor {
         && event.request().node().equals(action.node())) {
       handleResult(action, event, step);
     } else {
-      handleUnsolicitedResult(event, step);
+      handleUnsolicitedResult(expectingFinding(event), step);
     }
+  }
+
+  /** Adjusts the key of a probe that found its resource healthy, which is not a failure. */
+  private static OperationFinished expectingFinding(OperationFinished event) {
+    OperationResult result = event.result();
+    TransitionKey key = event.key();
+    boolean found =
+        result.status() == ExecutionStatus.DONE && ExitCode.isHealthy(result.exitCode());
+    if (!event.request().probes() || !found || key.transition() != 0) {
+      return event;
+    }
+    TransitionKey expected =
+        new TransitionKey(key.action(), 0, result.exitCode(), key.controller());
+    return new OperationFinished(expected, event.node(), event.request(), result);
   }
 
   private void handleResult(GraphAction action, OperationFinished event, Step step) {
@@ -54,6 +68,10 @@ final class ResultProcessor {
     OperationResult result = event.result();
     if (wasRejected(result)) {
       OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
+      if (result.equals(OperationResult.refused())) {
+        controller.transition().block(action.id());
+        return;
+      }
       controller.transition().fail(action.id());
       // Any other rejection means that the node is leaving or follows a newer leader. A retry would
       // be rejected too, so wait for the event that reports the change.

@@ -1,5 +1,6 @@
 package io.rulemaker.controller;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.rules.TimeDependence;
 import io.rulemaker.rules.fact.NodeCapacity;
@@ -9,6 +10,7 @@ import io.rulemaker.scheduler.WakeUp;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.summary.OperatorHints;
@@ -35,6 +37,8 @@ import java.util.Set;
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
  * @param activeResources the ids of the resources that are active before the transition
+ * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
+ *     because of their {@code requires} setting; empty if fencing is disabled
  * @param hints the conditions that require an operator, one line each
  */
 public record TransitionPlan(
@@ -51,6 +55,7 @@ public record TransitionPlan(
     Map<String, ObservedNode> nodes,
     Set<String> resourceNames,
     Set<String> activeResources,
+    Set<String> unfencedResources,
     List<Problem> problems,
     List<String> hints,
     PolicyReport policies) {
@@ -106,9 +111,25 @@ public record TransitionPlan(
         nodes,
         ActionNames.resourceNames(cluster),
         active,
+        unfencedResources(cluster),
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
         PolicyReport.of(cluster));
+  }
+
+  private static Set<String> unfencedResources(Cluster cluster) {
+    Set<String> ids = new HashSet<>();
+    for (Primitive primitive : cluster.primitives()) {
+      if (cluster.options().fencingEnabled && !primitive.config.needsFencing()) {
+        ids.add(InstanceIds.stripInstanceNumber(primitive.id));
+      }
+    }
+    return ids;
+  }
+
+  /** Returns whether a resource instance may be activated only after lost nodes are fenced. */
+  public boolean needsFencing(String instance) {
+    return fencingEnabled && !unfencedResources.contains(InstanceIds.stripInstanceNumber(instance));
   }
 
   /** Returns the node with the given name, ignoring case, or null if there is none. */

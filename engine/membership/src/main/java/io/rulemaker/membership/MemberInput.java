@@ -5,6 +5,7 @@ import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.rules.PolicySource;
 import java.util.Collections;
 import java.util.List;
@@ -95,6 +96,12 @@ public sealed interface MemberInput {
 
   /** The predicted impact of each failure, computed from a {@link MemberOutput.SaveInput}. */
   record SurvivalFound(AnalysisResult survival) implements MemberInput {}
+
+  /**
+   * An earlier service instance started resources on this node, and did not stop them. This input
+   * must precede all messages.
+   */
+  record ResourcesInherited(List<OperationRequest> started) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
   record LocalEvent(Event event) implements MemberInput {

@@ -74,6 +74,7 @@ public sealed interface MemberMessage extends Message {
    * @param pendingActions the keys of the actions pending on its executor; null if sent by an older
    *     release
    * @param recovering whether it is a non-voting follower because it has not caught up yet
+   * @param holds the resources that may be active on it, after all of its reports
    */
   record VoteResponse(
       long term,
@@ -89,7 +90,8 @@ public sealed interface MemberMessage extends Message {
       long acknowledged,
       List<Report> reports,
       List<String> pendingActions,
-      boolean recovering)
+      boolean recovering,
+      List<Hold> holds)
       implements MemberMessage {
     public VoteResponse {
       Require.name(instance, "instance");
@@ -98,6 +100,12 @@ public sealed interface MemberMessage extends Message {
       reports = Require.all(reports, "reports");
       pendingActions =
           pendingActions == null ? null : Require.all(pendingActions, "pendingActions");
+      holds = Require.copyOrEmpty(holds, "holds");
+    }
+
+    /** Returns the number of the sender's last report. */
+    public long lastReport() {
+      return acknowledged + reports.size();
     }
   }
 
@@ -356,11 +364,14 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * A follower's answer to {@code LetLeave}: the follower runs no resources and accepts no further
-   * actions. From then on, its absence is not treated as a failure.
+   * A follower's answer to {@code LetLeave}: the follower accepts no further actions. From then on,
+   * its absence is not treated as a failure.
+   *
+   * @param holds the resources that it leaves running, for example because they are unmanaged
    */
-  record LeaveRequest(long term, String instance) implements MemberMessage {
+  record LeaveRequest(long term, String instance, List<Hold> holds) implements MemberMessage {
     public LeaveRequest {
+      holds = Require.copyOrEmpty(holds, "holds");
       Require.name(instance, "instance");
     }
   }
@@ -381,14 +392,21 @@ public sealed interface MemberMessage extends Message {
    * @param lastReport the number of its last report; the executor will resend all reports after
    *     {@code acknowledged}
    * @param busyResources the resources that have pending actions on the executor
+   * @param holds the resources that may be active on the executor, after all of its reports
    */
   record RegisterExecutor(
-      long term, String instance, long acknowledged, long lastReport, List<String> busyResources)
+      long term,
+      String instance,
+      long acknowledged,
+      long lastReport,
+      List<String> busyResources,
+      List<Hold> holds)
       implements MemberMessage {
     public RegisterExecutor {
       Require.term(term, "term");
       Require.name(instance, "instance");
       busyResources = Require.copyOrEmpty(busyResources, "busyResources");
+      holds = Require.copyOrEmpty(holds, "holds");
     }
   }
 

@@ -256,7 +256,9 @@ class ConfigurationTest {
       throws CibException {
     ScriptedCluster.Machine a = cluster.machine("a");
     Element configuration = a.state().cib().child("configuration").copy();
-    configuration.child(section).add(CibReader.parse("<cib>" + xml + "</cib>", "the test").children().get(0).copy());
+    configuration
+        .child(section)
+        .add(CibReader.parse("<cib>" + xml + "</cib>", "the test").children().get(0).copy());
     Command change = new Command.ChangeConfiguration(null, configuration, "created", "the test");
     assertInstanceOf(Reply.Done.class, a.answer(change));
     cluster.settle();

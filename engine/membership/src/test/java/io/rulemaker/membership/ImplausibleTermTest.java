@@ -36,7 +36,8 @@ class ImplausibleTermTest {
   void preventsExecutorFromRaisingTermIncrementally() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (int bits = 30; bits < 50; bits++) {
-      Message registration = new MemberMessage.RegisterExecutor(1L << bits, "x#1", 0, 0, List.of());
+      Message registration =
+          new MemberMessage.RegisterExecutor(1L << bits, "x#1", 0, 0, List.of(), List.of());
       cluster
           .machine(cluster.machine("a").state().leader())
           .step(new MemberInput.MessageReceived("x", registration));

@@ -12,6 +12,7 @@ import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.fencing.sbd.SbdReport;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
@@ -190,6 +191,7 @@ public final class NodeService {
       restartGuard.admit(
           executor ? () -> ExecutorNode.usesStorageFencing(document) : current::usesStorageFencing,
           started.load());
+      loop.offer(new MemberInput.ResourcesInherited(started.load()));
       this.worker =
           new LocalWorker(
               config, loop, network.link, current, sbd, started, timers, clocks.monotonic());

@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
@@ -331,6 +332,7 @@ public final class SimulatedMachine {
     MemberSettings settings =
         new MemberSettings(name, VirtualCluster.NAME, quorum, localFailureTimeoutMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
+    service.take(new MemberInput.ResourcesInherited(List.copyOf(started.values())));
     if (wallOffsetMs() != 0) {
       service.clockStepped(wallOffsetMs());
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.PrivateAttributes;
 import io.rulemaker.fencing.sbd.SbdProblems;
 import io.rulemaker.membership.Reply;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A condition that is harmless for now, but would turn the next failure into an outage or a split
+ * A condition that blocks a resource, or would turn the next failure into an outage or a split
  * brain. The status, the web console, the metrics and the health endpoint all show the same
  * warnings.
  *
@@ -37,6 +38,7 @@ public record SafetyWarning(Kind kind, String node, String message) {
     FENCING_DISABLED,
     DATA_DIRECTORY_UNWRITABLE,
     SBD_NOT_READY,
+    POSSIBLE_HOLDER,
     POLICY_DISABLED,
     POLICY_CONFLICT,
     POLICY_ENDANGERS_DATA;
@@ -63,6 +65,9 @@ public record SafetyWarning(Kind kind, String node, String message) {
     }
     PrivateAttributes.byNode(state.cib(), STORAGE_ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
+    for (Holder holder : Holder.read(state.cib(), Holder.REPORTED)) {
+      warnings.add(new SafetyWarning(Kind.POSSIBLE_HOLDER, holder.node(), holder.describe()));
+    }
     addPolicyWarnings(PolicyRecord.of(state.cib()), warnings);
     return warnings;
   }

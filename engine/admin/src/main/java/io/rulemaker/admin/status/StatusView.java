@@ -12,6 +12,7 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.FailCountAttributes;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
@@ -68,7 +69,8 @@ public record StatusView(Reply.State state, Cluster cluster) {
         .filter(node -> node.online() ? isUnreachableExecutor(node) : node.unclean())
         .forEach(node -> nodes.add(node.name));
     boolean live = !state.members().isEmpty();
-    return new Uncertainty(recorded.stale(), nodes, live ? HiddenFailure.in(cluster) : Set.of());
+    return new Uncertainty(
+        recorded.stale(), nodes, live ? HiddenFailure.in(cluster) : Set.of(), recorded.holders());
   }
 
   /**
@@ -96,7 +98,8 @@ public record StatusView(Reply.State state, Cluster cluster) {
         nodes.add(name);
       }
     }
-    return new Uncertainty(state.leader() == null, nodes, Set.of());
+    return new Uncertainty(
+        state.leader() == null, nodes, Set.of(), Holder.read(state.cib(), Holder.REPORTED));
   }
 
   /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */

@@ -4,6 +4,7 @@ import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.rules.BuiltInChange;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Justification;
@@ -46,6 +47,7 @@ public final class Explainer {
 
   private ResourceExplanation resource(Resource resource, boolean asked) {
     Reason.Choice choice = choice(resource);
+    List<String> holders = describeHolders(resource);
     String obstacle = obstacle(resource, choice, asked);
     return new ResourceExplanation(
         resource.id,
@@ -54,10 +56,19 @@ public final class Explainer {
         PlacementText.text(resource, outcome().of(resource)),
         obstacle.isEmpty() ? describeChoice(resource, choice) : obstacle,
         !obstacle.isEmpty(),
-        notes(resource, asked),
+        Stream.concat(holders.stream(), notes(resource, asked).stream()).toList(),
         nodes(resource),
         actions().of(resource),
         resource.children().stream().map(child -> resource(child, false)).toList());
+  }
+
+  /** Describes the nodes that block a resource in a running cluster, whatever the decision is. */
+  private List<String> describeHolders(Resource resource) {
+    return Holder.read(cluster.cib, Holder.REPORTED).stream()
+        .filter(holder -> resource.primitives().stream().anyMatch(each -> holder.mayHold(each.id)))
+        .filter(holder -> holder.resource() != null || resource.role() == Role.STOPPED)
+        .map(holder -> "blocked: " + holder.describe())
+        .toList();
   }
 
   /** Explains whether and why an action runs; returns one explanation per action with this key. */

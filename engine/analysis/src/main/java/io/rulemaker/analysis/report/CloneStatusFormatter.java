@@ -135,9 +135,8 @@ public record CloneStatusFormatter(
       if (!occupied.contains(node)) {
         String masked = maskedText(maskedProbes, clone, node);
         String status = masked == null ? plain : "Stopped (" + masked + ")";
-        lists
-            .computeIfAbsent(unknown.stale() ? "UNKNOWN" : status, s -> new ArrayList<>())
-            .add(node.name);
+        boolean known = !unknown.stale() && !unknown.mayHold(node, clone);
+        lists.computeIfAbsent(known ? status : "UNKNOWN", s -> new ArrayList<>()).add(node.name);
       }
     }
     return lists;

@@ -79,13 +79,16 @@ public record OperationRequest(
     return withMeta(LONGEST_TIMEOUT, Long.toString(ms));
   }
 
-  /** Marks the resource as deleted from the configuration, which means it has no parameters. */
-  public OperationRequest forDeletedResource() {
+  /**
+   * Marks the request as having no parameters, for example because its resource was deleted. The
+   * node uses those with which it started the resource.
+   */
+  public OperationRequest withoutDefinition() {
     return withMeta(DELETED, "true");
   }
 
-  /** Returns whether the request was marked by {@link #forDeletedResource}. */
-  public boolean targetsDeletedResource() {
+  /** Returns whether the request was marked by {@link #withoutDefinition}. */
+  public boolean lacksDefinition() {
     return meta.containsKey(DELETED);
   }
 

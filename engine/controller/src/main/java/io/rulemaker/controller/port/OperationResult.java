@@ -60,6 +60,11 @@ public record OperationResult(
         ExitCode.ERROR, ExecutionStatus.INVALID, "this node had lost contact with the leader");
   }
 
+  /** Creates the result of an action that the leader's exclusion check did not dispatch. */
+  public static OperationResult refused() {
+    return undelivered("another node may be running the resource");
+  }
+
   /** Creates the confirmation that a recurring operation with a start delay has been scheduled. */
   public static OperationResult scheduled(int expectedExitCode) {
     return new OperationResult(expectedExitCode, ExecutionStatus.DONE, NOT_RUN_YET, "", 0);

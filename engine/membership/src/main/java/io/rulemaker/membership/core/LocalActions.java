@@ -19,6 +19,7 @@ public final class LocalActions {
   private final StatusReplica replica;
   private final DuplicateFilter received = new DuplicateFilter();
   private final Set<String> pendingKeys = new HashSet<>();
+  private final Holdings holdings = new Holdings();
   private final List<StartedFencing> fencings = new ArrayList<>();
 
   /**
@@ -37,6 +38,7 @@ public final class LocalActions {
   public void perform(PerformOperation action) {
     if (received.isNew(action)) {
       pendingKeys.add(action.key().toString());
+      holdings.begin(action);
       out.add(new MemberOutput.Perform(action));
     }
   }
@@ -63,6 +65,7 @@ public final class LocalActions {
   public String finish(Event event) {
     if (event instanceof Event.OperationFinished result) {
       pendingKeys.remove(result.key().toString());
+      holdings.finish(result);
     } else if (event instanceof Event.FencingFinished result) {
       for (StartedFencing started : fencings) {
         if (Objects.equals(started.action().key(), result.key())
@@ -73,6 +76,11 @@ public final class LocalActions {
       }
     }
     return null;
+  }
+
+  /** Returns the resources that may be active on this node. */
+  public Holdings holdings() {
+    return holdings;
   }
 
   public List<String> pendingKeys() {

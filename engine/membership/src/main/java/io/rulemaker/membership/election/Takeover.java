@@ -189,7 +189,6 @@ public final class Takeover {
    * lost.
    */
   private void findRegisteredNodes() {
-    boolean assumeLost = hasStatus() || startupFencing;
     for (String name : PossiblyActiveNodes.of(document.cib())) {
       if (!view.isMember(name)) {
         registeredExecutors.add(name);
@@ -204,7 +203,7 @@ public final class Takeover {
       }
       if (view.isMember(name) && !follows(name)) {
         left.remove(name);
-        List<String> category = assumeLost ? lost : assumedDown;
+        List<String> category = assumesMissingNodesDown() ? assumedDown : lost;
         if (!category.contains(name)) {
           category.add(name);
         }
@@ -219,6 +218,25 @@ public final class Takeover {
   /** Returns the unreachable members that may be running resources. */
   public List<String> lost() {
     return lost;
+  }
+
+  /**
+   * Returns the unreachable members that are not known to be down, however long ago they were lost.
+   */
+  public Set<String> unconfirmedMembers() {
+    Set<String> names = new HashSet<>(lost);
+    absent.forEach(
+        (name, copy) -> {
+          if (view.isMember(name) && "member".equals(copy.head().get("expected"))) {
+            names.add(name);
+          }
+        });
+    return names;
+  }
+
+  /** Returns whether a missing node counts as down, as {@code startup-fencing=false} requests. */
+  public boolean assumesMissingNodesDown() {
+    return !hasStatus() && !startupFencing;
   }
 
   /** Returns the unreachable executors that may be running resources. */

@@ -172,6 +172,8 @@ public final class ExecutorNode implements Participant {
     } else if (input instanceof MemberInput.StoreFailed failure) {
       disk.complete(failure.writeId(), failure.reason())
           .forEach(callback -> callback.done(failure.reason()));
+    } else if (input instanceof MemberInput.ResourcesInherited inherited) {
+      resources.holdings().inherit(inherited.started());
     } else if (input instanceof MemberInput.LocalEvent local) {
       handleLocalEvent(local.dated(nowMs + wallOffsetMs));
     } else if (input instanceof MemberInput.ClockStepped step) {
@@ -352,7 +354,12 @@ public final class ExecutorNode implements Participant {
 
   private MemberMessage.RegisterExecutor registration(long term) {
     return new MemberMessage.RegisterExecutor(
-        term, instance, reports.acknowledged(), reports.last(), resources.busy());
+        term,
+        instance,
+        reports.acknowledged(),
+        reports.last(),
+        resources.busy(),
+        resources.holdings().all());
   }
 
   private void handleRegistrationResponse(MemberMessage.RegisterExecutorResponse response) {

@@ -11,6 +11,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.DuplicateFilter;
+import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.Outbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -58,6 +59,7 @@ final class LocalResources {
   /** The local stops or demotions that have not begun, in the order in which they must run. */
   private final Deque<OperationRequest> queued = new ArrayDeque<>();
 
+  private final Holdings holdings = new Holdings();
   private final DuplicateFilter received = new DuplicateFilter();
   private Shutdown shutdown = Shutdown.NONE;
   private String instance;
@@ -91,6 +93,7 @@ final class LocalResources {
   void perform(PerformOperation action) {
     if (received.isNew(action)) {
       pending.put(action.key().toString(), action);
+      holdings.begin(action);
       out.add(new MemberOutput.Perform(action));
     }
   }
@@ -106,6 +109,10 @@ final class LocalResources {
       TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
       perform(new PerformOperation(key, disk.promised(), node, queued.remove()));
     }
+  }
+
+  Holdings holdings() {
+    return holdings;
   }
 
   List<String> busy() {
@@ -181,6 +188,7 @@ final class LocalResources {
    */
   void handleResult(OperationFinished done) {
     pending.remove(done.key().toString());
+    holdings.finish(done);
     if (done.result().status() != ExecutionStatus.INVALID) { // A rejected operation never ran.
       track(done.request(), done.result());
     }

@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
@@ -18,7 +19,7 @@ import io.rulemaker.membership.fencing.FencingHistory;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
-import io.rulemaker.membership.leader.executors.StartBarrier;
+import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
@@ -30,9 +31,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Sends the controller's actions to their nodes once the {@link StartBarrier} and the {@code
- * RegistrationBarrier} let them pass. For actions that are never sent, it generates results that
- * the controller receives after its current step.
+ * Sends the controller's actions to their nodes once the {@code RegistrationBarrier} lets them
+ * pass, unless the {@link ExclusionGuard} refuses them. For actions that are never sent, it
+ * generates results that the controller receives after its current step.
  */
 final class ActionDispatcher {
   private static final String NOT_REGISTERED =
@@ -47,17 +48,14 @@ final class ActionDispatcher {
   private final Replication replication;
   private final NodeRegistry registry;
   private final RegisteredExecutors registered;
-  private final StartBarrier startBarrier;
+  private final ExclusionGuard guard;
   private final ExecutorActionRouter router;
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
   private final List<Event> results = new ArrayList<>();
+  private final List<PerformOperation> refused = new ArrayList<>();
 
-  ActionDispatcher(
-      LeaderContext leader,
-      Replication replication,
-      StartBarrier startBarrier,
-      ExecutorActionRouter router) {
+  ActionDispatcher(LeaderContext leader, Replication replication, ExecutorActionRouter router) {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.view = leader.member().view();
@@ -67,7 +65,7 @@ final class ActionDispatcher {
     this.replication = replication;
     this.registry = leader.registry();
     this.registered = leader.registered();
-    this.startBarrier = startBarrier;
+    this.guard = registry.guard();
     this.router = router;
     this.fencings = leader.fencings();
     this.promises = leader.promises();
@@ -75,11 +73,7 @@ final class ActionDispatcher {
 
   /** Dispatches an action now, or once it has passed all barriers. */
   void submit(PerformOperation action) {
-    if (startBarrier.deferIfEarly(action)) {
-      return;
-    }
-    ObservedNode target = control.nodeNamed(action.request().node());
-    String node = target != null && target.remoteNode() ? action.request().node() : action.node();
+    String node = receiver(action);
     if (!control.fences() || replication.isRegistered(node)) {
       dispatch(action);
       return;
@@ -91,25 +85,47 @@ final class ActionDispatcher {
     }
   }
 
+  /** Returns the member or executor that runs an action. */
+  private String receiver(PerformOperation action) {
+    ObservedNode target = control.nodeNamed(action.request().node());
+    return target != null && target.remoteNode() ? action.request().node() : action.node();
+  }
+
   private void dispatch(PerformOperation action) {
+    if (router.defer(action, control.nodeNamed(action.request().node()))) {
+      return;
+    }
+    send(action, receiver(action));
+  }
+
+  /** Sends an action to a node, unless it could violate mutual exclusion. */
+  void send(PerformOperation action, String node) {
     Invariant.check(
         term.isActive() && !term.guard().isLeaseInDoubt(),
         "only a leader with a valid lease dispatches actions");
-    if (router.route(action, control.nodeNamed(action.request().node()))) {
+    if (!obstacles(action).isEmpty()) {
+      refused.add(action);
+      results.add(action.finished(OperationResult.refused()));
       return;
     }
-    if (action.node().equals(self.name())) {
+    guard.recordDispatch(node, action);
+    if (node.equals(self.name())) {
       localActions.perform(action);
     } else {
-      out.send(action.node(), action);
+      out.send(node, action);
     }
   }
 
-  /** Resubmits the actions released by the start barrier, unless a new decision is due. */
-  void releaseStarts() {
-    if (!control.controller().waits()) {
-      resume(startBarrier.release(), this::submit);
-    }
+  /** Returns the holders because of which an action is unsafe now. */
+  Set<Holder> obstacles(PerformOperation action) {
+    boolean needsFencing =
+        control.controller().decision().needsFencing(action.request().resource());
+    return guard.obstacles(receiver(action), action.request(), needsFencing);
+  }
+
+  /** Returns the refused actions. The caller removes those that are resolved or obsolete. */
+  List<PerformOperation> refused() {
+    return refused;
   }
 
   /** Dispatches the deferred actions for nodes that the CIB now lists as possibly active. */
@@ -148,7 +164,6 @@ final class ActionDispatcher {
    */
   void withdrawDeferred() {
     List<PerformOperation> actions = router.drainAll();
-    actions.addAll(startBarrier.drainAll());
     actions.addAll(registry.barrier().drainAll());
     Set<String> absent = new TreeSet<>();
     for (PerformOperation action : actions) {

@@ -5,9 +5,11 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Holdings;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -22,6 +24,7 @@ import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Passes events to the leader's controller, executes its effects, and resumes the work that those
@@ -42,6 +45,8 @@ public final class ControlLoop {
   private final MemberChanges memberChanges;
   private final ExecutorShutdowns shutdowns;
   private final ProbedExecutors probed;
+  private final HolderResolver holders;
+  private final Holdings localHoldings;
 
   /** The {@code LetLeave} effects that are deferred until all voter changes are complete. */
   private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
@@ -66,6 +71,8 @@ public final class ControlLoop {
     this.memberChanges = memberChanges;
     this.shutdowns = shutdowns;
     this.probed = new ProbedExecutors(leader);
+    this.holders = new HolderResolver(leader, dispatcher);
+    this.localHoldings = leader.member().localActions().holdings();
   }
 
   /** Runs the controller once the leader's lease is known to be valid. */
@@ -119,6 +126,9 @@ public final class ControlLoop {
 
   void handleTimer(String name) {
     probed.handleTimer(name);
+    if (holders.handleTimer(name)) {
+      submit(List.of());
+    }
     control.handleTimer(name).ifPresent(this::submit);
   }
 
@@ -148,20 +158,22 @@ public final class ControlLoop {
   void execute(Effects effects) {
     effects.all().forEach(this::executeEffect);
     promises.releaseIfUnused();
-    dispatcher.releaseStarts();
     for (String executor : shutdowns.deferred()) {
       if (shutdowns.resumeIfReady(executor)) {
         beginExecutorShutdown(executor);
       }
     }
     shutdowns.releaseStopped();
+    registry.forgetDeletedNodes();
     publish();
     advanceReplication();
     updateRegistry();
     if (control.controller().waits()) {
       dispatcher.withdrawDeferred();
     }
-    List<Event> results = dispatcher.drainResults();
+    Optional<Event> holdersChanged = holders.advance();
+    List<Event> results = new ArrayList<>(dispatcher.drainResults());
+    holdersChanged.ifPresent(results::add);
     if (!results.isEmpty()) {
       submit(results);
     }
@@ -169,6 +181,7 @@ public final class ControlLoop {
 
   void executeEffect(Effect effect) {
     control.observe(effect);
+    holders.observe(effect);
     if (effect instanceof PerformOperation action) {
       dispatcher.submit(action);
     } else if (effect instanceof FenceNode action) {
@@ -257,7 +270,7 @@ public final class ControlLoop {
     pendingLeaves.clear();
     for (Effect.LetLeave permission : due) {
       if (permission.node().equals(self.name())) {
-        handleLeaveRequest(self.name(), self.instance());
+        handleLeaveRequest(self.name(), self.instance(), localHoldings.all());
       } else {
         out.send(permission.node(), permission);
       }
@@ -265,8 +278,9 @@ public final class ControlLoop {
   }
 
   /** Handles a follower's request to leave, which it repeats until it gets a response. */
-  void handleLeaveRequest(String node, String instance) {
+  void handleLeaveRequest(String node, String instance, List<Hold> holds) {
     if (instance.equals(term.followers().instance(node))) {
+      registry.guard().recordLeft(node, holds);
       registry.leaveRequests().add(node);
       updateRegistry();
     }

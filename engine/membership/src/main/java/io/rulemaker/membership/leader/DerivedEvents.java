@@ -26,9 +26,9 @@ record DerivedEvents(
           all.addAll(router.abandon(target));
           all.add(new Event.RemoteLost(target, false));
         }
-        // An executor that is registered again has rebooted since it was fenced.
-        if (!registered.has(target)) {
-          registry.recordExecutorDown(target);
+        // A node that is admitted again has rebooted since it was fenced.
+        if (!registered.has(target) && !term.followers().has(target)) {
+          registry.recordDown(target);
         }
       }
     }

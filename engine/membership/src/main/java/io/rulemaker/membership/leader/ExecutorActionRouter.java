@@ -20,9 +20,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Routes actions to executors. An action is sent to its executor, or queued until the executor
- * registers. If the leader stops waiting for the executor, the controller is notified that the
- * executor has left.
+ * Queues the actions for an executor until it registers. If the leader stops waiting for the
+ * executor, the controller is notified that the executor has left.
  */
 final class ExecutorActionRouter {
   private static final String TIMER = "executor ";
@@ -45,24 +44,20 @@ final class ExecutorActionRouter {
     this.barrier = leader.registry().barrier();
   }
 
-  /** Sends or queues an action that involves an executor. Returns false for all other actions. */
-  boolean route(PerformOperation action, ObservedNode node) {
+  /** Queues an action that must wait for an executor, and returns whether it did so. */
+  boolean defer(PerformOperation action, ObservedNode node) {
     String connection = action.request().resource();
     if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(action.request())) {
       attempts.computeIfAbsent(connection, n -> new ArrayList<>()).add(action);
       return true;
     }
-    if (node == null || !node.remoteNode()) {
+    String name = action.request().node();
+    if (node == null || !node.remoteNode() || registered.has(name)) {
       return false;
     }
-    String name = action.request().node();
-    if (registered.has(name)) {
-      out.send(name, action);
-    } else {
-      queued.computeIfAbsent(name, n -> new ArrayList<>()).add(action);
-      if (registered.isAbsent(name)) {
-        deferResponse(name);
-      }
+    queued.computeIfAbsent(name, n -> new ArrayList<>()).add(action);
+    if (registered.isAbsent(name)) {
+      deferResponse(name);
     }
     return true;
   }

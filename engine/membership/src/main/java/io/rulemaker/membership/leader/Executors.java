@@ -3,6 +3,8 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.FailCountAttributes;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.LostExecutors;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
@@ -17,8 +19,6 @@ import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.AwaitedExecutors;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
-import io.rulemaker.membership.leader.executors.StartBarrier;
-import io.rulemaker.membership.leader.executors.UnprobedExecutors;
 import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.Term;
@@ -35,6 +35,9 @@ import java.util.function.Supplier;
  * connection resource matters only to the scheduler.
  */
 public final class Executors {
+  /** How long a leader waits for a connected executor to register, in lease periods. */
+  private static final int REGISTRATION_TIMEOUT_LEASES = 5;
+
   private final LocalNode self;
   private final Outbox out;
   private final MemberView view;
@@ -46,21 +49,19 @@ public final class Executors {
   private final StatusPublisher publisher;
   private final RegisteredExecutors registered;
   private final AwaitedExecutors awaited;
-  private final UnprobedExecutors unprobed;
-  private final StartBarrier startBarrier;
   private final ExecutorActionRouter router;
   private final ActionDispatcher dispatcher;
   private final ExecutorShutdowns shutdowns;
   private final Acknowledgements acknowledgements;
   private final ControlLoop loop;
   private final boolean startupFencing;
+  private final boolean assumesMissingNodesDown;
 
   /** The first registration of each executor, which lists its pending actions at that time. */
   private final Map<String, MemberMessage.RegisterExecutor> initialRegistrations = new HashMap<>();
 
   Executors(
       LeaderContext leader,
-      StartBarrier startBarrier,
       ExecutorActionRouter router,
       ActionDispatcher dispatcher,
       ExecutorShutdowns shutdowns,
@@ -76,14 +77,13 @@ public final class Executors {
     this.publisher = leader.publisher();
     this.registered = leader.registered();
     this.awaited = registered.awaited();
-    this.unprobed = leader.unprobed();
-    this.startBarrier = startBarrier;
     this.router = router;
     this.dispatcher = dispatcher;
     this.shutdowns = shutdowns;
     this.acknowledgements = new Acknowledgements(leader);
     this.loop = loop;
     this.startupFencing = leader.start().startupFencing();
+    this.assumesMissingNodesDown = leader.start().assumesMissingNodesDown();
   }
 
   public boolean isRegistered(String node) {
@@ -92,7 +92,6 @@ public final class Executors {
 
   /** Starts the grace period, in ms, in which previously online executors must register. */
   void await(long forMs) {
-    awaited.names().forEach(unprobed::wasUp);
     awaited.drainLost(view.executors());
     if (awaited.any()) {
       out.timer(AwaitedExecutors.TIMER, forMs);
@@ -112,13 +111,8 @@ public final class Executors {
     fencings.recordInstanceUp(node, instance);
     String before = registered.add(node, instance);
     view.recordInstance(node, instance);
-    registry.recordExecutorRegistered(node);
-    if (awaited.remove(node)) {
-      unprobed.recordRegistration(node);
-      startBarrier.recordRegistration(node, message.lastReport());
-      long known = publisher.lastProcessedReport(node, instance);
-      startBarrier.recordReport(node, Math.max(known, message.acknowledged()));
-    }
+    registry.recordExecutorRegistered(node, message);
+    awaited.remove(node);
     boolean restarted = before != null && !before.equals(instance);
     if (restarted) {
       loop.submit(new Event.RemoteLost(node, false));
@@ -135,7 +129,7 @@ public final class Executors {
     boolean reprobe =
         (registered.clearLost(node) && !restarted)
             || missed
-            || (markedLost && unprobed.isUnknown(node))
+            || (markedLost && !control.hasHistory(node))
             || (before == null && LostExecutors.isMarked(control.cib(), node));
     if (reprobe || markedLost) {
       term.guard().beginAdmission();
@@ -175,7 +169,6 @@ public final class Executors {
    * detect the disconnection would otherwise wait forever for actions and responses.
    */
   void notifyUnregistered() {
-    term.whenLeaseValid(dispatcher::releaseStarts);
     for (String node : registered.reconnected()) {
       out.send(node, new MemberMessage.Resign(term.number(), "the executor was disconnected"));
     }
@@ -188,7 +181,7 @@ public final class Executors {
       if (!view.executors().contains(node)) {
         boolean left = forget(node);
         // Read the history only when the event runs, because deferred work may discard it first.
-        losses.add(() -> new Event.RemoteLost(node, !left && unprobed.isUnknown(node)));
+        losses.add(() -> new Event.RemoteLost(node, !left && !control.hasHistory(node)));
       }
     }
     for (String node : awaited.drainLost(view.executors())) {
@@ -203,6 +196,11 @@ public final class Executors {
 
   /** Returns the events for a previously online executor that never registered with this leader. */
   private List<Event> eventsForMissingExecutor(String node) {
+    if (assumesMissingNodesDown && !view.executors().contains(node)) {
+      registry.recordDown(node);
+    } else {
+      registry.guard().recordLost(node);
+    }
     List<Event> events = router.abandon(node);
     events.add(new Event.RemoteLost(node, startupFencing));
     events.add(new Event.RemoteLeft(node));
@@ -210,26 +208,17 @@ public final class Executors {
   }
 
   /**
-   * Handles unprobed executors that are connected but fail to register, for example because of a
-   * full disk. Such an executor blocks all resource starts, so it is fenced if startup fencing is
-   * enabled. Otherwise the operator is notified.
+   * Handles the executors that are connected but fail to register, and so block all starts. They
+   * count as lost if they can be fenced.
    */
-  private void abandonUnprobed() {
+  private void abandonUnregistered() {
     List<Event> losses = new ArrayList<>();
     for (String node : awaited.names()) {
-      if (!unprobed.isProbeAwaited(node)) {
-        continue;
-      }
-      if (startupFencing && control.fences()) {
+      if (control.fences()) {
         awaited.remove(node);
         losses.addAll(eventsForMissingExecutor(node));
       } else {
-        control.note(
-            "Starts are blocked until the resources are known on executor '"
-                + node
-                + "', which is connected but does not respond. Check whether its disk is full, or"
-                + " power it off",
-            () -> unprobed.isProbeAwaited(node));
+        control.note(Holder.ofAnything(node, Contact.AWAITED).describe(), () -> awaited.has(node));
       }
     }
     if (!losses.isEmpty()) {
@@ -250,7 +239,6 @@ public final class Executors {
 
   /** Processes the next report of a registered executor. */
   void processReport(String node, Report report) {
-    startBarrier.recordReport(node, report.number());
     if (report.isAbout(node)) { // An executor may report only about itself.
       alerts.operation(report.event());
       if (!isOutdated(node, report)) {
@@ -287,12 +275,13 @@ public final class Executors {
   private boolean forget(String node) {
     initialRegistrations.remove(node);
     registered.remove(node);
-    startBarrier.lost(node);
     acknowledgements.forget(node);
 
     boolean left = shutdowns.forget(node);
     if (left) {
-      registry.recordExecutorDown(node);
+      registry.recordExecutorLeft(node);
+    } else {
+      registry.recordExecutorLost(node);
     }
     return left;
   }
@@ -301,10 +290,9 @@ public final class Executors {
   void handleTimer(String name) {
     if (name.equals(AwaitedExecutors.TIMER)) {
       if (awaited.onTimeout()) {
-        out.timer(
-            AwaitedExecutors.TIMER, StartBarrier.REGISTRATION_TIMEOUT_LEASES * self.leaseMs());
+        out.timer(AwaitedExecutors.TIMER, REGISTRATION_TIMEOUT_LEASES * self.leaseMs());
       } else {
-        abandonUnprobed();
+        abandonUnregistered();
       }
       handleViewChange();
     }

@@ -105,6 +105,7 @@ public final class FollowerAdmission {
     term.followers().add(node, vote.instance(), Followers.LONG_AGO_MS);
     fencings.recordInstanceUp(node, vote.instance());
     registry.forget(node);
+    registry.admit(node, vote);
     quorum.counter().setAllMembersSeen(node, vote.allMembersSeen());
     partition.count();
     // If quorum depends on the new follower, defer work until its first heartbeat response.

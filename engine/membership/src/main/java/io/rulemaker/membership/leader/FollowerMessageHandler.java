@@ -119,7 +119,7 @@ public final class FollowerMessageHandler {
       replication.agreement().handleResponse(sender, response);
     } else if (message instanceof MemberMessage.LeaveRequest request
         && request.term() == term.number()) {
-      loop.handleLeaveRequest(sender, request.instance());
+      loop.handleLeaveRequest(sender, request.instance(), request.holds());
     } else if (message instanceof MemberMessage.Resync) {
       admission.sendStatus(sender);
     }

@@ -66,7 +66,6 @@ public record Leadership(
       replication.requestHousekeeping();
     }
     Effects effects = loop.step(events);
-    context.registry().recordStarted();
     executors.await(start.timeoutMs());
     sendInitialStatus(start);
     effects.all().forEach(loop::executeEffect);

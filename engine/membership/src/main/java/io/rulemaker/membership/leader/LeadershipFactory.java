@@ -3,7 +3,6 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.context.LeaderContext;
-import io.rulemaker.membership.leader.executors.StartBarrier;
 import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
@@ -21,17 +20,15 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
     // The control loop and the components that it drives.
     Replication replication = new Replication(leader);
     MemberChanges memberChanges = new MemberChanges(leader, replication);
-    StartBarrier startBarrier = new StartBarrier(member, leader.unprobed(), leader.registered());
     ExecutorActionRouter router = new ExecutorActionRouter(leader);
-    ActionDispatcher dispatcher = new ActionDispatcher(leader, replication, startBarrier, router);
+    ActionDispatcher dispatcher = new ActionDispatcher(leader, replication, router);
     ExecutorShutdowns shutdowns =
-        new ExecutorShutdowns(
-            member, leader.term(), leader.control(), leader.registry(), leader.unprobed());
+        new ExecutorShutdowns(member, leader.term(), leader.control(), leader.registry());
     ControlLoop loop =
         new ControlLoop(leader, router, dispatcher, replication, memberChanges, shutdowns);
 
     // The components that submit events to the control loop.
-    Executors executors = new Executors(leader, startBarrier, router, dispatcher, shutdowns, loop);
+    Executors executors = new Executors(leader, router, dispatcher, shutdowns, loop);
     Partition partition = new Partition(leader, replication, dispatcher, loop, reelection);
     FencingHandler fencingResults = new FencingHandler(leader, loop, executors, partition);
     ReportHandler reports = new ReportHandler(leader, shutdowns, loop, executors, fencingResults);

@@ -132,6 +132,7 @@ public final class Partition {
 
   void removeFenced(String node) {
     term.followers().remove(node);
+    registry.guard().recordLost(node);
     registry.forget(node);
     count();
   }
@@ -148,6 +149,7 @@ public final class Partition {
     left.removeAll(lost);
     nodes.forEach(term.followers()::remove);
     nodes.forEach(registry::forget);
+    lost.forEach(registry.guard()::recordLost);
     count();
     List<Event> events = new ArrayList<>();
     events.add(new MembershipChanged(self.name(), List.of(), lost, left, term.quorate()));

@@ -11,6 +11,7 @@ import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
@@ -24,6 +25,7 @@ public final class ReportHandler {
   private final StatusPublisher publisher;
   private final LeaderController control;
   private final RegisteredExecutors registered;
+  private final ExclusionGuard guard;
   private final ExecutorShutdowns shutdowns;
   private final ControlLoop loop;
   private final Executors executors;
@@ -40,6 +42,7 @@ public final class ReportHandler {
     this.publisher = leader.publisher();
     this.control = leader.control();
     this.registered = leader.registered();
+    this.guard = leader.registry().guard();
     this.shutdowns = shutdowns;
     this.loop = loop;
     this.executors = executors;
@@ -57,6 +60,7 @@ public final class ReportHandler {
     for (Report report : reports) {
       if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
         publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
+        guard.recordReport(node, report);
         if (!(report.event() instanceof FencingFinished fencing)
             || fencingResults.recordInheritedFencing(fencing, report.targetInstance())) {
           events.add(report.event());
@@ -90,6 +94,7 @@ public final class ReportHandler {
       return;
     }
     publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
+    guard.recordReport(node, report);
     if (registered.has(node)) {
       executors.processReport(node, report);
     } else if (report.event() instanceof FencingFinished fencing) {

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.AnalysisResult;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberInput;
@@ -26,7 +27,14 @@ import java.util.Objects;
  */
 public final class StatusPublisher {
   private static final List<String> ROOT =
-      List.of("admin_epoch", "epoch", "num_updates", "dc-uuid", "have-quorum", "crm_feature_set");
+      List.of(
+          "admin_epoch",
+          "epoch",
+          "num_updates",
+          "dc-uuid",
+          "have-quorum",
+          "crm_feature_set",
+          Holder.REPORTED);
 
   private final StatusReplica replica;
   private final long term;

@@ -178,7 +178,9 @@ final class LeaderMessageHandler {
   }
 
   private void sendLeaveRequest(String leader, long term) {
-    out.send(leader, new MemberMessage.LeaveRequest(term, self.instance()));
+    out.send(
+        leader,
+        new MemberMessage.LeaveRequest(term, self.instance(), localActions.holdings().all()));
   }
 
   private void checkPolicies(String leader, CheckPolicies request) {

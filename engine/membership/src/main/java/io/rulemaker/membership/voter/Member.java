@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.SelfFencing;
@@ -124,7 +125,7 @@ public final class Member implements Participant {
    * @param cib the recorded configuration and status
    */
   public static Member resumed(MemberSettings settings, PolicySet policies, Element cib) {
-    Element configured = cib.copy();
+    Element configured = cib.copy().set(Holder.REPORTED, null);
     configured.children("status").forEach(Element::detach);
     Member resumed = new Member(settings, policies, new MemberDocument(0, 0, configured));
     StatusReplica replica = resumed.member.replica();
@@ -242,6 +243,8 @@ public final class Member implements Participant {
       member.localPolicies().handleLoaded(event);
     } else if (input instanceof MemberInput.PoliciesChecked result) {
       member.localPolicies().handleChecked(result);
+    } else if (input instanceof MemberInput.ResourcesInherited inherited) {
+      member.localActions().holdings().inherit(inherited.started());
     } else if (input instanceof MemberInput.LocalEvent local) {
       handleLocalEvent(local.dated(self.wallMs()));
     } else if (input instanceof MemberInput.ClientRequest client) {

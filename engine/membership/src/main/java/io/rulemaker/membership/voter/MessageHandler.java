@@ -82,7 +82,7 @@ record MessageHandler(
       // The executor registered with a non-leader, so its member list is out of date.
       view.sendHello(List.of(sender));
     } else if (leaderMessages.handle(state.follower(), sender, message)) {
-      stepDown.stop(true, "all local resources have stopped");
+      stepDown.stopGracefully("");
     }
   }
 

@@ -89,7 +89,7 @@ final class Role {
             || leader.term().guard().isLeaseInDoubt(),
         "a leader that has voted in a later term dispatches no actions");
     if (leader != null && leader.isHandingOver()) {
-      stepDown.stop(true, "all local resources have stopped");
+      stepDown.stopGracefully("");
     }
   }
 
@@ -154,8 +154,7 @@ final class Role {
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
-          stepDown.stop(
-              true, "all local resources have stopped, but no leader confirmed the shutdown");
+          stepDown.stopGracefully(", but no leader confirmed the shutdown");
         }
       }
       case Timers.ESCALATION ->
@@ -238,7 +237,7 @@ final class Role {
     out.cancel(Timers.LEASE);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {
-      stepDown.stop(true, "all local resources have stopped, and the leader was lost");
+      stepDown.stopGracefully(", and the leader was lost");
     } else {
       campaigner.seekLeader();
     }

@@ -176,6 +176,7 @@ final class VoteRequestHandler {
         localReports.acknowledged(),
         localReports.unacknowledged(),
         localActions.pendingKeys(),
-        disk.isRecovering());
+        disk.isRecovering(),
+        localActions.holdings().all());
   }
 }

@@ -16,6 +16,7 @@ import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
@@ -153,6 +154,12 @@ public final class Metrics {
     for (SafetyWarning warning : warnings) {
       byKind.flag(true, "kind", warning.kind().id(), "node", Objects.toString(warning.node(), ""));
     }
+    Gauge held =
+        gauge("possible_holder", "Nodes that may be running a resource, and so block its start.");
+    for (Holder holder : unknown.holders()) {
+      String resource = Objects.toString(holder.resource(), "");
+      held.flag(true, "node", holder.node(), "resource", resource, "remedy", holder.describe());
+    }
     Gauge outages =
         gauge(
             "unsurvived_single_failures",
@@ -223,7 +230,8 @@ public final class Metrics {
   private void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
     String id = instance.get("id");
     List<Element> nodes = new ArrayList<>(instance.children());
-    if (nodes.removeIf(node -> unknown.covers(id, node.get("name")))) {
+    if (nodes.removeIf(node -> unknown.covers(id, node.get("name")))
+        || (nodes.isEmpty() && unknown.mayBeHeld(id))) {
       instance.set("unknown", "true").set("active", Boolean.toString(!nodes.isEmpty()));
     }
     if (unknown.stale()) {

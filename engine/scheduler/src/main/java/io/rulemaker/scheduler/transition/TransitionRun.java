@@ -220,6 +220,16 @@ public final class TransitionRun {
     aborted = true;
   }
 
+  /**
+   * Records that an action was not attempted. Unlike after a failure, no action that depends on it
+   * runs, not even a completion event, and all other actions do.
+   */
+  public void block(int action) {
+    remove(action);
+    done++;
+    aborted = true;
+  }
+
   private Item remove(int action) {
     Item item = inProgress.remove(action);
     limits.release(item.action);

@@ -8,7 +8,6 @@ import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
-import io.rulemaker.membership.leader.executors.UnprobedExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
@@ -32,7 +31,6 @@ public record LeaderContext(
     PolicySelector policies,
     StatusPublisher publisher,
     LeaderController control,
-    UnprobedExecutors unprobed,
     RegisteredExecutors registered,
     NodeRegistry registry,
     WatchdogPromises promises) {
@@ -57,10 +55,8 @@ public record LeaderContext(
     PolicySelector policies = new PolicySelector(member, committed.cib(), notes);
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
-    UnprobedExecutors unprobed = new UnprobedExecutors(self, control);
-    RegisteredExecutors registered = new RegisteredExecutors(member.view(), unprobed, start);
-    NodeRegistry registry =
-        new NodeRegistry(member, term, committed, control, registered, start.lost());
+    RegisteredExecutors registered = new RegisteredExecutors(member.view(), start);
+    NodeRegistry registry = new NodeRegistry(member, term, committed, control, registered, start);
     WatchdogPromises promises = new WatchdogPromises(member, term, committed, control);
     return new LeaderContext(
         member,
@@ -71,7 +67,6 @@ public record LeaderContext(
         policies,
         publisher,
         control,
-        unprobed,
         registered,
         registry,
         promises);

@@ -139,6 +139,14 @@ public final class LeaderController {
     return last == null ? null : last.node(name);
   }
 
+  /** Returns whether the status has any operation of a node. */
+  public boolean hasHistory(String node) {
+    return StatusDocument.statesOf(cib()).stream()
+        .filter(state -> node.equals(state.get("uname")))
+        .flatMap(state -> StatusDocument.historiesOf(state).stream())
+        .anyMatch(history -> history.child("lrm_rsc_op") != null);
+  }
+
   /** Returns the nodes whose shutdown has been requested since they last started or were fenced. */
   public Set<String> nodesShuttingDown() {
     Set<String> nodes = new HashSet<>();

@@ -32,10 +32,6 @@ public final class AwaitedExecutors {
     return !names.isEmpty();
   }
 
-  boolean anyOf(Collection<String> candidates) {
-    return candidates.stream().anyMatch(names::contains);
-  }
-
   public boolean has(String name) {
     return names.contains(name);
   }

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 /** The executors that are registered with a leader, and those that it is still waiting for. */
 public final class RegisteredExecutors {
   private final MemberView view;
-  private final UnprobedExecutors unprobed;
   private final AwaitedExecutors awaited;
   private final Map<String, String> instances = new TreeMap<>();
 
@@ -23,9 +22,8 @@ public final class RegisteredExecutors {
    */
   private final Set<String> lost = new HashSet<>();
 
-  public RegisteredExecutors(MemberView view, UnprobedExecutors unprobed, Takeover start) {
+  public RegisteredExecutors(MemberView view, Takeover start) {
     this.view = view;
-    this.unprobed = unprobed;
     this.awaited = new AwaitedExecutors(start.registeredExecutors());
     lost.addAll(start.lostExecutors());
     start.acknowledgedExecutorReports().forEach(report -> lost.add(report.node()));
@@ -47,7 +45,6 @@ public final class RegisteredExecutors {
   }
 
   public void recordLost(String node) {
-    unprobed.lost(node);
     lost.add(node);
   }
 

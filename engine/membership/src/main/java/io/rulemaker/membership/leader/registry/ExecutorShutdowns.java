@@ -12,7 +12,6 @@ import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.UnprobedExecutors;
 import io.rulemaker.membership.lease.Term;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +33,6 @@ public final class ExecutorShutdowns {
   private final Term term;
   private final LeaderController control;
   private final NodeRegistry registry;
-  private final UnprobedExecutors unprobed;
 
   /**
    * The executors that are shutting down, each mapped to the last decision made before its shutdown
@@ -48,17 +46,12 @@ public final class ExecutorShutdowns {
   private final Set<String> releasedExecutors = new HashSet<>();
 
   public ExecutorShutdowns(
-      MemberContext member,
-      Term term,
-      LeaderController control,
-      NodeRegistry registry,
-      UnprobedExecutors unprobed) {
+      MemberContext member, Term term, LeaderController control, NodeRegistry registry) {
     this.out = member.out();
     this.view = member.view();
     this.term = term;
     this.control = control;
     this.registry = registry;
-    this.unprobed = unprobed;
   }
 
   /** Resumes a newly registered executor's shutdown if it began under an earlier leader. */
@@ -102,7 +95,7 @@ public final class ExecutorShutdowns {
    * running, or the controller is idle.
    */
   private boolean isReady(String node) {
-    return control.controller().idle() || !unprobed.isUnknown(node) && isConnected(node);
+    return control.controller().idle() || control.hasHistory(node) && isConnected(node);
   }
 
   private boolean isConnected(String node) {
@@ -144,7 +137,7 @@ public final class ExecutorShutdowns {
     }
     String node = done.request().resource();
     if (!connectionStopped(node) && !view.executors().contains(node) && !control.fences()) {
-      registry.recordExecutorDown(node);
+      registry.recordDown(node);
       return Optional.of(new Event.RemoteLeft(node));
     }
     return Optional.empty();

@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
- * no resources and accept no further actions. Such a node may exit once the CIB no longer lists it
- * as up, so that no leader fences it.
+ * no managed resources and accept no further actions. Such a node may exit once the CIB no longer
+ * lists it as up, so that no leader fences it.
  */
 public final class LeaveRequestTracker {
   private final LocalNode self;

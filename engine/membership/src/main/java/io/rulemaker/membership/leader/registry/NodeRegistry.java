@@ -1,11 +1,18 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.Hold;
+import io.rulemaker.membership.MemberMessage.RegisterExecutor;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.CommittedCib;
@@ -30,9 +37,7 @@ public final class NodeRegistry {
   private final RegistrationBarrier barrier;
   private final LeaveRequestTracker leaveRequests;
   private final Set<String> executorsDown = new HashSet<>();
-
-  /** The nodes that were lost before this term and are not yet known to the controller. */
-  private List<String> previouslyLostNodes;
+  private final ExclusionGuard guard;
 
   public NodeRegistry(
       MemberContext member,
@@ -40,7 +45,7 @@ public final class NodeRegistry {
       CommittedCib committed,
       LeaderController control,
       RegisteredExecutors registered,
-      List<String> previouslyLostNodes) {
+      Takeover start) {
     this.view = member.view();
     this.quorum = member.quorum();
     this.term = term;
@@ -49,7 +54,22 @@ public final class NodeRegistry {
     this.registered = registered;
     this.barrier = new RegistrationBarrier(view, term, control, registered);
     this.leaveRequests = new LeaveRequestTracker(member.self(), member.out(), term, committed);
-    this.previouslyLostNodes = previouslyLostNodes;
+    this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.LEFT_RUNNING));
+    start.unconfirmedMembers().forEach(node -> guard.recordUnknown(node, Contact.LOST));
+    start.registeredExecutors().forEach(node -> guard.recordUnknown(node, Contact.AWAITED));
+    LocalNode self = member.self();
+    List<Hold> own = member.localActions().holdings().all();
+    guard.admit(self.name(), self.instance(), member.localReports().last(), own);
+    start.votes().forEach(this::admit);
+  }
+
+  public ExclusionGuard guard() {
+    return guard;
+  }
+
+  /** Records what a member that has become a follower may be running. */
+  public void admit(String node, VoteResponse vote) {
+    guard.admit(node, vote.instance(), vote.lastReport(), vote.holds());
   }
 
   public RegistrationBarrier barrier() {
@@ -60,20 +80,11 @@ public final class NodeRegistry {
     return leaveRequests;
   }
 
-  /** Records that the controller has been informed of all lost nodes. */
-  public void recordStarted() {
-    previouslyLostNodes = List.of();
-  }
-
   /** Returns the nodes that the CIB must currently list as possibly active. */
   public Set<String> nodesToRegister() {
     Set<String> names = new HashSet<>(term.followers().names());
-    for (Element state : StatusDocument.statesOf(control.cib())) {
-      if ("member".equals(state.get("expected")) && view.isMember(state.get("uname"))) {
-        names.add(state.get("uname"));
-      }
-    }
-    names.addAll(previouslyLostNodes);
+    names.addAll(guard.nodes(Contact.LOST));
+    names.addAll(guard.nodes(Contact.AWAITED));
     names.removeIf(leaveRequests::has);
     names.addAll(registered.names());
     Set<String> active = committed.activeNodes();
@@ -83,11 +94,23 @@ public final class NodeRegistry {
     for (Element node :
         control.cib().getOrCreateChild("configuration").childrenOf("nodes", "node")) {
       String name = node.get("uname", "");
+      // The next leader must fence an idle executor too, because it cannot know that it is idle.
       if (active.contains(name) && !view.isMember(name) && !executorsDown.contains(name)) {
         names.add(name);
       }
     }
     return names;
+  }
+
+  /**
+   * Without fencing, forgets the lost nodes that were deleted, which nothing else would release.
+   */
+  public void forgetDeletedNodes() {
+    for (String node : control.fences() ? List.<String>of() : guard.nodes(Contact.LOST)) {
+      if (!view.isMember(node) && control.nodeNamed(node) == null) {
+        guard.release(node);
+      }
+    }
   }
 
   /** Returns whether all members that are not followers are known to be down. */
@@ -108,7 +131,9 @@ public final class NodeRegistry {
    * sufficient, because the machine that it names may belong to another cluster.
    */
   public boolean mayRunResources(String name) {
-    return view.isMember(name) || registered.has(name) || committed.activeNodes().contains(name);
+    return view.isMember(name)
+        || guard.contact(name) != null
+        || committed.activeNodes().contains(name);
   }
 
   /** Discards the deferred actions and the leave request of a node that has exited or restarted. */
@@ -117,13 +142,34 @@ public final class NodeRegistry {
     leaveRequests.forget(node);
   }
 
-  /** Records that an executor is known to be running nothing. */
-  public void recordExecutorDown(String node) {
+  /** Records that a node is known to be running nothing. */
+  public void recordDown(String node) {
+    guard.release(node);
     executorsDown.add(node);
     barrier.forget(node);
   }
 
-  public void recordExecutorRegistered(String node) {
+  /** Records that an executor has shut down gracefully. */
+  public void recordExecutorLeft(String node) {
+    List<Hold> holds = guard.holds(node);
+    recordDown(node);
+    guard.recordLeft(node, holds);
+  }
+
+  /**
+   * Records that a registered executor is unreachable. It obeys no earlier leader, so it can run
+   * only what it holds now.
+   */
+  public void recordExecutorLost(String node) {
+    if (guard.holds(node).isEmpty()) {
+      guard.release(node);
+    } else {
+      guard.recordLost(node);
+    }
+  }
+
+  public void recordExecutorRegistered(String node, RegisterExecutor registration) {
+    guard.admit(node, registration.instance(), registration.lastReport(), registration.holds());
     executorsDown.remove(node);
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.WatchdogPromise;
@@ -17,7 +18,8 @@ import java.util.Set;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
- * running resources, their watchdog promises, the policy record and the tickets.
+ * running resources, what other nodes left running, the watchdog promises, the policy record and
+ * the tickets.
  */
 final class LeaderRecords {
   private final LocalNode self;
@@ -43,6 +45,7 @@ final class LeaderRecords {
   /** Writes all records except the tickets. */
   void writeTo(Element cib) {
     PossiblyActiveNodes.write(cib, registry.nodesToRegister());
+    Holder.write(cib, Holder.LEFT_RUNNING, registry.guard().leftRunning());
     WatchdogPromise.writeAll(cib, promises.promisesToPersist());
     policies.known().writeTo(cib);
   }
@@ -65,6 +68,7 @@ final class LeaderRecords {
   boolean areCommitted() {
     Set<String> nodes = registry.nodesToRegister();
     return nodes.equals(committed.activeNodes())
+        && registry.guard().leftRunning().equals(Holder.read(committed.cib(), Holder.LEFT_RUNNING))
         && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
         && tickets
             .withHolders(term.followers().instances(), nodes)

@@ -1,0 +1,148 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Require;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A node that may be running a resource, which therefore must not be activated elsewhere.
+ *
+ * @param resource the ID of the instance; null if the node may be running any resource
+ * @param promoted whether the instance may be promoted
+ */
+public record Holder(String node, Contact contact, String resource, boolean promoted)
+    implements Comparable<Holder> {
+
+  /** The attribute of the status root with the holders that need attention. */
+  public static final String REPORTED = "possible-holders";
+
+  /** The attribute of the committed CIB with what nodes left running when they shut down. */
+  public static final String LEFT_RUNNING = "left-running";
+
+  private static final Comparator<Holder> ORDER =
+      Comparator.comparing(Holder::node)
+          .thenComparing(Holder::resource, Comparator.nullsFirst(Comparator.naturalOrder()))
+          .thenComparing(Holder::contact)
+          .thenComparing(Holder::promoted);
+
+  /** The relation of a node to the leader. */
+  public enum Contact {
+    /** The node has reported its resources in this term, and accepts the leader's actions. */
+    ADMITTED,
+    /** The node was up in an earlier term, and is expected to report its resources. */
+    AWAITED,
+    /** The node is unreachable, and not confirmed down. */
+    LOST,
+    /** The node has shut down gracefully, but did not stop all resources. */
+    LEFT;
+
+    /** Returns the stable machine-readable identifier, such as {@code lost}. */
+    public String id() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  public Holder {
+    Require.name(node, "node");
+    Require.present(contact, "contact");
+    Require.nameOrNull(resource, "resource");
+  }
+
+  /** Returns a holder whose resources are unknown. */
+  public static Holder ofAnything(String node, Contact contact) {
+    return new Holder(node, contact, null, true);
+  }
+
+  /** Returns whether this node may be running a primitive, or one of its clone instances. */
+  public boolean mayHold(String primitive) {
+    return resource == null
+        || InstanceIds.stripInstanceNumber(resource)
+            .equals(InstanceIds.stripInstanceNumber(primitive));
+  }
+
+  /** Returns the problem and its remedy, in one line. */
+  public String describe() {
+    String confirm = "power it off and run 'rulemaker fence confirm %1$s --force'.";
+    String text =
+        switch (contact) {
+          case ADMITTED ->
+              "%1$s may be running %2$s, which is not activated elsewhere until it has stopped"
+                  + " there. It is probed on %1$s. If it stays blocked, stop it there manually.";
+          case AWAITED ->
+              "No resource is activated until %1$s has reported what it runs. If this persists,"
+                  + " check its service and its disk, or "
+                  + confirm;
+          case LOST ->
+              "%1$s is lost and may be running resources, so none is activated until it rejoins or"
+                  + " is fenced. Run 'rulemaker fence node %1$s', or "
+                  + confirm;
+          case LEFT ->
+              "%1$s shut down without stopping %2$s, which is not activated elsewhere. Start"
+                  + " Rulemaker on %1$s, run 'rulemaker fence node %1$s', or "
+                  + confirm;
+        };
+    return text.formatted(node, resource);
+  }
+
+  /** Returns the holders in an attribute of a CIB's root. Malformed entries are ignored. */
+  public static Set<Holder> read(Element cib, String attribute) {
+    return Arrays.stream(cib.get(attribute, "").split(" "))
+        .flatMap(Holder::parse)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Replaces an attribute of a CIB's root, or removes it if there are no holders. */
+  public static void write(Element cib, String attribute, Collection<Holder> holders) {
+    String text = holders.stream().sorted().map(Holder::encode).collect(Collectors.joining(" "));
+    cib.set(attribute, text.isEmpty() ? null : text);
+  }
+
+  /** Returns {@code NODE/CONTACT/RESOURCE/ROLE}, with percent-encoded names. */
+  private String encode() {
+    return String.join(
+        "/",
+        escape(node),
+        contact.id(),
+        resource == null ? "" : escape(resource),
+        promoted ? "promoted" : "started");
+  }
+
+  private static String escape(String name) {
+    return name.replace("%", "%25").replace("/", "%2F").replace(" ", "%20");
+  }
+
+  private static String unescape(String text) {
+    return text.replace("%20", " ").replace("%2F", "/").replace("%25", "%");
+  }
+
+  private static Stream<Holder> parse(String entry) {
+    List<String> parts = List.of(entry.split("/"));
+    if (parts.size() != 4) {
+      return Stream.empty();
+    }
+    try {
+      return Stream.of(
+          new Holder(
+              unescape(parts.get(0)),
+              Contact.valueOf(parts.get(1).toUpperCase(Locale.ROOT)),
+              parts.get(2).isEmpty() ? null : unescape(parts.get(2)),
+              parts.get(3).equals("promoted")));
+    } catch (IllegalArgumentException e) {
+      return Stream.empty(); // The CIB may come from a file that a user has edited.
+    }
+  }
+
+  @Override
+  public int compareTo(Holder other) {
+    return ORDER.compare(this, other);
+  }
+}

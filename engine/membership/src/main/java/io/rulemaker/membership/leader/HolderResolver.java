@@ -1,0 +1,231 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.Holder.Contact;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.Hold;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.lease.Term;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Resolves disagreements between the scheduler and the {@link ExclusionGuard}, so that a refusal is
+ * no silent outage. It probes connected holders, fences lost ones, reports them in the status, and
+ * requests a decision once a refused action is safe.
+ */
+final class HolderResolver {
+  private static final String TIMER = "holders";
+
+  /** How long to wait before a holder is probed or fenced again, in ms. */
+  private static final long RETRY_MS = 30_000;
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Term term;
+  private final LeaderController control;
+  private final ExclusionGuard guard;
+  private final RegisteredExecutors registered;
+  private final FencingCoordinator fencings;
+  private final WatchdogPromises promises;
+  private final ActionDispatcher dispatcher;
+
+  /** The holders that were probed or fenced since the retry timer was set. */
+  private final Set<Holder> attempted = new HashSet<>();
+
+  private Set<Holder> reported;
+  private boolean statusChanged;
+  private boolean retrying;
+  private int probes;
+
+  HolderResolver(LeaderContext leader, ActionDispatcher dispatcher) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.term = leader.term();
+    this.control = leader.control();
+    this.guard = leader.registry().guard();
+    this.registered = leader.registered();
+    this.fencings = leader.fencings();
+    this.promises = leader.promises();
+    this.dispatcher = dispatcher;
+    this.reported = Holder.read(control.cib(), Holder.REPORTED);
+  }
+
+  /** Follows the transitions. A refusal applies until the next decision. */
+  void observe(Effect effect) {
+    if (effect instanceof Effect.Decided) {
+      dispatcher.refused().clear();
+    } else if (effect instanceof Effect.TransitionEnded) {
+      // Until now, an action of the transition could have released the holder.
+      dispatcher.refused().forEach(this::resolve);
+      statusChanged = true;
+    }
+  }
+
+  /** Allows another attempt for every holder. Returns false for any other timer. */
+  boolean handleTimer(String name) {
+    if (name.equals(TIMER)) {
+      attempted.clear();
+      retrying = true;
+      statusChanged = true;
+    }
+    return name.equals(TIMER);
+  }
+
+  /** Does the work that is due, and returns the event that tells the controller of a change. */
+  Optional<Event> advance() {
+    if (term.guard().isLeaseInDoubt() || control.controller().decides()) {
+      return Optional.empty(); // A deferred event would be outdated when it is processed.
+    }
+    if (statusChanged && control.controller().idle()) {
+      dispatcher.refused().forEach(this::resolve);
+      probeUnrecorded();
+      statusChanged = false;
+      retrying = false;
+    }
+    Set<Holder> holders = guard.leftRunning();
+    guard.nodes(Contact.LOST).stream()
+        .filter(this::isConsideredDown)
+        .forEach(node -> holders.add(Holder.ofAnything(node, Contact.LOST)));
+    boolean unblocked =
+        dispatcher
+            .refused()
+            .removeIf(
+                action -> {
+                  Set<Holder> obstacles = dispatcher.obstacles(action);
+                  holders.addAll(obstacles);
+                  return obstacles.isEmpty();
+                });
+    if (!unblocked && holders.equals(reported)) {
+      return Optional.empty();
+    }
+    holders.stream()
+        .filter(holder -> holder.contact() != Contact.AWAITED && !reported.contains(holder))
+        .forEach(holder -> out.note(holder.describe()));
+    reported = holders;
+    return Optional.of(new Event.HoldersChanged(List.copyOf(holders), unblocked));
+  }
+
+  /** Returns whether the scheduler believes that a lost node needs no fencing. */
+  private boolean isConsideredDown(String node) {
+    ObservedNode seen = control.nodeNamed(node);
+    return control.fences() && seen != null && !seen.online() && !seen.unclean();
+  }
+
+  private void resolve(PerformOperation refused) {
+    for (Holder holder : new TreeSet<>(dispatcher.obstacles(refused))) {
+      if (holder.contact() == Contact.ADMITTED && mayAttempt(holder)) {
+        OperationRequest request = refused.request();
+        probe(probeOf(holder.node(), holder.resource(), request));
+      } else if (holder.contact() == Contact.LOST && mayAttempt(holder)) {
+        fence(holder.node());
+      }
+    }
+  }
+
+  private boolean mayAttempt(Holder holder) {
+    if (attempted.isEmpty()) {
+      out.timer(TIMER, RETRY_MS);
+    }
+    return attempted.add(holder);
+  }
+
+  /**
+   * Probes the instances that a node holds although its history does not mention them. The
+   * scheduler does not probe deleted resources, or nodes for which probes are disabled.
+   */
+  private void probeUnrecorded() {
+    for (Element state : StatusDocument.statesOf(control.cib())) {
+      String node = state.get("uname", "");
+      List<Hold> holds = guard.contact(node) == Contact.ADMITTED ? guard.holds(node) : List.of();
+      Set<String> recorded = holds.isEmpty() ? Set.of() : recordedResources(state);
+      for (Hold hold : holds) {
+        if (!recorded.contains(hold.resource())
+            && isProbeConclusive(hold)
+            && mayAttempt(new Holder(node, Contact.ADMITTED, hold.resource(), false))) {
+          OperationRequest request =
+              new OperationRequest(
+                  hold.resource(), hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
+          probe(probeOf(node, hold.resource(), request).withoutDefinition());
+        }
+      }
+    }
+  }
+
+  /** Without parameters, a node can probe only what it has started or found running. */
+  private boolean isProbeConclusive(Hold hold) {
+    return hold.agent() != null
+        && (hold.confirmed() || !control.controller().isConfigured(hold.resource()));
+  }
+
+  private static Set<String> recordedResources(Element state) {
+    Set<String> ids = new HashSet<>();
+    for (Element history : StatusDocument.historiesOf(state)) {
+      if (history.child("lrm_rsc_op") != null) {
+        ids.add(history.id());
+      }
+    }
+    return ids;
+  }
+
+  /** Returns a probe that has the agent and parameters of another request. */
+  private OperationRequest probeOf(String node, String resource, OperationRequest other) {
+    Map<String, String> meta = new HashMap<>(other.withTask("monitor").meta());
+    meta.keySet().removeIf(name -> name.matches("(notify_|migrate_|on_node).*"));
+    meta.put("on_node", node);
+    meta.put("op_target_rc", Integer.toString(ExitCode.NOT_RUNNING));
+    long timeoutMs = control.controller().longestTimeoutMs(resource);
+    String task = Task.MONITOR.toString();
+    return new OperationRequest(
+        resource, other.agent(), task, 0, node, other.parameters(), meta, timeoutMs, 0);
+  }
+
+  private void probe(OperationRequest request) {
+    // Transitions are numbered from 1, so this key is not that of a scheduled action.
+    String controller = control.controller().identity().id();
+    TransitionKey key = new TransitionKey(++probes, 0, ExitCode.NOT_RUNNING, controller);
+    String via = registered.has(request.node()) ? self.name() : request.node();
+    dispatcher.send(new PerformOperation(key, term.number(), via, request), request.node());
+  }
+
+  /** Fences a lost node, unless the scheduler knows that it is unclean and decides on that. */
+  private void fence(String node) {
+    ObservedNode seen = control.nodeNamed(node);
+    boolean rejoining = registered.isExecutorConnected(node) && !retrying;
+    if ((seen != null && seen.unclean())
+        || rejoining
+        || !(term.hasConfirmedQuorum() || "ignore".equals(control.noQuorumPolicy()))
+        || fencings.targets().contains(node)) {
+      return;
+    }
+    long watchdogMs = promises.waitMs(node);
+    long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
+    String action = control.controller().fencingAction();
+    dispatcher.fence(
+        new FenceNode(
+            null, term.number(), new FencingRequest(node, action, timeoutMs, 0, watchdogMs)));
+  }
+}

@@ -1,0 +1,238 @@
+package io.rulemaker.membership.leader.registry;
+
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.Holder.Contact;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.Hold;
+import io.rulemaker.membership.MemberMessage.Report;
+import io.rulemaker.membership.core.Holdings;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Enforces mutual exclusion: tracks what each node may be running, and determines whether a start,
+ * promotion or migration is safe. It trusts neither the scheduler nor the CIB status. Only the
+ * result of an agent or the confirmation that a node is down releases a holder.
+ */
+public final class ExclusionGuard {
+  /** The nodes that are up or may be running resources. All other nodes are down. */
+  private final Map<String, NodeRecord> nodes = new TreeMap<>();
+
+  /**
+   * What the leader knows about a node.
+   *
+   * @param instance the service instance that reported the holdings; null if none has
+   * @param lastReport the number of the last report that the reported holdings included
+   */
+  private record NodeRecord(Contact contact, String instance, long lastReport, Holdings holdings) {
+    NodeRecord(Contact contact, Collection<Hold> holds) {
+      this(contact, null, 0, new Holdings(holds));
+    }
+  }
+
+  /** Creates the guard of a new term, given what nodes left running when they shut down. */
+  public ExclusionGuard(Collection<Holder> leftRunning) {
+    for (Holder each : leftRunning) {
+      nodes
+          .computeIfAbsent(each.node(), name -> new NodeRecord(Contact.LEFT, List.of()))
+          .holdings()
+          .add(Hold.possible(each.resource(), null, each.promoted()));
+    }
+  }
+
+  /** Records a node that was up in an earlier term, and may be running anything. */
+  public void recordUnknown(String node, Contact contact) {
+    NodeRecord known = nodes.get(node);
+    nodes.put(node, new NodeRecord(contact, known == null ? List.of() : known.holdings().all()));
+  }
+
+  /**
+   * Records that a node accepts this leader's actions.
+   *
+   * @param holds the node's own holdings, which include its reports up to {@code lastReport}
+   */
+  public void admit(String node, String instance, long lastReport, List<Hold> holds) {
+    NodeRecord known = nodes.get(node);
+    if (known != null && instance.equals(known.instance())) {
+      // The leader's copy also has the actions that the node has not received yet.
+      setContact(node, Contact.ADMITTED);
+    } else {
+      nodes.put(node, new NodeRecord(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
+      nodes.values().forEach(each -> each.holdings().all().forEach(this::addMigrationTarget));
+    }
+  }
+
+  /** Records that an admitted or awaited node is unreachable. */
+  public void recordLost(String node) {
+    if (contact(node) != Contact.LEFT) {
+      setContact(node, Contact.LOST);
+    }
+  }
+
+  /** Records that a node accepts no more actions, and leaves the given resources running. */
+  public void recordLeft(String node, List<Hold> holds) {
+    if (holds.isEmpty()) {
+      release(node);
+    } else {
+      nodes.put(node, new NodeRecord(Contact.LEFT, holds));
+    }
+  }
+
+  /** Records that a node is confirmed down. */
+  public void release(String node) {
+    nodes.remove(node);
+  }
+
+  private void setContact(String node, Contact contact) {
+    nodes.computeIfPresent(
+        node,
+        (name, old) -> new NodeRecord(contact, old.instance(), old.lastReport(), old.holdings()));
+  }
+
+  /** Records an action before it is sent to a node. */
+  public void recordDispatch(String node, PerformOperation action) {
+    if (nodes.containsKey(node)) {
+      nodes.get(node).holdings().begin(action);
+      addMigrationTarget(node, action.request());
+    }
+  }
+
+  /** Records a node's next report. */
+  public void recordReport(String node, Report report) {
+    NodeRecord known = nodes.get(node);
+    if (known != null
+        && report.instance().equals(known.instance())
+        && report.number() > known.lastReport()
+        && report.event() instanceof OperationFinished done) {
+      known.holdings().finish(done);
+      addMigrationTarget(node, done.request());
+    }
+  }
+
+  private void addMigrationTarget(String source, OperationRequest request) {
+    if (request.is(Task.MIGRATE_TO)) {
+      nodes.get(source).holdings().of(primitive(request)).forEach(this::addMigrationTarget);
+    }
+  }
+
+  /** The target of a migration may run the resource before it receives an action of its own. */
+  private void addMigrationTarget(Hold source) {
+    NodeRecord target =
+        source.migrationTarget() == null ? null : nodes.get(source.migrationTarget());
+    if (target != null) {
+      target.holdings().add(Hold.possible(source.resource(), source.agent(), source.promoted()));
+    }
+  }
+
+  /**
+   * Returns the holders because of which an action must not be dispatched; empty if it is safe.
+   *
+   * @param node the node that would run the action
+   * @param needsFencing whether a lost node counts; false if fencing is disabled, or if the
+   *     resource does not require it
+   */
+  public Set<Holder> obstacles(String node, OperationRequest request, boolean needsFencing) {
+    Set<Holder> obstacles = new TreeSet<>();
+    if (!request.type().isActivating() || !Holdings.concernsService(request)) {
+      return obstacles;
+    }
+    List<String> targets = new ArrayList<>(List.of(node));
+    if (request.is(Task.MIGRATE_TO) || request.is(Task.MIGRATE_FROM)) {
+      String peer = request.is(Task.MIGRATE_TO) ? "migrate_target" : "migrate_source";
+      targets.add(request.meta().getOrDefault(peer, node));
+    }
+    nodes.forEach(
+        (name, known) -> {
+          boolean lost = known.contact() == Contact.LOST;
+          if (known.contact() == Contact.AWAITED || (lost && needsFencing)) {
+            obstacles.add(Holder.ofAnything(name, known.contact()));
+          }
+        });
+    // A node that is not admitted would run the action without a record.
+    String receiver = request.is(Task.MIGRATE_TO) ? targets.get(1) : node;
+    if (obstacles.isEmpty() && contact(receiver) != Contact.ADMITTED) {
+      obstacles.add(Holder.ofAnything(receiver, Contact.AWAITED));
+    }
+    return obstacles.isEmpty() ? rivals(request, targets) : obstacles;
+  }
+
+  /** Returns the other holders of a resource, if an action would exceed its instance limit. */
+  private Set<Holder> rivals(OperationRequest request, List<String> targets) {
+    String primitive = primitive(request);
+    Set<Holder> sameInstance = new TreeSet<>();
+    Set<Holder> promoted = new TreeSet<>();
+    nodes.forEach(
+        (name, known) -> {
+          if (known.contact() == Contact.LOST) {
+            return; // Otherwise the node would be an obstacle already.
+          }
+          for (Hold hold : known.holdings().of(primitive)) {
+            boolean same = hold.resource().equals(request.resource());
+            if (same && targets.contains(name)) {
+              continue;
+            }
+            // A resource may have been cloned or uncloned since it was started.
+            if (same || hold.resource().equals(primitive) || request.resource().equals(primitive)) {
+              sameInstance.add(new Holder(name, known.contact(), hold.resource(), false));
+            }
+            if (hold.promoted()) {
+              promoted.add(new Holder(name, known.contact(), hold.resource(), true));
+            }
+          }
+        });
+    if (request.is(Task.PROMOTE)) {
+      return promoted.size() < limit(request, "promoted_max") ? Set.of() : promoted;
+    }
+    // The instances of an anonymous clone share one ID.
+    int limit = request.resource().equals(primitive) ? limit(request, "clone_max") : 1;
+    return sameInstance.size() < limit ? Set.of() : sameInstance;
+  }
+
+  private static String primitive(OperationRequest request) {
+    return InstanceIds.stripInstanceNumber(request.resource());
+  }
+
+  private static int limit(OperationRequest request, String name) {
+    return Math.max(1, Integers.parse(request.meta().get(name), 1));
+  }
+
+  /** Returns the relation of a node to this leader; null if the node is down. */
+  public Contact contact(String node) {
+    return nodes.containsKey(node) ? nodes.get(node).contact() : null;
+  }
+
+  /** Returns the nodes that have the given relation to this leader. */
+  public List<String> nodes(Contact contact) {
+    return nodes.entrySet().stream()
+        .filter(each -> each.getValue().contact() == contact)
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the known holds of a node. */
+  public List<Hold> holds(String node) {
+    return nodes.containsKey(node) ? nodes.get(node).holdings().all() : List.of();
+  }
+
+  /** Returns what nodes left running when they shut down, which the next leader must know. */
+  public Set<Holder> leftRunning() {
+    Set<Holder> holders = new TreeSet<>();
+    for (String node : nodes(Contact.LEFT)) {
+      holds(node)
+          .forEach(
+              hold ->
+                  holders.add(new Holder(node, Contact.LEFT, hold.resource(), hold.promoted())));
+    }
+    return holders;
+  }
+}

@@ -1,0 +1,293 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.controller.Holder.Contact;
+import io.rulemaker.scenarios.virtual.AgentFault;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests the operator commands after which the status no longer shows where a resource runs. The
+ * nodes are the members a, b and c, and the executor x.
+ */
+class MutualExclusionTest {
+  private static final String BASE =
+      """
+      node 1: a
+      node 2: b
+      node 3: c
+      node x:remote
+      primitive x ocf:pacemaker:remote op monitor interval=1s
+      primitive power stonith:fence_test
+      property stonith-max-attempts=1
+      """;
+  private static final String DB = "primitive db Dummy op monitor interval=10s\n";
+  private static final String MAINTENANCE = "property maintenance-mode=true\n";
+
+  private ScriptedCluster cluster;
+
+  private static Element parse(String text) {
+    try {
+      return ClusterReader.parse(BASE + text, "the test", ClusterReader.Status.NONE);
+    } catch (CibException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private static String preferring(String node) {
+    return DB + "location home db 100: " + node + "\n";
+  }
+
+  /** Returns a configuration that allows and probes db on one node only. */
+  private static String onlyOn(String node) {
+    return DB + "location home db resource-discovery=exclusive 100: " + node + "\n";
+  }
+
+  private void start(String text) {
+    Element cib = parse(text);
+    cib.getOrCreateChild("status");
+    cluster = new ScriptedCluster(false, false, CibWriter.write(cib), "a", "b", "c");
+    cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.settle();
+  }
+
+  private void ask(Command command) {
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(command));
+    cluster.run(10_000);
+  }
+
+  private void configure(String text) {
+    ask(new Command.ChangeConfiguration(null, parse(text).child("configuration"), "t", "test"));
+  }
+
+  private void submit(Event event) {
+    ask(new Command.SubmitEvent(event));
+  }
+
+  private Set<Holder> reportedHolders() {
+    return Holder.read(cluster.machine("b").state().cib(), Holder.REPORTED);
+  }
+
+  private void assertRunsOn(String... nodes) {
+    assertEquals(Set.of(nodes), cluster.nodesOf("db"), cluster::describe);
+  }
+
+  @AfterEach
+  void assertNeverActiveTwice() {
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void refreshAndCleanupDoNotReplaceFencing(String node) {
+    start(onlyOn(node));
+    cluster.fencingWorks(false);
+    cluster.machine(node).kill();
+    cluster.run(5_000);
+
+    configure(onlyOn("b"));
+    submit(new Event.HistoryCleared(null, node, false));
+    submit(new Event.HistoryCleared(null, null, true));
+    assertRunsOn(node);
+
+    cluster.machine(node).powerOff();
+    ask(new Command.ConfirmDown(node));
+    assertRunsOn("b");
+  }
+
+  @Test
+  void shutdownAttributeDoesNotReplaceFencing() {
+    start(preferring("c"));
+    cluster.fencingWorks(false);
+    cluster.machine("c").kill();
+    cluster.run(5_000);
+
+    submit(new Event.HistoryCleared("db", "c", false));
+    submit(new Event.AttributeChanged("c", "shutdown", "1"));
+    assertRunsOn("c");
+  }
+
+  @Test
+  void leaderFencesLostNodeThatSchedulerConsidersDown() {
+    String elsewhere = "location not-c power -inf: c\nlocation not-x x -inf: c\n";
+    start(elsewhere);
+    cluster.fencingWorks(false);
+    cluster.machine("c").kill();
+    cluster.run(5_000);
+    submit(new Event.AttributeChanged("c", "shutdown", "1"));
+
+    configure(elsewhere + DB);
+    assertRunsOn();
+    assertEquals(Set.of(Holder.ofAnything("c", Contact.LOST)), reportedHolders());
+
+    cluster.fencingWorks(true);
+    cluster.run(40_000);
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void cleanupDoesNotForgetFailedStopOnNodeThatIsNotProbed(String node) {
+    start(onlyOn(node));
+    cluster.fencingWorks(false);
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("db", node, "stop", ExitCode.ERROR, false, "busy", -1));
+    configure(onlyOn("b"));
+
+    submit(new Event.HistoryCleared("db", null, true));
+    assertRunsOn(node);
+
+    cluster.virtual.actualState().repair("db", node);
+    submit(new Event.HistoryCleared(null, null, true));
+    cluster.run(40_000);
+    assertRunsOn("b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void bannedResourceIsStoppedAfterRefreshWithoutProbes(String node) {
+    String noProbes = "property enable-startup-probes=false\n";
+    start(preferring(node) + noProbes);
+    configure(preferring(node) + noProbes + MAINTENANCE);
+
+    submit(new Event.HistoryCleared("db", null, false));
+    configure(preferring(node) + noProbes + "location nowhere db rule -inf: defined #uname\n");
+
+    assertRunsOn();
+  }
+
+  @Test
+  void restartedServiceHoldsWhatItsPredecessorStarted() {
+    String noProbes = "property enable-startup-probes=false\n";
+    start(preferring("c") + noProbes);
+    configure(preferring("c") + noProbes + MAINTENANCE);
+    submit(new Event.ShutdownRequested("c"));
+    configure(preferring("a") + noProbes);
+    // The node is admitted long before its own probe finds the resource.
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("db", "c", "probe", ExitCode.ERROR, true, "", 1));
+
+    cluster.machine("c").start();
+    cluster.run(10_000);
+    assertRunsOn("c");
+
+    cluster.run(60_000);
+    assertRunsOn("a");
+  }
+
+  private void leaveResourceRunningOn(String node) {
+    start(preferring(node));
+    configure(preferring(node) + MAINTENANCE);
+    submit(new Event.ShutdownRequested(node));
+    configure(preferring(node));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "c"})
+  void resourceThatNodeLeftRunningIsBlockedUntilNodeRejoins(String node) {
+    leaveResourceRunningOn(node);
+
+    assertRunsOn(node);
+    assertEquals(List.of(), cluster.fenced);
+    assertEquals(Set.of(new Holder(node, Contact.LEFT, "db", false)), reportedHolders());
+    assertTrue(cluster.machine(node).left.endsWith("running here: db"), cluster.machine(node).left);
+
+    cluster.machine(node).start();
+    cluster.settle();
+    assertEquals(Set.of(), reportedHolders());
+    configure(preferring("b"));
+    assertRunsOn("b");
+  }
+
+  @Test
+  void resourceThatNodeLeftRunningStaysBlockedAfterRestartOfAllMembers() {
+    leaveResourceRunningOn("c");
+    for (String node : List.of("a", "b")) {
+      cluster.machine(node).powerOff();
+    }
+    // Startup fencing would release the holder.
+    cluster.fencingWorks(false);
+    cluster.machine("a").start();
+    cluster.machine("b").start();
+    cluster.run(30_000);
+    configure(preferring("c") + "property stonith-enabled=false\n");
+
+    assertRunsOn("c");
+
+    cluster.machine("c").powerOff();
+    ask(new Command.ConfirmDown("c"));
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void blockedResourceDoesNotBlockOtherResources() {
+    leaveResourceRunningOn("c");
+
+    configure(preferring("c") + "primitive web Dummy\nprimitive app Dummy\norder o web app\n");
+
+    assertRunsOn("c");
+    assertEquals(1, cluster.nodesOf("app").size());
+  }
+
+  @Test
+  void resourceThatIsOrderedAfterBlockedPromotionDoesNotStart() {
+    String promotable =
+        """
+        primitive db ocf:pacemaker:Stateful
+        clone dbs db meta promotable=true clone-max=3 notify=true
+        location members dbs -inf: x
+        location first dbs rule $role=Promoted 1000: #uname eq c
+        location second dbs rule $role=Promoted 500: #uname eq b
+        """;
+    start(promotable);
+    configure(promotable + MAINTENANCE);
+    submit(new Event.ShutdownRequested("c"));
+
+    configure(promotable + "primitive app Dummy\norder o Mandatory: dbs:promote app:start\n");
+
+    assertEquals(Set.of("c"), cluster.virtual.actualState().promotedNodesOf("db"));
+    assertEquals(Set.of(), cluster.nodesOf("app"));
+  }
+
+  @Test
+  void unclonedResourceStartsOnlyAfterItsFormerInstanceHasStopped() {
+    start(DB + "clone dbs db meta clone-max=1 globally-unique=true\nlocation home dbs 100: a\n");
+    cluster.stopMs = 5_000;
+
+    configure(preferring("c"));
+
+    assertRunsOn("c");
+  }
+
+  @Test
+  void resourceThatDoesNotRequireFencingFailsOverWhileFencingFails() {
+    start(preferring("c").replace("Dummy", "Dummy meta requires=quorum"));
+    cluster.fencingWorks(false);
+
+    cluster.machine("c").powerOff();
+    cluster.run(10_000);
+
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+}
