@@ -11,6 +11,10 @@
   <name>Rulemaker membership</name>
   <description>Elections, leases, replication and fencing coordination</description>
 
+  <properties>
+    <test.processes>2</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>

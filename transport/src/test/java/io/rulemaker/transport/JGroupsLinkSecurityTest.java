@@ -34,6 +34,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jgroups.Version;
 import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Verifies that a host without an enrolled key cannot join or send messages, and that garbage input
  * does no harm.
  */
+@Tag("system")
 class JGroupsLinkSecurityTest {
   @TempDir Path dir;
 

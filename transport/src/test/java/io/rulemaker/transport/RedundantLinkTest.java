@@ -1,8 +1,10 @@
 package io.rulemaker.transport;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the JGroups link tests with two addresses per member. */
+@Tag("system")
 class RedundantLinkTest extends JGroupsLinkTests {
   RedundantLinkTest() {
     super(2);

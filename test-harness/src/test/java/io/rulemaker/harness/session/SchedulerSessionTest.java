@@ -25,6 +25,7 @@ import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,6 +74,7 @@ class SchedulerSessionTest {
   private Scheduler scheduler = new Scheduler(PolicySet.builtIn());
 
   @Test
+  @Tag("system")
   void matchesFreshSchedulerWithCustomPolicies() throws CibException, PolicyException {
     UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("session.drl", RULES)));
     scheduler = new Scheduler(PolicySet.builtIn().with(rules));
@@ -81,6 +83,7 @@ class SchedulerSessionTest {
   }
 
   @Test
+  @Tag("system")
   void matchesFreshSchedulerAfterRandomStatusChanges() throws CibException {
     changeAtRandom(80);
   }

@@ -7,10 +7,12 @@ import io.rulemaker.harness.sim.InterleavingExplorer.ExplorationCase;
 import io.rulemaker.harness.sim.InterleavingExplorer.Fault;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Verifies that a two-member cluster survives a fault no matter which message is delayed. */
+@Tag("system")
 class InterleavingExplorerTest {
   @ParameterizedTest
   @EnumSource(names = {"POWER_LOSS", "RESTART"})

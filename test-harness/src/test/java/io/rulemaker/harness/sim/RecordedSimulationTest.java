@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Records simulated clusters under faults, and verifies that replaying each recording produces the
  * same decisions.
  */
+@Tag("system")
 class RecordedSimulationTest {
   private static final long START_MS = 1_767_225_600_000L;
   private static final long PAUSE_MS = 250;

@@ -29,6 +29,7 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.MessageBatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests merge announcements. Unless a test specifies otherwise, there are two configured members
  * and an executor that is not in their configuration.
  */
+@Tag("system")
 class AdaptiveMergeTest {
   private static final int LOSS_DETECTION_MS = 1_000;
   private static final long TIMEOUT_MS = 60_000;

@@ -22,12 +22,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that malformed commands and endless policies neither crash nor hang the service. */
 @Timeout(300)
+@Tag("system")
 class HostileInputsTest {
   @TempDir Path directory;
   private TestNode node;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the failure of a worker process does not affect the node service. */
 @Timeout(400)
+@Tag("system")
 class WorkerIsolationTest {
 
   @TempDir Path directory;
