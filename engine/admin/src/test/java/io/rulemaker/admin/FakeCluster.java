@@ -75,6 +75,9 @@ public final class FakeCluster implements LiveConnection {
    */
   public boolean carriesOut;
 
+  /** Whether to simulate failures for the warnings in the reply to a change, which is slow. */
+  public boolean checksFaultTolerance;
+
   /**
    * The operations that fail, in the format of {@code crm_simulate --op-fail}: {@code
    * db_start_0@n2=5}.
@@ -283,7 +286,7 @@ public final class FakeCluster implements LiveConnection {
   }
 
   private Reply change(Command.ChangeConfiguration change) {
-    List<String> warnings = warnings(change);
+    List<String> warnings = checksFaultTolerance ? warnings(change) : List.of();
     CibVersion version = CibVersion.of(cib);
     String current = version.adminEpoch() + "." + version.epoch();
     if (change.expected() != null && !change.expected().equals(current)) {

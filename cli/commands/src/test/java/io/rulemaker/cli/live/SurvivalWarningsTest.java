@@ -12,6 +12,11 @@ class SurvivalWarningsTest extends LiveConnectionTest {
   private static final String WORSE =
       "rulemaker: after this change, apache, vip would stop if node n1 loses power\n";
 
+  @BeforeEach
+  void checkFaultTolerance() {
+    cluster.checksFaultTolerance = true;
+  }
+
   /**
    * Sets {@code no-quorum-policy=ignore}. Only two of the three nodes are up, so any further node
    * failure would otherwise stop all resources.
