@@ -44,9 +44,11 @@
     <excludedGroups>system,long</excludedGroups>
     <!-- The conformance corpus, which is not part of this repository; see CONTRIBUTING.md. -->
     <rulemaker.cts>${maven.multiModuleProjectDirectory}/../shared/cts-scheduler</rulemaker.cts>
-    <!-- The number of JVMs that share the test classes of a module. Modules whose tests mostly
-         wait for real processes raise it. -->
+    <!-- The number of JVMs that share the test classes of a module. Each JVM costs several seconds
+         of CPU time to warm up, so only modules with many tests raise it. -->
     <test.processes>1</test.processes>
+    <!-- The number for modules whose system tests mostly wait for other processes. -->
+    <test.waiting.processes>2</test.waiting.processes>
     <!-- Most test JVMs are too short-lived for the optimizing compiler (4) to repay its CPU time. -->
     <test.jit.level>1</test.jit.level>
     <!-- Set by JaCoCo in the coverage profile. -->

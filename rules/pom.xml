@@ -9,6 +9,10 @@
   <artifactId>rulemaker-rules</artifactId>
   <name>Rulemaker rules</name>
 
+  <properties>
+    <test.processes>2</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.drools</groupId>

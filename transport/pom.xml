@@ -10,7 +10,7 @@
   <name>Rulemaker transport</name>
 
   <properties>
-    <test.processes>4</test.processes>
+    <test.processes>${test.waiting.processes}</test.processes>
   </properties>
 
   <dependencies>

@@ -12,7 +12,7 @@
   <description>The rulemaker command</description>
 
   <properties>
-    <test.processes>3</test.processes>
+    <test.processes>${test.waiting.processes}</test.processes>
   </properties>
 
   <dependencies>
