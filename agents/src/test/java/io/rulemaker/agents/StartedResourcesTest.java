@@ -220,6 +220,19 @@ class StartedResourcesTest {
     assertEquals(Map.of(), stored);
   }
 
+  /** A leader that has only the first result would consider the resource running. */
+  @Test
+  void reportsThatResourceHasStoppedSinceItWasReportedAsActive() {
+    dispatch("start", ADDRESS, ip(1));
+    reports.clear();
+    executor.probeStartedResources("first");
+    up.clear();
+    executor.probeStartedResources("first");
+    assertEquals(
+        List.of(ExitCode.OK, ExitCode.NOT_RUNNING),
+        reports.stream().map(report -> report.result().exitCode()).toList());
+  }
+
   @Test
   void stopWithMissingAgentSucceedsOnlyIfNeverStarted() {
     Executor absent =
