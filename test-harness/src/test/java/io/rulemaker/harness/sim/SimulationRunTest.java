@@ -15,13 +15,16 @@ class SimulationRunTest {
   private static final long COUNT = 400;
 
   @Test
+  @Tag("system")
   void clustersSurviveRandomFaults() {
     assertClean(COUNT, seed -> SimulationRun.run(seed, false, false, null));
   }
 
   @Test
-  void statusAndDowntimeMatchActualResourceStateInSmallSample() {
-    assertClean(COUNT / 20, seed -> SimulationRun.run(seed, null));
+  void smallSampleOfEveryKindOfRunPassesAllChecks() {
+    assertClean(20, seed -> SimulationRun.run(seed, null));
+    assertClean(2, seed -> SimulationRun.runWithWitness(seed, null));
+    assertClean(3, seed -> LivenessRun.run(seed, null));
   }
 
   @Test
@@ -32,6 +35,7 @@ class SimulationRunTest {
   }
 
   @Test
+  @Tag("system")
   void twoMembersWithWitnessSurviveRandomFaults() {
     assertClean(COUNT / 10, seed -> SimulationRun.run(seed, true, false, null));
   }
@@ -48,6 +52,7 @@ class SimulationRunTest {
   }
 
   @Test
+  @Tag("system")
   void healthyQuorumProvidesServiceWhileFaultsPersist() {
     assertClean(COUNT / 4, seed -> LivenessRun.run(seed, null));
   }
