@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import java.util.List;
 import java.util.Random;
@@ -252,16 +253,7 @@ class TwoNodesTest {
     b.powerOff();
     cluster.settle();
     cluster.fencingWorks(false);
-    cluster.partition(List.of("a"), List.of("b"));
-    b.start();
-    cluster.run(30_000);
-    a.diskWorks(false);
-    cluster.heal();
-    cluster.after(3_000, () -> a.diskWorks(true));
-    for (int ms = 0; ms < 10_000 && !b.state().quorate(); ms++) {
-      cluster.run(1);
-    }
-    assertEquals("b", b.state().leader());
+    voteForRebootedPeer(cluster);
 
     cluster.partition(List.of("a"), List.of("b"));
     cluster.run(3_000);
@@ -274,6 +266,88 @@ class TwoNodesTest {
     a.answer(new Command.ConfirmDown("b"));
     cluster.settle();
     assertInstanceOf(Reply.Done.class, a.answer(change(a, "late")));
+  }
+
+  /** The leader defers b's admission during a decision, and discards it when it resigns. */
+  @Test
+  void rebootedMemberHasNoQuorumAloneBeforeTheLeaderHasRecordedItsReturn() {
+    ScriptedCluster cluster = two(true);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    b.powerOff();
+    cluster.settle();
+    cluster.fencingWorks(false);
+    a.diskWorks(false);
+    a.ask(change(a, "stuck")); // Until it is committed, b cannot be listed as possibly active.
+    cluster.virtual.setDecisionDuration(10_000);
+    a.ask(new Command.SubmitEvent(new Event.AttributeChanged("a", "load", "1")));
+    b.start();
+    cluster.run(5_000);
+
+    cluster.virtual.setDecisionDuration(0);
+    cluster.partition(List.of("a"), List.of("b"));
+    a.step(new MemberInput.DeciderUnavailable("the worker process has failed"));
+    a.diskWorks(true);
+
+    assertNoChangeWhilePeerIsQuorate(cluster);
+  }
+
+  /** Member a has missed the Hello of b's new instance, so the result seems to apply to it. */
+  @Test
+  void fencingResultOfAnEarlierTermDoesNotCountForRebootedPeer() {
+    ScriptedCluster cluster = two(true);
+    cluster.virtual.fencer().setConfirmDelay(45_000);
+    cluster.machine("b").powerOff();
+    cluster.run(3_000);
+    cluster.virtual.fencer().setConfirmDelay(0);
+    cluster.fencingWorks(false);
+    cluster.virtual.network().delivery().losesAll(MemberMessage.Hello.class);
+    voteForRebootedPeer(cluster);
+
+    cluster.partition(List.of("a"), List.of("b"));
+
+    assertNoChangeWhilePeerIsQuorate(cluster);
+  }
+
+  /** Only a knows that its vote has given b quorum, so c would still consider b down. */
+  @Test
+  void memberThatVotedForRebootedPeerGivesNoQuorumToLeaderWithoutVote() {
+    ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
+    cluster.partition(List.of("a", "b"), List.of("c"));
+    voteForRebootedPeer(cluster);
+
+    cluster.heal();
+    cluster.partition(List.of("a", "c"), List.of("b"));
+
+    assertNoChangeWhilePeerIsQuorate(cluster);
+  }
+
+  /** Starts b and lets a vote for it. Returns before a has received b's status. */
+  private static void voteForRebootedPeer(ScriptedCluster cluster) {
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    cluster.partition(List.of("a"), List.of("b"));
+    b.start();
+    cluster.run(30_000);
+    a.diskWorks(false);
+    cluster.virtual.network().heal("a", "b");
+    cluster.virtual.network().heal("b", "a");
+    cluster.after(3_000, () -> a.diskWorks(true));
+    for (int ms = 0; ms < 10_000 && !b.state().quorate(); ms++) {
+      cluster.run(1);
+    }
+    assertEquals("b", b.state().leader(), cluster::describe);
+  }
+
+  /** A quorate b could fence a, and then overwrite a change that a has acknowledged. */
+  private static void assertNoChangeWhilePeerIsQuorate(ScriptedCluster cluster) {
+    ScriptedCluster.Machine a = cluster.machine("a");
+    cluster.run(20_000);
+    long request = a.ask(change(a, "alone"));
+    cluster.run(3_000);
+    assertFalse(
+        cluster.machine("b").state().quorate() && a.reply(request) instanceof Reply.Done,
+        cluster::describe);
   }
 
   /** Returns a cluster in which b was fenced, c has no vote, and further fencing fails. */

@@ -6,9 +6,11 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Carries the messages of a {@link SimulatedNetwork}, with random latency, loss and duplication. A
@@ -26,6 +28,7 @@ public final class MessageDelivery {
   private final Map<Channel, Long> lastArrivalMs = new HashMap<>();
   private final Deque<Message> sent = new ArrayDeque<>();
   private final Map<String, Long> extraLatencyMs = new HashMap<>();
+  private final Set<Class<? extends Message>> lostTypes = new HashSet<>();
   private int duplicatesPermille;
   private boolean acceptsUnknownSenders = true;
   private int dropPermille;
@@ -59,6 +62,11 @@ public final class MessageDelivery {
   /** Sets the rate of message loss between connected endpoints, per 1000 messages. */
   public void loses(int permille) {
     dropPermille = permille;
+  }
+
+  /** Loses all further messages of a type. */
+  public void losesAll(Class<? extends Message> type) {
+    lostTypes.add(type);
   }
 
   /** Sets the rate of duplicates per 1000 messages. Duplicates arrive up to two seconds late. */
@@ -96,7 +104,7 @@ public final class MessageDelivery {
         () -> {
           boolean reachable = acceptsUnknownSenders || to.sees(from);
           boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
-          if (to.isAttached() && reachable && !lost) {
+          if (to.isAttached() && reachable && !lost && !lostTypes.contains(message.getClass())) {
             to.receiver().received(from.machine(), message);
             duplicate(from, to, message);
           } else {

@@ -99,8 +99,15 @@ public final class Quorum {
     return counter.sawAll(List.of(self.name()));
   }
 
+  /**
+   * Records a vote. With {@code two_node}, it may give the peer quorum, which a third member that
+   * leads next would not know. While there is one, this member therefore waits for its peer again.
+   */
   public void recordVote(String candidate, long term) {
     votedTerms.put(candidate, term);
+    if (counter.usesTwoNodeQuorum() && members().all().size() > 2 && counter.canAttest(candidate)) {
+      counter.setAllMembersSeen(self.name(), false);
+    }
   }
 
   /**

@@ -9,6 +9,7 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.PendingFencing;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -25,6 +26,7 @@ final class FencingHandler {
   private final LocalNode self;
   private final Outbox out;
   private final MemberView view;
+  private final Quorum quorum;
   private final Term term;
   private final RegisteredExecutors registered;
   private final FencingCoordinator fencings;
@@ -36,6 +38,7 @@ final class FencingHandler {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.view = leader.member().view();
+    this.quorum = leader.member().quorum();
     this.term = leader.term();
     this.registered = leader.registered();
     this.fencings = leader.fencings();
@@ -78,6 +81,10 @@ final class FencingHandler {
     }
     String target = event.request().target();
     if (view.executors().contains(target) || event.result().byWatchdog()) {
+      return false;
+    }
+    if (quorum.counter().usesTwoNodeQuorum() && view.isMember(target)) {
+      // The target may have rebooted and gained quorum from a vote, without naming its instance.
       return false;
     }
     String known = target.equals(self.name()) ? self.instance() : term.instance(target);

@@ -88,9 +88,7 @@ final class LeaderMessageHandler {
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     out.timer(Timers.LEASE, self.leaseMs() + 1);
-    if (heartbeat.allMembersSeen() && disk.version().compareTo(heartbeat.version()) >= 0) {
-      // Accept allMembersSeen only if the local configuration is up to date. Otherwise this member
-      // could later have quorum alone and continue from a stale configuration.
+    if (heartbeat.allMembersSeen() && isUpToDate(heartbeat)) {
       quorum.counter().recordAllMembersSeen();
     }
     out.send(
@@ -113,6 +111,16 @@ final class LeaderMessageHandler {
         .forEach(report -> out.send(leader, report));
     return new Follower(
         leader, heartbeat.term(), self.nowMs() + self.leaseMs(), heartbeat.quorate(), fenced);
+  }
+
+  /**
+   * Returns whether this member may stop waiting for all members, and so have quorum without them.
+   * With an older configuration, it would continue from that one. With {@code two_node}, it also
+   * needs the status of the term, which shows that the leader no longer considers it down.
+   */
+  private boolean isUpToDate(MemberMessage.Heartbeat heartbeat) {
+    return disk.version().compareTo(heartbeat.version()) >= 0
+        && (replica.term() == heartbeat.term() || !quorum.counter().usesTwoNodeQuorum());
   }
 
   /**
