@@ -134,7 +134,7 @@ public sealed interface MemberOutput {
   }
 
   /**
-   * Logs an internal error. The member keeps running.
+   * Logs an internal error. The member keeps running unless a {@link Leave} follows.
    *
    * @param id an error id that also appears in replies
    * @param during the kind of input being processed when the error occurred

@@ -26,6 +26,8 @@ class StandingTest {
             new MemberSettings("b", "demo", quorum, 1_000, "b-1"), PolicySet.builtIn(), null);
     b.step(new MemberInput.ViewChanged(new ClusterView(1, NODES)), 0);
     b.step(new MessageReceived("a", new MemberMessage.VoteRequest(64, VERSION, 0, 0)), 0);
+    b.step(new MemberInput.Stored(1), 0); // The end of its recovery.
+    b.step(new MemberInput.Stored(2), 0); // Its vote.
     MemberMessage heartbeat =
         new MemberMessage.Heartbeat(64, 0, NODES, true, true, VERSION, 0, List.of(), 1_000, false);
 

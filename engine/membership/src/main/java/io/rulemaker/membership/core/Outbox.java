@@ -58,6 +58,11 @@ public final class Outbox {
         "internal error, nothing was changed; search this node's log for '" + id + "'");
   }
 
+  /** Drops the outputs of this step. The node must then exit, as if it had crashed earlier. */
+  public void discard() {
+    outputs.clear();
+  }
+
   public List<MemberOutput> take() {
     List<MemberOutput> taken = outputs;
     outputs = new ArrayList<>();

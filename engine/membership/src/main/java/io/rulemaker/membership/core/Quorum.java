@@ -88,10 +88,37 @@ public final class Quorum {
    * and {@code two_node}.
    */
   public boolean count(Collection<String> present) {
-    if (!counter.canAttest(self.name())) {
-      return isQuorum(present);
+    boolean quorate =
+        counter.canAttest(self.name())
+            ? !view.isIsolated() && counter.quorate(present)
+            : isQuorum(present);
+    if (quorate && voters().before() == null) {
+      checkQuorum(present);
     }
-    return !view.isIsolated() && counter.quorate(present);
+    return quorate;
+  }
+
+  /** Checks a quorum without the policies that have determined it. */
+  private void checkQuorum(Collection<String> present) {
+    long expected = 0;
+    long counted = 0;
+    for (String voter : voters().members()) {
+      int votes = self.settings().quorum().votes().getOrDefault(voter, 1);
+      expected += votes;
+      counted += present.contains(voter) ? votes : 0;
+    }
+    if (counter.usesTwoNodeQuorum()) {
+      Invariant.check(
+          counted == expected || counter.sawAll(present),
+          "with two_node, one voter is a quorum only after it has seen the other",
+          present);
+    } else {
+      Invariant.check(
+          2 * counted >= expected,
+          "a quorum has at least half of the expected votes",
+          counted,
+          expected);
+    }
   }
 
   /** Returns whether this member can tell others that all members have been seen together. */

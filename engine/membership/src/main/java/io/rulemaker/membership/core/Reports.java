@@ -44,6 +44,12 @@ public final class Reports {
         }
       }
     }
+    long first = unacknowledged.isEmpty() ? number + 1 : unacknowledged.peek().number();
+    Invariant.check(
+        first == acknowledged() + 1,
+        "the first unacknowledged report follows the last acknowledged one",
+        first,
+        acknowledged());
   }
 
   /** Returns the reports to resend because their acknowledgement is overdue, oldest first. */

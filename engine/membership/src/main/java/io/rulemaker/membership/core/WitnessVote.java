@@ -104,6 +104,11 @@ public final class WitnessVote {
 
   /** Requests or renews the vote in a term. */
   public void requestVote(long inTerm) {
+    Invariant.check(
+        inTerm <= disk.durable().promised(),
+        "a term is requested from the witness only after the vote is on disk",
+        inTerm,
+        disk.durable().promised());
     requestVote(inTerm, leaseMs());
   }
 

@@ -7,6 +7,7 @@ import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -73,6 +74,8 @@ public final class Election {
     this.quorum = member.quorum();
     this.witness = member.witness();
     this.term = quorum.nextTerm();
+    Invariant.check(
+        term > disk.promised(), "a new term is higher than the last vote", term, disk.promised());
     this.startedMs = self.nowMs();
     this.request =
         new VoteRequest(term, disk.version(), member.replica().term(), member.replica().number());
@@ -85,6 +88,11 @@ public final class Election {
    * campaigning.
    */
   void requestVotes() {
+    Invariant.check(
+        term == disk.durable().promised(),
+        "a candidate requests votes only in the term of the vote on its disk",
+        term,
+        disk.durable().promised());
     requestedMs = requested ? requestedMs : self.nowMs();
     requested = true;
     rounds++;

@@ -16,6 +16,7 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.KnownMembers;
 import io.rulemaker.membership.core.Lease;
 import io.rulemaker.membership.core.Outbox;
@@ -149,10 +150,19 @@ public final class ExecutorNode implements Participant {
     lastHeartbeatMs = lastHeartbeatMs == null ? now : lastHeartbeatMs;
     try {
       handleInput(input);
+      Invariant.check(!registered || leader != null, "a registered executor has a leader");
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      // An executor's state can be rebuilt only by a restart, after which it is probed.
+      boolean exits = e instanceof Invariant.ViolationException && !stopped;
+      if (exits) {
+        out.discard();
+      }
       Reply answer = out.failed(instance, input, e);
       if (input instanceof MemberInput.ClientRequest client) {
         requests.reply(client.request(), answer);
+      }
+      if (exits) {
+        leave(false, Invariant.EXIT_REASON);
       }
     }
     return out.take();
@@ -343,6 +353,11 @@ public final class ExecutorNode implements Participant {
   }
 
   private void registerExecutor() {
+    Invariant.check(
+        acceptsLeaderTerm(disk.promised()),
+        "an executor registers only in the term on its disk",
+        disk.promised(),
+        disk.durable().promised());
     if (resources.hasLocalChanges()) {
       beginNewInstance();
       // The leader's regular probes do not cover resources deleted from the configuration.
@@ -456,6 +471,8 @@ public final class ExecutorNode implements Participant {
   }
 
   private void leave(boolean clean, String reason) {
+    Invariant.check(
+        !clean || resources.empty(), "an executor exits cleanly only if it runs nothing");
     leave(new MemberOutput.Leave(clean, reason));
   }
 

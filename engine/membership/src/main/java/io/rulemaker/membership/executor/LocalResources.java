@@ -12,6 +12,7 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.Holdings;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.Outbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -91,6 +92,11 @@ final class LocalResources {
    * result and would stay pending forever.
    */
   void perform(PerformOperation action) {
+    Invariant.check(
+        action.term() == disk.promised(),
+        "an action belongs to the executor's highest term",
+        action.term(),
+        disk.promised());
     if (received.isNew(action)) {
       pending.put(action.key().toString(), action);
       holdings.begin(action);

@@ -10,6 +10,7 @@ import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -173,6 +174,10 @@ public final class FencingCoordinator {
     if (candidates.isEmpty()) {
       return false;
     }
+    Invariant.check(
+        unfences || !fencing.targetRestarted,
+        "a fencing is not retried against a later instance of its target",
+        target);
     fencing.fencer = candidates.get(0);
     fencing.tried.add(fencing.fencer);
     fencing.sent = unfences ? fencing.request().limitedTo(fencing.remaining) : fencing.request();
@@ -227,6 +232,10 @@ public final class FencingCoordinator {
     if (fencing == null) {
       return null;
     }
+    Invariant.check(
+        !(event.result().byWatchdog() && event.confirmsTargetDown() && fencing.targetRestarted),
+        "a watchdog wait does not succeed after its target has rejoined",
+        fencing.target());
     if (!event.result().succeeded()) {
       fencing.failed(event.result());
       if (dispatchToNext(fencing, fencers)) {

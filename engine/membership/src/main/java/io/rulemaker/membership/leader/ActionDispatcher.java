@@ -211,6 +211,8 @@ final class ActionDispatcher {
               + " other resources keep running. Repair and clean up the failed resource, or fence"
               + " the node manually");
     } else {
+      Invariant.check(
+          !term.guard().isLeaseInDoubt(), "only a leader with a valid lease begins a fencing");
       FencingRequest request = action.request().withWatchdogWait(promises.waitMs(target));
       fencings.begin(
           new FenceNode(action.key(), action.term(), request),

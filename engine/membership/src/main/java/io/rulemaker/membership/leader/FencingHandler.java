@@ -6,6 +6,7 @@ import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
@@ -99,6 +100,10 @@ final class FencingHandler {
     } else if (!fencing.hasTargetRestarted()) {
       events.addAll(fencing.resultEvents(result));
       events.addAll(removeFenced(target));
+      Invariant.check(
+          target.equals(self.name()) || !term.followers().has(target),
+          "the vote of a fenced instance no longer counts",
+          target);
     } else if (term.followers().has(target)) {
       events.addAll(fencing.resultEvents(result));
       events.add(membership(List.of(target))); // Reporting the follower as joined triggers a probe.

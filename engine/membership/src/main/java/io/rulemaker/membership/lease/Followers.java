@@ -1,6 +1,7 @@
 package io.rulemaker.membership.lease;
 
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class Followers {
   }
 
   public void remove(String node) {
+    Invariant.check(!node.equals(self.name()), "a leader remains its own follower");
     all.remove(node);
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -65,6 +66,11 @@ public final class Heartbeats {
   }
 
   public Heartbeat create(boolean quorate) {
+    Invariant.check(
+        !quorate || term == disk.promised(),
+        "a leader announces quorum only while its term is that of its last vote",
+        term,
+        disk.promised());
     return new Heartbeat(
         term,
         self.nowMs(),

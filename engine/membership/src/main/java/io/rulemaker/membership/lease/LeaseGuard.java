@@ -1,6 +1,7 @@
 package io.rulemaker.membership.lease;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.membership.core.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -56,7 +57,13 @@ public final class LeaseGuard {
     return deferredWork.isEmpty() && deferredEvents.isEmpty();
   }
 
+  /** Returns whether a decision is being computed, or has not been applied yet. */
+  public boolean isDeciding() {
+    return deciding;
+  }
+
   public void beginDecision() {
+    Invariant.check(!deciding, "only one decision is computed at a time");
     deciding = true;
     applyDecision = null;
   }
@@ -104,6 +111,7 @@ public final class LeaseGuard {
    * @return whether all deferred work has been done
    */
   public boolean catchUp(Consumer<List<Event>> run) {
+    Invariant.check(!isLeaseInDoubt(), "deferred work runs only with a valid lease");
     if (deciding && applyDecision == null) {
       return false;
     }

@@ -8,6 +8,7 @@ import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.Invariant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,6 +93,13 @@ public final class StatusReplica {
   }
 
   public void replace(StatusSnapshot copy) {
+    Invariant.check(
+        copy.term() > term || (copy.term() == term && copy.number() >= number),
+        "a status (term, number) is never replaced by an older one",
+        term,
+        number,
+        copy.term(),
+        copy.number());
     nodes.clear();
 
     term = copy.term();
@@ -120,6 +128,8 @@ public final class StatusReplica {
 
   /** Restarts the update sequence in a new term, keeping the known nodes and fencings. */
   void beginTerm(long newTerm, StatusSnapshot before) {
+    Invariant.check(
+        newTerm > term, "a new term is higher than the term of the status", newTerm, term);
     replace(before);
     term = newTerm;
     number = 0;
@@ -134,6 +144,13 @@ public final class StatusReplica {
   }
 
   public void apply(StatusUpdate update) {
+    Invariant.check(
+        isNext(update),
+        "a status (term, number) is changed only by the next update",
+        term,
+        number,
+        update.term(),
+        update.number());
     term = update.term();
     number = update.number();
     root = update.root();

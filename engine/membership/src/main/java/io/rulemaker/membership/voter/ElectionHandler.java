@@ -3,6 +3,7 @@ package io.rulemaker.membership.voter;
 import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
@@ -101,6 +102,11 @@ record ElectionHandler(
   }
 
   private void lead(Election won) {
+    Invariant.check(won.requested(), "a candidate requests votes before it leads", won.term());
+    Invariant.check(
+        won.votes().values().stream().allMatch(vote -> vote.term() == won.term()),
+        "a candidate counts only the votes of its own term",
+        won.term());
     candidacy.reset();
     List<String> asked = view.members();
     quorum.adopt(won.newestDocument());

@@ -9,6 +9,7 @@ import io.rulemaker.membership.MemberMessage.CheckPoliciesResponse;
 import io.rulemaker.membership.MemberMessage.InitialStatus;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
@@ -136,6 +137,11 @@ final class LeaderMessageHandler {
       return false;
     }
     long term = following.term();
+    Invariant.check(
+        term == disk.promised(),
+        "a follower obeys a leader only in the term of its last vote",
+        term,
+        disk.promised());
     if (message instanceof MemberMessage.FullStatus full && full.status().term() == term) {
       replaceStatus(full.status());
     } else if (message instanceof InitialStatus first && first.status().term() == term) {

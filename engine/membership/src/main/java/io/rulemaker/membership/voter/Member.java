@@ -17,6 +17,7 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -54,6 +55,7 @@ public final class Member implements Participant {
   private final Role role;
   private final ClientHandler clients;
   private final MessageHandler messages;
+  private final MemberInvariants invariants;
 
   /**
    * Until when the last heartbeat lets this member feed its watchdog. This outlasts the loss of the
@@ -78,6 +80,7 @@ public final class Member implements Participant {
     elections =
         new ElectionHandler(out, view, quorum, state, candidacy, campaigner, stepDown, leaderships);
     role = new Role(member, state, leaderMessages, elections, recovery);
+    invariants = new MemberInvariants(self, member.disk(), view, member.replica(), state);
     clients = new ClientHandler(member, state, recovery, stepDown, campaigner);
     messages =
         new MessageHandler(
@@ -195,6 +198,7 @@ public final class Member implements Participant {
     try {
       role.beginStep();
       handleInput(input);
+      invariants.check();
       role.finishStep();
       member.alerts().detectChanges();
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
@@ -210,8 +214,19 @@ public final class Member implements Participant {
     return out.take();
   }
 
-  /** Handles an internal error during a step, and notifies the client whose command failed. */
+  /**
+   * Handles an internal error during a step, and notifies the client whose command failed. After a
+   * violated invariant, the state that it concerns must be discarded. A leader does that by
+   * resigning; any other member has to exit, and starts again from its disk.
+   */
   private void handleFailedStep(MemberInput input, Throwable defect) {
+    boolean exits =
+        defect instanceof Invariant.ViolationException
+            && state.leadership() == null
+            && !stepDown.isStopped();
+    if (exits) {
+      out.discard();
+    }
     Reply answer = out.failed(self.instance(), input, defect);
     if (input instanceof MemberInput.ClientRequest client) {
       member.requests().reply(client.request(), answer);
@@ -219,7 +234,11 @@ public final class Member implements Participant {
         && received.message() instanceof MemberMessage.ForwardRequest forward) {
       out.send(received.sender(), new MemberMessage.ForwardResponse(forward.id(), answer));
     }
-    role.handleFailedStep(input);
+    if (exits) {
+      stepDown.stop(false, Invariant.EXIT_REASON);
+    } else {
+      role.handleFailedStep(input);
+    }
   }
 
   private void handleInput(MemberInput input) {

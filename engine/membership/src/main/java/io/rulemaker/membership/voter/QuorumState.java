@@ -84,11 +84,11 @@ final class QuorumState {
    *     would follow a leader that it has not voted for
    */
   void transitionTo(MemberState next) {
-    if (!TRANSITIONS.get(current.getClass()).contains(next.getClass())) {
-      throw new IllegalStateException(
-          "Illegal transition from %s to %s"
-              .formatted(current.getClass().getSimpleName(), next.getClass().getSimpleName()));
-    }
+    Invariant.check(
+        TRANSITIONS.get(current.getClass()).contains(next.getClass()),
+        "a member changes its state only as the transition table allows",
+        current.getClass().getSimpleName(),
+        next.getClass().getSimpleName());
     Invariant.check(
         !(next instanceof Follower) || next.votedFor().equals(current.votedFor()),
         "a member follows only the leader that it voted for");

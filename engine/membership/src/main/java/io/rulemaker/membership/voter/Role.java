@@ -10,7 +10,6 @@ import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -77,17 +76,9 @@ final class Role {
     state.ifLeading(leader -> leader.term().checkLease());
   }
 
-  /** Checks the invariants, and lets a departing leader exit once its resources have stopped. */
+  /** Lets a departing leader exit once its resources have stopped. */
   void finishStep() {
     Leadership leader = state.leadership();
-    Invariant.check(
-        state.follower() == null || state.follower().term() == disk.promised(),
-        "a follower is in the term of its last vote");
-    Invariant.check(
-        leader == null
-            || leader.term().number() == disk.promised()
-            || leader.term().guard().isLeaseInDoubt(),
-        "a leader that has voted in a later term dispatches no actions");
     if (leader != null && leader.isHandingOver()) {
       stepDown.stopGracefully("");
     }
@@ -188,7 +179,9 @@ final class Role {
         stepDown.resign(sender + " is a leader with higher precedence");
       }
     } else if (hasVotedFor(sender, heartbeat.term())) {
-      if (heartbeat.followers().contains(self.name())) {
+      // The leader may still list an earlier instance, whose vote was lost with its disk.
+      boolean voteStored = disk.durable().promised() == heartbeat.term();
+      if (voteStored && heartbeat.followers().contains(self.name())) {
         follow(sender, heartbeat);
       } else if (state.follower() != null) {
         state.transitionTo(new Voted(sender, null)); // The leader will request the vote again.

@@ -6,6 +6,7 @@ import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -131,6 +132,9 @@ final class VoteRequestHandler {
 
   /** Persists the vote and then grants it, unless this member has voted in a higher term since. */
   void grant(String candidate, VoteRequest request) {
+    Invariant.check(
+        state.current() instanceof Voted voted && voted.candidate().equals(candidate),
+        "a member stops leading, campaigning and following before it votes");
     quorum.recordVote(candidate, request.term());
     if (request.term() == disk.durable().promised()) {
       out.send(candidate, response(request));
@@ -157,6 +161,12 @@ final class VoteRequestHandler {
 
   /** Builds the response, which includes any state that the candidate may lack. */
   private VoteResponse response(VoteRequest request) {
+    Invariant.check(
+        request.term() == disk.durable().promised() && request.term() == disk.promised(),
+        "a vote is sent only if it is the vote on disk and the last vote",
+        request.term(),
+        disk.durable().promised(),
+        disk.promised());
     boolean newer = disk.version().compareTo(request.version()) > 0;
     boolean statusKnown =
         replica.term() == 0

@@ -6,6 +6,7 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.TermFilter;
 import java.util.function.Consumer;
 
@@ -73,11 +74,18 @@ public final class Witness {
       boolean shortens = request.leaseMs() > 0 && nowMs + request.leaseMs() < heldUntilMs;
       boolean keepsLease = shortens || request.leaseMs() == 0;
       WitnessState next = afterGrant(request, keepsLease ? ballot.leaseMs() : request.leaseMs());
+      checkSuccessor(next, nowMs);
       if (!next.equals(ballot)) {
         disk.accept(next);
         ballot = next;
       }
       heldUntilMs = shortens ? heldUntilMs : nowMs + request.leaseMs();
+      // A restarted witness knows only the stored lease.
+      Invariant.check(
+          heldUntilMs - nowMs <= ballot.leaseMs(),
+          "the holder's remaining lease does not exceed the lease on disk",
+          heldUntilMs - nowMs,
+          ballot.leaseMs());
     }
     return new WitnessVoteResponse(
         ballot.witness(),
@@ -88,6 +96,20 @@ public final class Witness {
         ballot.holder(),
         Math.max(0, heldUntilMs - nowMs),
         ballot.kept());
+  }
+
+  /** Checks a state before it is persisted. */
+  private void checkSuccessor(WitnessState next, long nowMs) {
+    Invariant.check(
+        next.term() >= ballot.term() && next.kept().compareTo(ballot.kept()) >= 0,
+        "the witness never lowers its term or its configuration version",
+        ballot,
+        next);
+    Invariant.check(
+        next.holder().equals(ballot.holder()) || nowMs >= heldUntilMs,
+        "the witness changes the holder only after the lease has ended",
+        ballot,
+        next);
   }
 
   private WitnessState afterGrant(WitnessVoteRequest request, long leaseMs) {

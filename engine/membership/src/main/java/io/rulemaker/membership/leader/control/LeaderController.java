@@ -13,6 +13,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
@@ -160,6 +161,8 @@ public final class LeaderController {
   }
 
   public Effects step(List<Event> events) {
+    Invariant.check(term.isActive(), "the controller does not run after its term", term.number());
+    Invariant.check(!term.guard().isDeciding(), "the status does not change during a decision");
     recorder.recordStepStart(events);
     Effects effects = controller.step(events, self.wallMs());
     recorder.stepped();

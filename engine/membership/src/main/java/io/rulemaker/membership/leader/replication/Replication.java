@@ -43,6 +43,7 @@ public final class Replication {
   private final WriteQuorum writeQuorum;
   private final ReplicationProgress progress;
   private final PolicyAgreement agreement;
+  private final ReplicationInvariants invariants;
   private final Deque<ConfigurationChange> waiting = new ArrayDeque<>();
 
   /** The changes waiting for members to confirm that they can use the new policies. */
@@ -67,6 +68,9 @@ public final class Replication {
         new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
     this.progress = new ReplicationProgress(leader);
     this.agreement = new PolicyAgreement(leader);
+    this.invariants =
+        new ReplicationInvariants(
+            leader.member().self(), leader.member().disk(), quorum, term, committed);
     use(committed.document());
   }
 
@@ -173,6 +177,7 @@ public final class Replication {
   }
 
   public void changeVoters(Voters voters) {
+    invariants.checkVoterChange(voters);
     ConfigurationChange change =
         new ConfigurationChange(committed.configuration(), "the voters changed", null);
     change.voters = voters;
@@ -296,6 +301,7 @@ public final class Replication {
     while (inProgress == null && !waiting.isEmpty() && writeQuorum.mayWrite()) {
       ConfigurationChange change = waiting.remove();
       if (prepare(change)) {
+        invariants.checkWrite(change);
         inProgress = change;
         control.publish(isSettled()); // Tell the followers that a change is in progress.
         progress.send(change.cib);
@@ -366,6 +372,7 @@ public final class Replication {
       return null;
     }
     ConfigurationChange change = inProgress;
+    invariants.checkCommit(change, progress.storedBy());
     use(new MemberDocument(0, term.number(), change.cib));
     quorum.adopt(committed.document());
     records.handleCommit();

@@ -5,6 +5,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
@@ -55,6 +56,7 @@ public final class ReplicationProgress {
 
   /** Persists a new CIB locally and sends it to all followers. */
   public void send(Element cib) {
+    Invariant.check(committed, "only one configuration change is replicated at a time");
     newest = new Replicate(term, ++lastNumber, term, cib);
     committed = false;
     sentMs = self.nowMs();
