@@ -20,7 +20,9 @@ class ProtocolModelTest {
         "witness-failover",
         "no-fresh-fencing",
         "timing",
-        "timing-shorter-wait");
+        "timing-shorter-wait",
+        "two-node-two-elections",
+        "two-node-no-vote-record");
   }
 
   static List<String> otherChecks() throws IOException {
