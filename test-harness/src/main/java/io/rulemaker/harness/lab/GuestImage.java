@@ -1,7 +1,7 @@
 package io.rulemaker.harness.lab;
 
+import io.rulemaker.fixtures.ImageScripts;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,7 +14,6 @@ public final class GuestImage {
   /** The directory to which {@code ./package} writes the packages, relative to the checkout. */
   public static final String DEFAULT_PACKAGES = "target/packages";
 
-  private static final Path CACHE = Path.of("/var/cache/rulemaker-lab");
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   /** How much of the output to report. The last line of dpkg names only the failed package. */
@@ -46,12 +45,13 @@ public final class GuestImage {
    * @throws LabException if there are no packages, or the build fails
    */
   public static Path build(Path packages) throws LabException {
-    try (InputStream text = GuestImage.class.getResourceAsStream("guest/build-image")) {
+    try {
       List<String> debs = debs(packages);
       Path script = Files.createTempFile("build-image", "");
       try {
-        Files.write(script, text.readAllBytes());
-        List<String> command = new ArrayList<>(List.of("bash", script + "", CACHE + ""));
+        Files.writeString(script, ImageScripts.read(GuestImage.class, "guest/build-image"));
+        List<String> command =
+            new ArrayList<>(List.of("bash", script + "", ImageScripts.CACHE + ""));
         command.addAll(debs);
         LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command, TIMEOUT);
         if (!outcome.succeeded()) {
