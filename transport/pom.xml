@@ -111,16 +111,10 @@
       <artifactId>kafka-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Runs the same tests with the broker in a container, if Docker is available. -->
+    <!-- Runs the same tests with the broker in a container. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-junit-jupiter</artifactId>
-      <version>${testcontainers.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-kafka</artifactId>
+      <artifactId>testcontainers</artifactId>
       <version>${testcontainers.version}</version>
       <scope>test</scope>
     </dependency>
@@ -138,6 +132,18 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- Use the private Podman service that the test sets as a system property. -->
+            <TESTCONTAINERS_DOCKERCONFIG_SOURCE>autoIgnoringUserProperties</TESTCONTAINERS_DOCKERCONFIG_SOURCE>
+            <!-- That service removes its own containers, and Ryuk would need an image registry. -->
+            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
+          </environmentVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -13,8 +13,8 @@
   <logger name="io.rulemaker.transport.kafka" level="ERROR"/>
   <logger name="org.apache.kafka" level="ERROR"/>
   <logger name="org.apache.kafka.common.security.ssl" level="OFF"/>
-  <!-- Tests that require Docker report its absence themselves. -->
-  <logger name="org.testcontainers" level="OFF"/>
+  <!-- Suppresses the warning that Ryuk is disabled. -->
+  <logger name="org.testcontainers.utility.ResourceReaper" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>

@@ -1,28 +1,49 @@
 package io.rulemaker.transport;
 
-import org.testcontainers.DockerClientFactory;
-import org.testcontainers.junit.jupiter.Container;
-import org.testcontainers.junit.jupiter.Testcontainers;
-import org.testcontainers.kafka.KafkaContainer;
+import io.rulemaker.fixtures.PodmanService;
+import io.rulemaker.transport.kafka.BrokerContainer;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Uses the broker from Kafka's official image; skipped without a Docker engine. */
-@Testcontainers(disabledWithoutDocker = true)
+/**
+ * Runs the Kafka link tests against a broker in a container. An outage pauses the container, so the
+ * members see a broker that hangs, whereas {@link KafkaLinkTest} closes their connections.
+ */
+@Tag("system")
 class KafkaContainerLinkTest extends KafkaLinkTests {
-  @Container
-  private static final KafkaContainer BROKER = new KafkaContainer("apache/kafka-native:4.1.0");
+  @TempDir private static Path directory;
+
+  private BrokerContainer broker;
 
   @Override
-  String address() {
-    return BROKER.getBootstrapServers();
+  String address() throws Exception {
+    if (broker == null) {
+      PodmanService.unmetRequirement().ifPresent(Assumptions::abort);
+      // The service runs until this JVM exits, because Testcontainers uses it in a shutdown hook.
+      System.setProperty("DOCKER_HOST", new PodmanService().address());
+      broker = new BrokerContainer(directory);
+      broker.start();
+    }
+    return broker.address();
+  }
+
+  @AfterAll
+  void removeBroker() {
+    if (broker != null) {
+      broker.stop();
+    }
   }
 
   @Override
   void disconnectBroker() {
-    DockerClientFactory.lazyClient().pauseContainerCmd(BROKER.getContainerId()).exec();
+    broker.pause();
   }
 
   @Override
   void reconnectBroker() {
-    DockerClientFactory.lazyClient().unpauseContainerCmd(BROKER.getContainerId()).exec();
+    broker.unpause();
   }
 }
