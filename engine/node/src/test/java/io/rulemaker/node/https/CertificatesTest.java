@@ -47,7 +47,6 @@ class CertificatesTest {
   }
 
   @Test
-  @Tag("system")
   void generatedCertificateContainsNamesAndAddresses() throws Exception {
     ServerCertificate made = ServerCertificate.read(sharedDirectory.resolve("1"));
     String names = made.chain().get(0).getSubjectAlternativeNames().toString();
@@ -75,6 +74,7 @@ class CertificatesTest {
   }
 
   @Test
+  @Tag("system")
   void generatedCertificatePassesOpensslHostVerification() throws Exception {
     write(first);
     String verify = "openssl verify -check_ss_sig -purpose sslserver -CAfile https.pem ";
@@ -96,6 +96,7 @@ class CertificatesTest {
         "ecparam -genkey -name prime256v1",
         "genrsa -traditional"
       })
+  @Tag("system")
   void readsFilesCreatedByOpenssl(String generateKey) throws Exception {
     run("openssl " + generateKey + " -out key; openssl req -x509 -key key -subj /CN=s9 -out crt");
     ServerCertificate read = ServerCertificate.read(write(run("cat crt key")));
@@ -110,6 +111,7 @@ class CertificatesTest {
   }
 
   @Test
+  @Tag("system")
   void rejectsInvalidCertificateFileWithReason() throws Exception {
     assertTrue(readError("nothing").contains("no certificate"));
     String certificate = first.substring(0, first.indexOf("-----BEGIN PRIVATE"));
