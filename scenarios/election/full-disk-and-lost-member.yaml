@@ -1,4 +1,4 @@
-title: Services keep running while a full disk and a lost member prevent all writes
+title: Services keep running when the leader has a full disk and another member is lost
 
 cluster: |
   node 1: n1

@@ -264,7 +264,9 @@ class ClusterCommandTest {
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(restored.key())));
     try (Stream<Path> files = Files.list(data().resolve("cib"))) {
-      byte[] stored = Files.readAllBytes(files.findFirst().orElseThrow());
+      Path version =
+          files.filter(file -> file.toString().endsWith(".xml")).findFirst().orElseThrow();
+      byte[] stored = Files.readAllBytes(version);
       assertTrue(DocumentFile.read(stored).recovering(), "a restored member must not vote yet");
     }
   }

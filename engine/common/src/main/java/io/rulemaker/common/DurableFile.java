@@ -1,6 +1,7 @@
 package io.rulemaker.common;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
@@ -125,9 +126,27 @@ public final class DurableFile implements AutoCloseable {
   /** Creates or replaces the file. */
   public void commit() throws IOException {
     sync(temporary);
-    Files.move(
-        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    sync(file.getParent());
+    rename(temporary, file);
+  }
+
+  /**
+   * Overwrites a file in place, which needs no free space. A crash can leave a mix of old and new
+   * content, so the file must not be read until it has been {@linkplain #rename renamed}.
+   */
+  public static void overwrite(Path file, byte[] content) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      ByteBuffer remaining = ByteBuffer.wrap(content);
+      while (remaining.hasRemaining()) {
+        channel.write(remaining);
+      }
+      channel.force(true);
+    }
+  }
+
+  /** Renames a file within its directory atomically and durably, replacing the target. */
+  public static void rename(Path source, Path target) throws IOException {
+    Files.move(source, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    sync(target.toAbsolutePath().getParent());
   }
 
   /** Creates the file; throws {@link FileAlreadyExistsException} if it exists. */

@@ -182,7 +182,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void commitsChangeDespiteFullDiskOnOneMember() {
+  void commitsChangeDespiteFailingDiskOnOneMember() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").diskWorks(false);
     ScriptedCluster.Machine asked = cluster.machine("c");

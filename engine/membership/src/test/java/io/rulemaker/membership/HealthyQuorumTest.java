@@ -272,9 +272,9 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void replacesLeaderThatCannotCommitBecauseItsDiskIsFull() throws Exception {
+  void replacesLeaderThatCannotCommitBecauseItsDiskFails() throws Exception {
     start(3, DEVICE + DB_ON_N2);
-    cluster.machine("n1").disk().setFull(true);
+    cluster.machine("n1").disk().setFailing(true);
     cut("n1", "n2");
     cluster.pass(10_000);
     cluster.boot(cluster.machine("n2"));

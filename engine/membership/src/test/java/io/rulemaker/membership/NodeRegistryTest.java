@@ -197,7 +197,7 @@ class NodeRegistryTest {
     ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
-    // With its disk full, the leader cannot remove b from the registry.
+    // While its disk fails, the leader cannot remove b from the registry.
     cluster.machine("a").diskWorks(false);
     ScriptedCluster.Machine b = cluster.machine("b");
     b.answer(new Command.SubmitEvent(new Event.ShutdownRequested("b")));

@@ -144,7 +144,7 @@ final class ScriptedCluster implements Watcher {
     }
 
     void diskWorks(boolean works) {
-      simulated.disk().setFull(!works);
+      simulated.disk().setFailing(!works);
     }
 
     Set<String> running() {

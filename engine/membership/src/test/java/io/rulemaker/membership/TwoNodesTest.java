@@ -242,8 +242,8 @@ class TwoNodesTest {
   }
 
   /**
-   * A full disk prevents a's re-election, so a votes for the rebooted b. That vote gives b quorum,
-   * even if a never hears from b again.
+   * A failing disk prevents a's re-election, so a votes for the rebooted b. That vote gives b
+   * quorum, even if a never hears from b again.
    */
   @Test
   void memberThatVotedForRebootedPeerFencesItBeforeAcceptingChanges() {

@@ -26,6 +26,7 @@ public final class SimulatedDisk {
   private ConfigurationStore store;
   private MemberDocument durable;
   private boolean full;
+  private boolean failing;
   private long extraLatencyMs;
   private boolean busy;
 
@@ -69,9 +70,12 @@ public final class SimulatedDisk {
     store = newStore();
     if (document != null) {
       boolean wasFull = full;
+      boolean wasFailing = failing;
       full = false;
+      failing = false;
       write(document);
       full = wasFull;
+      failing = wasFailing;
     }
   }
 
@@ -80,7 +84,15 @@ public final class SimulatedDisk {
     return files.values().stream().mapToLong(content -> content.length).sum();
   }
 
-  /** Makes the disk reject writes, or accept them again. */
+  /** Makes the disk reject all writes, or accept them again. */
+  public void setFailing(boolean failing) {
+    this.failing = failing;
+  }
+
+  /**
+   * Fills the disk, or frees space. On a full disk, files can be overwritten and renamed, but not
+   * created. Another writer takes the space of deleted files.
+   */
   public void setFull(boolean full) {
     this.full = full;
   }
@@ -92,7 +104,7 @@ public final class SimulatedDisk {
 
   /** Returns whether writes fail or are delayed. */
   boolean isFaulty() {
-    return full || extraLatencyMs > 0;
+    return full || failing || extraLatencyMs > 0;
   }
 
   /**
@@ -158,7 +170,13 @@ public final class SimulatedDisk {
     }
 
     @Override
+    public long size(String name) {
+      return files.containsKey(name) ? files.get(name).length : 0;
+    }
+
+    @Override
     public void write(String name, byte[] content) throws IOException {
+      requireWorking();
       if (full) {
         throw new IOException("no space left on device");
       }
@@ -166,8 +184,30 @@ public final class SimulatedDisk {
     }
 
     @Override
-    public void delete(String name) {
+    public void overwrite(String name, byte[] content) throws IOException {
+      requireWorking();
+      if (content.length != size(name)) {
+        throw new InvariantViolation("overwriting '" + name + "' changes its size");
+      }
+      files.put(name, content);
+    }
+
+    @Override
+    public void rename(String name, String newName) throws IOException {
+      requireWorking();
+      files.put(newName, files.remove(name));
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+      requireWorking();
       files.remove(name);
+    }
+
+    private void requireWorking() throws IOException {
+      if (failing) {
+        throw new IOException("input/output error");
+      }
     }
 
     @Override

@@ -39,15 +39,14 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void rejectsWriteWhileFull() {
+  void rejectsWriteWhileFailing() {
     SimulatedDisk disk = disk(1);
-    disk.setFull(true);
+    disk.setFailing(true);
     store(disk, 1);
     pass();
-    assertEquals(
-        List.of("cannot persist the configuration in 'cib': no space left on device"), answers);
+    assertEquals(List.of("cannot persist the configuration in 'cib': input/output error"), answers);
     assertEquals(0, disk.load().promised());
-    disk.setFull(false);
+    disk.setFailing(false);
     store(disk, 2);
     pass();
     assertEquals(2, disk.load().promised());

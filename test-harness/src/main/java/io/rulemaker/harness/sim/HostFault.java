@@ -18,7 +18,7 @@ final class HostFault {
     SERVICE_PAUSED,
     HOST_FROZEN,
     CRASH_LOOP,
-    FULL_DISK,
+    FAILING_DISK,
     SLOW_DISK,
     /** The host cannot reach other hosts, the brokers or the witness. */
     ISOLATED,
@@ -107,9 +107,9 @@ final class HostFault {
         crashEvery(random.skewedLow(1_200, 20_000));
         repairs.add(machine::start);
       }
-      case FULL_DISK -> {
-        machine.disk().setFull(true);
-        repairs.add(() -> machine.disk().setFull(false));
+      case FAILING_DISK -> {
+        machine.disk().setFailing(true);
+        repairs.add(() -> machine.disk().setFailing(false));
       }
       case SLOW_DISK -> {
         machine.disk().setExtraLatency(random.skewedLow(500, 60_000));

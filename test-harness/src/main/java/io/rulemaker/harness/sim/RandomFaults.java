@@ -7,6 +7,7 @@ import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Injects random host, network, disk and agent faults into a simulated cluster. */
 final class RandomFaults {
@@ -191,9 +192,12 @@ final class RandomFaults {
 
   private void breakDisk(SimulatedMachine machine) {
     if (random.percent(50)) {
-      log(machine.name(), "the disk is full");
-      machine.disk().setFull(true);
-      later(random.skewedLow(100, 20_000), () -> machine.disk().setFull(false));
+      long forMs = random.skewedLow(100, 20_000);
+      boolean full = forMs % 2 == 0;
+      Consumer<Boolean> fault = full ? machine.disk()::setFull : machine.disk()::setFailing;
+      log(machine.name(), full ? "the disk is full" : "the disk fails");
+      fault.accept(true);
+      later(forMs, () -> fault.accept(false));
     } else {
       log(machine.name(), "the disk is slow");
       machine.disk().setExtraLatency(random.skewedLow(100, 3_000));
@@ -370,6 +374,7 @@ final class RandomFaults {
     cluster.actualState().repair(null, null);
     for (SimulatedMachine machine : cluster.all()) {
       machine.disk().setFull(false);
+      machine.disk().setFailing(false);
       machine.disk().setExtraLatency(0);
       cluster.fencer().setBroken(machine.name(), false);
       if (machine.service() != null) {

@@ -93,8 +93,8 @@ public record SafetyWarning(Kind kind, String node, String message) {
     return new SafetyWarning(
         Kind.DATA_DIRECTORY_UNWRITABLE,
         node,
-        ("The data directory of %s is not writable (%s). The node cannot store changes or follow a"
-                + " new leader, so it may be fenced when the leader changes. Fix its disk.")
+        ("The data directory of %s is not writable (%s). If the node fails to store a vote, it"
+                + " cannot follow a new leader and may be fenced. Fix its disk.")
             .formatted(node, reason));
   }
 

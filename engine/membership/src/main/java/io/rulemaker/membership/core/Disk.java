@@ -18,8 +18,8 @@ public final class Disk {
   private MemberDocument durable;
   private MemberDocument latest;
   private MemberDocument inProgress;
-  private List<Callback> waiting = new ArrayList<>();
-  private List<Callback> writing = new ArrayList<>();
+  private List<Request> waiting = new ArrayList<>();
+  private List<Request> writing = new ArrayList<>();
   private long writeCount;
 
   /** Whether {@link #vote} has been called, so that a failed write withdraws the promised term. */
@@ -30,6 +30,9 @@ public final class Disk {
     /** Called when a write completes, with the failure reason or null on success. */
     void done(String problem);
   }
+
+  /** A change that is not persisted yet; {@code termOnly} if it only raises the promised term. */
+  private record Request(boolean termOnly, Callback callback) {}
 
   public Disk(Outbox out, MemberDocument document) {
     this.out = out;
@@ -72,7 +75,7 @@ public final class Disk {
   public void promise(long term, Callback callback) {
     MemberDocument promised = withPromise(term);
     out.add(new MemberOutput.AdvanceTerm(term));
-    store(promised, callback);
+    store(promised, new Request(true, callback));
   }
 
   /**
@@ -83,7 +86,7 @@ public final class Disk {
   public void vote(long term, Callback callback) {
     MemberDocument promised = withPromise(term);
     voting = true;
-    store(promised, callback);
+    store(promised, new Request(true, callback));
   }
 
   private MemberDocument withPromise(long term) {
@@ -93,17 +96,21 @@ public final class Disk {
 
   /** Persists a configuration; the caller must not modify it afterwards. */
   public void store(long writtenIn, Element cib, Callback callback) {
-    store(new MemberDocument(latest.promised(), writtenIn, cib, latest.recovering()), callback);
+    store(
+        new MemberDocument(latest.promised(), writtenIn, cib, latest.recovering()),
+        new Request(false, callback));
   }
 
   /** Persists that this member has caught up, so that its vote counts again. */
   public void endRecovery(Callback callback) {
-    store(new MemberDocument(latest.promised(), latest.writtenIn(), latest.cib()), callback);
+    store(
+        new MemberDocument(latest.promised(), latest.writtenIn(), latest.cib()),
+        new Request(false, callback));
   }
 
-  private void store(MemberDocument document, Callback callback) {
+  private void store(MemberDocument document, Request request) {
     latest = document;
-    waiting.add(callback);
+    waiting.add(request);
     if (inProgress == null) {
       write();
     }
@@ -124,7 +131,10 @@ public final class Disk {
     if (writeId != writeCount || inProgress == null) {
       return List.of();
     }
-    List<Callback> callbacks = writing;
+    if (problem != null && inProgress.cib() != durable.cib()) {
+      retryTermsWithoutConfiguration();
+    }
+    List<Callback> callbacks = writing.stream().map(Request::callback).toList();
     if (problem == null) {
       if (voting && inProgress.promised() > durable.promised()) {
         out.add(new MemberOutput.AdvanceTerm(inProgress.promised()));
@@ -142,5 +152,17 @@ public final class Disk {
       write();
     }
     return callbacks;
+  }
+
+  /**
+   * Requeues the votes and promises of a failed write. A configuration that is too large for the
+   * remaining disk space must not keep this node from voting.
+   */
+  private void retryTermsWithoutConfiguration() {
+    waiting.addAll(0, writing.stream().filter(Request::termOnly).toList());
+    writing.removeIf(Request::termOnly);
+    if (!waiting.isEmpty() && waiting.stream().allMatch(Request::termOnly)) {
+      latest = durable.withPromise(latest.promised());
+    }
   }
 }

@@ -46,6 +46,16 @@ public final class DocumentFile {
     if (document.cib() != null) {
       body += CibWriter.write(document.cib());
     }
+    return withDigest(body);
+  }
+
+  /** Extends the output of {@link #write} to the given size in bytes, by appending blank lines. */
+  static byte[] pad(byte[] file, int size) {
+    String text = new String(file, StandardCharsets.UTF_8);
+    return withDigest(text.substring(text.indexOf('\n') + 1) + "\n".repeat(size - file.length));
+  }
+
+  private static byte[] withDigest(String body) {
     String head = MAGIC + digest(body.getBytes(StandardCharsets.UTF_8)) + "\n";
     return (head + body).getBytes(StandardCharsets.UTF_8);
   }
@@ -78,7 +88,7 @@ public final class DocumentFile {
     byte[] xml = Arrays.copyOfRange(content, lineEnd + 1, content.length);
     try {
       Element cib =
-          xml.length == 0
+          xml.length == 0 || xml[0] == '\n'
               ? null
               : CibReader.read(new ByteArrayInputStream(xml), "the stored configuration");
       boolean recovering = words.length > 4 && words[4].equals(RECOVERING);

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
  * Stores a member's persistent state as files in a directory (L-10). Each version is a new file
  * that is written completely, including its digest, before it gets its final name, so a power
  * failure never corrupts earlier versions. The file name also contains the promised term, which
- * therefore survives even if the content becomes unreadable. Must be used by only one process and
- * one thread at a time.
+ * therefore survives even if the content becomes unreadable. A full disk does not prevent writes
+ * ({@link ReservedSpace}). Must be used by only one process and one thread at a time.
  */
 public final class FileConfigurationStore implements ConfigurationStore {
   public static final int RETAINED_VERSIONS = 100;
@@ -33,6 +33,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
   private static final Pattern NAME = Pattern.compile("cib-(\\d{1,18})-(\\d{1,18})\\.xml");
 
   private final StoreDirectory directory;
+  private final ReservedSpace reserve;
   private final Consumer<String> warnings;
   private long newest = -1;
 
@@ -41,6 +42,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
   /** Creates a store; {@code warnings} receives one line for each corrupt version. */
   public FileConfigurationStore(StoreDirectory directory, Consumer<String> warnings) {
     this.directory = directory;
+    this.reserve = new ReservedSpace(directory);
     this.warnings = warnings;
   }
 
@@ -90,10 +92,9 @@ public final class FileConfigurationStore implements ConfigurationStore {
       byte[] content = DocumentFile.write(document);
       try {
         directory.write(file, content);
+        reserve.allocate(content.length);
       } catch (IOException e) {
-        // The disk may be full, so delete old versions to make room for the new version.
-        removeOld(FILES_RETAINED_WHEN_FULL);
-        directory.write(file, content);
+        writeToFullDisk(file, content);
       }
       if (number % 10 == 0) {
         removeOld(RETAINED_VERSIONS);
@@ -101,6 +102,24 @@ public final class FileConfigurationStore implements ConfigurationStore {
     } catch (IOException e) {
       throw new StoreException(
           "cannot persist the configuration in '" + directory + "': " + reason(e), e);
+    }
+  }
+
+  private void writeToFullDisk(String file, byte[] content) throws IOException, StoreException {
+    // Deleting old versions also frees the directory entry that a rename may need.
+    removeOld(FILES_RETAINED_WHEN_FULL);
+    try {
+      directory.write(file, content);
+    } catch (IOException e) {
+      List<String> obsolete =
+          versions().stream()
+              .map(Version::file)
+              .filter(name -> !name.equals(file))
+              .skip(1)
+              .toList();
+      if (!reserve.write(file, content, obsolete)) {
+        throw e;
+      }
     }
   }
 

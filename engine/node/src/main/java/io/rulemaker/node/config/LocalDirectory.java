@@ -28,11 +28,30 @@ public record LocalDirectory(Path path) implements StoreDirectory {
   }
 
   @Override
+  public long size(String name) throws IOException {
+    try {
+      return Files.size(path.resolve(name));
+    } catch (NoSuchFileException e) {
+      return 0;
+    }
+  }
+
+  @Override
   public void write(String name, byte[] content) throws IOException {
     DurableFile.createDirectories(path, PrivateFiles.DIRECTORY_PERMISSIONS);
     try (DurableFile file = DurableFile.begin(path.resolve(name), "unfinished", Access.PRIVATE)) {
       file.write(content).commit();
     }
+  }
+
+  @Override
+  public void overwrite(String name, byte[] content) throws IOException {
+    DurableFile.overwrite(path.resolve(name), content);
+  }
+
+  @Override
+  public void rename(String name, String newName) throws IOException {
+    DurableFile.rename(path.resolve(name), path.resolve(newName));
   }
 
   @Override

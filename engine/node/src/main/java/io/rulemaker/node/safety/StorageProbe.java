@@ -25,7 +25,7 @@ public final class StorageProbe implements AutoCloseable {
   private static final long INTERVAL_MS = 5_000;
   private static final long TIMEOUT_MS = 15_000;
 
-  /** The free space, in bytes, that is required in addition to two copies of the configuration. */
+  /** The free space, in bytes, that is required in addition to the largest file. */
   private static final long RESERVE_BYTES = 1 << 20;
 
   private static final String FILE = "write-probe";
@@ -63,7 +63,7 @@ public final class StorageProbe implements AutoCloseable {
       LOG.info("The data directory is writable again");
     } else {
       LOG.error(
-          "The data directory is not writable, so this node cannot store changes or follow a"
+          "The data directory is not writable, so this node may fail to store changes or follow a"
               + " new leader: {}",
           problem);
     }
@@ -95,7 +95,7 @@ public final class StorageProbe implements AutoCloseable {
       largestBytes = Math.max(largestBytes, file.length());
     }
     boolean sizeUnknown = location.getTotalSpace() == 0;
-    return sizeUnknown || location.getFreeSpace() >= RESERVE_BYTES + 2 * largestBytes;
+    return sizeUnknown || location.getFreeSpace() >= RESERVE_BYTES + largestBytes;
   }
 
   private static String reason(IOException e) {

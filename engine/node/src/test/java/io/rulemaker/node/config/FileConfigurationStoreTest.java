@@ -54,9 +54,14 @@ class FileConfigurationStoreTest {
     return document.cib().get("epoch");
   }
 
+  private static boolean isVersion(Path file) {
+    return file.toString().endsWith(".xml");
+  }
+
   private Path newest() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files
+          .filter(FileConfigurationStoreTest::isVersion)
           .max(
               Comparator.comparingLong(
                   file -> Long.parseLong(file.getFileName().toString().split("-")[1])))
@@ -106,7 +111,9 @@ class FileConfigurationStoreTest {
       store.store(document(64, i));
     }
     try (Stream<Path> files = Files.list(directory)) {
-      assertEquals(FileConfigurationStore.RETAINED_VERSIONS, files.count());
+      assertEquals(
+          FileConfigurationStore.RETAINED_VERSIONS,
+          files.filter(FileConfigurationStoreTest::isVersion).count());
     }
     assertEquals("130", epoch(store().load().orElseThrow()));
   }

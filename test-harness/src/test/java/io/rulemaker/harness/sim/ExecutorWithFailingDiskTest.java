@@ -16,10 +16,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that an executor with a full disk, which cannot persist the leader's term, stays out of
- * the cluster and does not block recovery.
+ * Verifies that an executor with a failing disk, which cannot persist the leader's term, stays out
+ * of the cluster and does not block recovery.
  */
-class ExecutorWithFullDiskTest {
+class ExecutorWithFailingDiskTest {
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
   private final List<String> starts = new ArrayList<>();
@@ -42,7 +42,7 @@ class ExecutorWithFullDiskTest {
         List.of("x1"), 60_000, new RandomChoices.None(new Timing(100, 20, 500, 1_000, 2_000)));
     cluster.all().forEach(cluster::boot);
     cluster.pass(60_000);
-    cluster.machine("x1").disk().setFull(true);
+    cluster.machine("x1").disk().setFailing(true);
     cluster.machines().forEach(member -> member.powerOff("power loss"));
     cluster.pass(5_000);
     cluster.watch(
