@@ -5,6 +5,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.status.EventRecorder;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.time.Instant;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
@@ -60,6 +61,7 @@ final class EventHandler {
       results.handleOperation(e, step);
     } else if (event instanceof Event.FencingFinished e) {
       results.handleFencing(e, step);
+      stopIfSelfFencingFailed(e);
     } else if (event instanceof Event.HoldersChanged e) {
       Holder.write(cib.element(), Holder.REPORTED, e.holders());
       cib.statusChanged();
@@ -70,6 +72,17 @@ final class EventHandler {
       controller.abortAndDecide("the system clock changed");
     } else if (event instanceof Event.PoliciesChanged) {
       controller.abortAndDecide("the active policies changed");
+    }
+  }
+
+  /** Makes a partition without quorum stop its resources if it cannot fence its own nodes. */
+  private void stopIfSelfFencingFailed(Event.FencingFinished event) {
+    TransitionPlan decision = controller.decision();
+    if (!event.result().succeeded()
+        && decision != null
+        && decision.noQuorumPolicy() == QuorumPolicy.FENCE
+        && cib.setQuorumPanic(false)) {
+      controller.abortAndDecide("fencing failed without quorum, so resources are stopped instead");
     }
   }
 
@@ -116,6 +129,9 @@ final class EventHandler {
       controller.abortAndDecide(event.leader() + BECAME_LEADER);
     }
     if (quorumChanged) {
+      // Shutting down a cluster must not fence its last nodes.
+      boolean graceful = event.lost().isEmpty() && !event.left().isEmpty();
+      cib.setQuorumPanic(!event.quorate() && !graceful);
       controller.abortAndDecide(event.quorate() ? "quorum was acquired" : "quorum was lost");
     }
   }

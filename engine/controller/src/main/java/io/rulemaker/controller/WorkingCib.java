@@ -166,6 +166,19 @@ final class WorkingCib {
   }
 
   /**
+   * Sets whether {@code no-quorum-policy=fence} fences this partition while it has no quorum.
+   * Otherwise that policy only stops resources (Q-2). Returns true if the flag changed.
+   */
+  boolean setQuorumPanic(boolean panic) {
+    if (panic == cib.has("no-quorum-panic")) {
+      return false;
+    }
+    cib.set("no-quorum-panic", panic ? "1" : null);
+    statusChanged();
+    return true;
+  }
+
+  /**
    * Returns the state of a node. An unconfigured node is not added to the configuration, because a
    * machine with that name may belong to another cluster and would be fenced.
    */

@@ -72,13 +72,6 @@ record ClusterCheck(Cluster cluster) {
   /** Reports the options that the scheduler implements, but a running cluster does not. */
   private void checkUnsupportedOptions(Element section) {
     Options options = cluster.options();
-    String policy = options.texts.getOrDefault("no-quorum-policy", "");
-    if (options.fencingEnabled && policy.matches("(?i)fence|suicide")) {
-      cluster.warn(
-          section,
-          "no-quorum-policy 'fence' is not implemented for members: they only stop their resources",
-          "use stop, with watchdog fencing if an isolated member must be reset");
-    }
     if (!options.startupProbes) {
       cluster.warn(
           section,

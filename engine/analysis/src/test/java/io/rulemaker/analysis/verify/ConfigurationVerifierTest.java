@@ -193,7 +193,6 @@ class ConfigurationVerifierTest {
   @CsvSource(
       quoteCharacter = '"',
       value = {
-        "no-quorum-policy, suicide, no-quorum-policy 'fence' is not implemented",
         "enable-startup-probes, false, can be started twice",
         "cluster-recheck-interval, 1d, cluster-recheck-interval '1d' is invalid",
         "shutdown-escalation, long, shutdown-escalation 'long' is invalid"

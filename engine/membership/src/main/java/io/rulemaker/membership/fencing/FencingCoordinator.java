@@ -49,6 +49,8 @@ public final class FencingCoordinator {
   /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
+  private boolean selfFenced;
+
   public FencingCoordinator(MemberContext member, List<Fencing> before) {
     this.self = member.self();
     this.out = member.out();
@@ -248,6 +250,7 @@ public final class FencingCoordinator {
     FencingRequest request = fencing.request();
     if (fencing.confirmsTargetDown(result)) {
       lastFailed.remove(request.target());
+      selfFenced |= request.target().equals(self.name());
     } else if (!request.unfences() && !fencing.targetRestarted) {
       lastFailed.put(request.target(), request);
     }
@@ -307,6 +310,11 @@ public final class FencingCoordinator {
         out.add(new MemberOutput.EndWatchdogWait(node));
       }
     }
+  }
+
+  /** Returns whether this leader has outlived its own fencing, as it does with storage fencing. */
+  public boolean isSelfFenced() {
+    return selfFenced;
   }
 
   /** Returns whether this executor instance was fenced, so that its messages are outdated. */

@@ -33,6 +33,7 @@ public final class StatusPublisher {
           "num_updates",
           "dc-uuid",
           "have-quorum",
+          "no-quorum-panic",
           "crm_feature_set",
           Holder.REPORTED);
 

@@ -7,6 +7,7 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
+import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
@@ -76,10 +77,12 @@ final class Role {
     state.ifLeading(leader -> leader.term().checkLease());
   }
 
-  /** Lets a departing leader exit once its resources have stopped. */
+  /** Lets a leader exit once it is fenced or has finished leaving. */
   void finishStep() {
     Leadership leader = state.leadership();
-    if (leader != null && leader.isHandingOver()) {
+    if (leader != null && leader.fencings().isSelfFenced()) {
+      stepDown.stop(MemberOutput.Leave.FENCED);
+    } else if (leader != null && leader.isHandingOver()) {
       stepDown.stopGracefully("");
     }
   }
