@@ -52,12 +52,6 @@ class SafetyChecker implements Watcher {
    */
   private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
 
-  /** For each node that a leader without quorum has tried to fence, that leader. */
-  private final Map<String, SimulatedService> fencedByMinority = new HashMap<>();
-
-  /** Whether such a node got work from another partition since all nodes were last connected. */
-  private boolean fencedNodeReused;
-
   private final Set<String> unconfirmed = new TreeSet<>();
   private final Counts counts = new Counts();
   private boolean leadersOnly;
@@ -144,10 +138,6 @@ class SafetyChecker implements Watcher {
   @Override
   public void sent(SimulatedService service, Message message) {
     if (message instanceof Effect.PerformOperation action
-        && NEEDS_QUORUM.contains(action.request().task())) {
-      detectReuseOfFencedNode(service, action.request().node());
-    }
-    if (message instanceof Effect.PerformOperation action
         && NEEDS_QUORUM.contains(action.request().task())
         && !isFrozenRecovery(service, action.request())) {
       needsQuorum(service, action.request().key() + " on " + action.node());
@@ -156,20 +146,7 @@ class SafetyChecker implements Watcher {
         && !service.sees(action.request().target())) {
       // Without quorum a leader may fence only nodes of its own partition (F-10).
       needsQuorum(service, "the fencing of " + action.request().target());
-      if (!QuorumOracle.hasQuorum(service)) {
-        fencedByMinority.put(action.request().target(), service);
-      }
     }
-  }
-
-  /**
-   * Detects a known violation with {@code no-quorum-policy=ignore}: a node reboots into another
-   * partition and runs resources, while the leader that fenced it still considers it down.
-   */
-  private void detectReuseOfFencedNode(SimulatedService leader, String node) {
-    SimulatedService other = fencedByMinority.get(node);
-    fencedNodeReused |=
-        other != null && other.alive() && other.leads() && !leader.sees(other.node());
   }
 
   private static void needsQuorum(SimulatedService service, String what) {
@@ -341,13 +318,12 @@ class SafetyChecker implements Watcher {
   }
 
   private boolean shouldEnforceSafety() {
-    return !leadersOnly && ((fencing && !fencedNodeReused) || isFullyConnected.getAsBoolean());
+    return !leadersOnly && (fencing || isFullyConnected.getAsBoolean());
   }
 
   /** Checks the actual resource state for violations after a step. */
   @Override
   public void check() {
-    fencedNodeReused = fencedNodeReused && !isFullyConnected.getAsBoolean();
     List<String> violations = actualState.drainViolations();
     if (!violations.isEmpty() && shouldEnforceSafety()) {
       throw new InvariantViolation(violations.get(0));

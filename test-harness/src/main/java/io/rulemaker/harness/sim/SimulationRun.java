@@ -161,7 +161,8 @@ public final class SimulationRun {
 
   private void simulate() {
     RandomChoices start = new RandomChoices(seed ^ STARTUP_SALT);
-    boolean isNew = start.percent(15);
+    // A leader may reject a configuration that ignores quorum, so that must exist from the start.
+    boolean isNew = start.percent(15) && !(fencing && ignoresQuorum());
     if (isNew) {
       cluster.machines().forEach(machine -> machine.disk().replace(null));
     }
@@ -202,18 +203,21 @@ public final class SimulationRun {
   }
 
   /**
-   * Schedules either membership changes or disk losses. Membership changes are skipped if an
-   * isolated member could keep acting without knowing about new members: in a two-node cluster
-   * without fencing, or if no-quorum-policy is {@code ignore}.
+   * Schedules either membership changes or disk losses. Membership changes are skipped in a
+   * two-node cluster without fencing, and if no-quorum-policy is {@code ignore}, with which the
+   * leader may reject new members.
    */
   private void changeMembers(RandomChoices random) {
     boolean bothAcceptChanges = cluster.quorum().twoNode() && !fencing;
-    boolean ignoresQuorum = "ignore".equals(CibQueries.property(cib, "no-quorum-policy"));
-    if (!bothAcceptChanges && !ignoresQuorum && random.percent(50)) {
+    if (!bothAcceptChanges && !ignoresQuorum() && random.percent(50)) {
       membership.plan(random.between(1, 4), faultPhaseMs);
     } else {
       diskLosses.plan(faultPhaseMs);
     }
+  }
+
+  private boolean ignoresQuorum() {
+    return "ignore".equals(CibQueries.property(cib, "no-quorum-policy"));
   }
 
   /** Makes decisions randomly fail, hang or crash the service in about a third of the runs. */

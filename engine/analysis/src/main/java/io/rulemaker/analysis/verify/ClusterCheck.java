@@ -60,7 +60,9 @@ record ClusterCheck(Cluster cluster) {
           "shutdown-lock without fencing: the resources of a lost node are not recovered",
           "enable fencing, or remove shutdown-lock");
     }
-    if (cluster.noQuorumPolicy() == QuorumPolicy.IGNORE && cluster.nodes.size() > 2) {
+    if (cluster.noQuorumPolicy() == QuorumPolicy.IGNORE
+        && !cluster.options().fencingEnabled
+        && cluster.nodes.size() > 2) {
       cluster.warn(
           section,
           "no-quorum-policy 'ignore' with more than two nodes: every partition keeps"

@@ -75,9 +75,20 @@ public final class OptionsReader {
     cluster.noQuorumPolicy(QuorumPolicy.valueOf(posture.policy().toUpperCase(Locale.ROOT)));
   }
 
+  /**
+   * Returns whether {@code ignore} applies. A Rulemaker cluster rejects the unsafe combination, but
+   * may have it after an upgrade or because an executor has registered. The CIBs of other clusters
+   * are evaluated as specified (CF-26).
+   */
+  private boolean mayIgnoreQuorum() {
+    return !"rulemaker".equals(texts.get("cluster-infrastructure"))
+        || !cluster.options().fencingEnabled
+        || !IgnoredQuorum.hasThirdNode(cluster.cib, List.of(), texts.containsKey("witness"));
+  }
+
   private void readQuorumPolicy() {
     String policy = quorumPolicy();
-    applyQuorumPolicy(cluster, policy);
+    applyQuorumPolicy(cluster, policy.equals("ignore") && !mayIgnoreQuorum() ? "freeze" : policy);
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
           section,

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds invalid or unsafe settings of the failure timeout and of watchdog fencing. {@code verify}
- * reports them; the leader and {@code replay} reject a configuration with errors.
+ * Finds invalid or unsafe settings of the failure timeout, watchdog fencing and {@code
+ * no-quorum-policy}. {@code verify} reports them; the leader and {@code replay} reject a
+ * configuration with errors.
  */
 public final class TimeoutCheck {
   /**
@@ -47,6 +48,9 @@ public final class TimeoutCheck {
     check.watchdogTimeout();
     check.checkConditionalProperties();
     check.noQuorumPolicy();
+    if (IgnoredQuorum.isUnsafe(cib, List.of())) {
+      check.report(Severity.ERROR, IgnoredQuorum.PROBLEM, IgnoredQuorum.REMEDY);
+    }
     return check.problems;
   }
 

@@ -12,6 +12,7 @@ import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.time.Instant;
@@ -74,13 +75,17 @@ record DocumentBuilder(
     if (change.configuration == null) {
       // Increment only num_updates, so that clients see an unchanged configuration version.
       version.afterStatusChange().writeTo(change.cib);
-      return Optional.empty();
+      return change.members == null
+          ? Optional.empty()
+          : newQuorumError(change.cib, active)
+              .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
     }
     writeConfiguration(change, version);
     return change.client == null
         ? Optional.empty()
         : CibValidator.problem(change.cib)
             .or(() -> newTimeoutError(change.cib, active))
+            .or(() -> newQuorumError(change.cib, active))
             .or(() -> deletions.problem(active, change.cib))
             .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
@@ -94,6 +99,17 @@ record DocumentBuilder(
     return TimeoutCheck.errors(cib, minMs).stream()
         .filter(error -> !TimeoutCheck.errors(active, minMs).contains(error))
         .findFirst();
+  }
+
+  /** Like {@link #newTimeoutError}, but also counts the members that have not joined yet. */
+  private Optional<String> newQuorumError(Element cib, Element active) {
+    return ignoresQuorumUnsafely(cib) && !ignoresQuorumUnsafely(active)
+        ? Optional.of(IgnoredQuorum.PROBLEM + "; " + IgnoredQuorum.REMEDY)
+        : Optional.empty();
+  }
+
+  private boolean ignoresQuorumUnsafely(Element cib) {
+    return IgnoredQuorum.isUnsafe(cib, quorum.membersOf(cib).names());
   }
 
   private static Optional<Reply> refused(Kind kind, String reason) {
