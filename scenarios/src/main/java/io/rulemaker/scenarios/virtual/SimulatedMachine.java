@@ -121,11 +121,6 @@ public final class SimulatedMachine {
     }
   }
 
-  /** Returns whether this machine's member list contains none of the given machines. */
-  public boolean knowsNoneOf(List<SimulatedMachine> peers) {
-    return peers.stream().noneMatch(peer -> quorum.members().contains(peer.name()));
-  }
-
   RandomChoices random() {
     return random;
   }

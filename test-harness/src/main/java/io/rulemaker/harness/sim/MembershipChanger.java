@@ -96,7 +96,7 @@ final class MembershipChanger {
 
   private void changeAny() {
     SimulatedMachine machine = random.pick(cluster.machines());
-    boolean indispensable = cluster.machines().size() == 1 || isOnlyContact(machine);
+    boolean indispensable = cluster.machines().size() == 1;
     boolean full = cluster.machines().size() >= MAX_MEMBERS;
     if (!pending.isEmpty()) {
       return; // Make one change at a time, as an operator would.
@@ -143,21 +143,6 @@ final class MembershipChanger {
 
   private static boolean isAtLeastAsRecent(MemberDocument copy, MemberDocument other) {
     return ConfigurationVersion.of(copy).compareTo(ConfigurationVersion.of(other)) >= 0;
-  }
-
-  /**
-   * Returns whether this machine is the only peer whose address some other member knows. That
-   * member could not find the cluster if this machine were removed.
-   */
-  private boolean isOnlyContact(SimulatedMachine machine) {
-    for (SimulatedMachine member : cluster.machines()) {
-      List<SimulatedMachine> rest =
-          cluster.machines().stream().filter(other -> other != machine && other != member).toList();
-      if (member != machine && !rest.isEmpty() && member.knowsNoneOf(rest)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private void add(String name) {

@@ -203,13 +203,11 @@ public final class SimulationRun {
   }
 
   /**
-   * Schedules either membership changes or disk losses. Membership changes are skipped in a
-   * two-node cluster without fencing, and if no-quorum-policy is {@code ignore}, with which the
-   * leader may reject new members.
+   * Schedules either membership changes or disk losses. Membership changes are skipped if
+   * no-quorum-policy is {@code ignore}, with which the leader may reject new members.
    */
   private void changeMembers(RandomChoices random) {
-    boolean bothAcceptChanges = cluster.quorum().twoNode() && !fencing;
-    if (!bothAcceptChanges && !ignoresQuorum() && random.percent(50)) {
+    if (!ignoresQuorum() && random.percent(50)) {
       membership.plan(random.between(1, 4), faultPhaseMs);
     } else {
       diskLosses.plan(faultPhaseMs);

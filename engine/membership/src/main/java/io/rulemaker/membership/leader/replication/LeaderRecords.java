@@ -7,6 +7,7 @@ import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
@@ -18,11 +19,12 @@ import java.util.Set;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
- * running resources, what other nodes left running, the watchdog promises, the policy record and
- * the tickets.
+ * running resources, what other nodes left running, the watchdog promises, the policy record, the
+ * tickets and the {@link MissedMembers}.
  */
 final class LeaderRecords {
   private final LocalNode self;
+  private final Quorum quorum;
   private final Term term;
   private final CommittedCib committed;
   private final NodeRegistry registry;
@@ -32,8 +34,12 @@ final class LeaderRecords {
   /** The tickets of the committed CIB, without the grants that expired before this term. */
   private TicketRecord tickets;
 
+  /** The members that had stored the committed CIB when this leader committed it. */
+  private Set<String> upToDate = Set.of();
+
   LeaderRecords(LeaderContext leader) {
     this.self = leader.member().self();
+    this.quorum = leader.member().quorum();
     this.term = leader.term();
     this.committed = leader.committed();
     this.registry = leader.registry();
@@ -48,6 +54,7 @@ final class LeaderRecords {
     Holder.write(cib, Holder.LEFT_RUNNING, registry.guard().leftRunning());
     WatchdogPromise.writeAll(cib, promises.promisesToPersist());
     policies.known().writeTo(cib);
+    MissedMembers.update(cib, quorum.membersOf(committed.cib()), upToDate);
   }
 
   /**
@@ -60,7 +67,8 @@ final class LeaderRecords {
     return after.withHolders(term.followers().instances(), registry.nodesToRegister());
   }
 
-  void handleCommit() {
+  void handleCommit(Set<String> storedBy) {
+    upToDate = storedBy;
     tickets = TicketRecord.of(committed.cib());
   }
 

@@ -34,6 +34,11 @@ import java.util.function.Consumer;
  * are recorded in the configuration, so that the next leader can resume them.
  */
 public final class MemberChanges {
+  private static final String PEER_UNCERTAIN =
+      "the members cannot be changed while the other member of this two-node cluster is"
+          + " disconnected, because it may have quorum too; reconnect it, or power it off and run"
+          + " 'rulemaker fence confirm NODE --force'";
+
   private final MemberView view;
   private final Quorum quorum;
   private final Term term;
@@ -65,8 +70,17 @@ public final class MemberChanges {
         return;
       }
     }
+    if (isPeerUncertain()) {
+      client.accept(new Reply.Refused(Kind.INVALID, PEER_UNCERTAIN));
+      return;
+    }
     replication.changeMembers(
         members -> members.with(wanted), "members are " + wanted.keySet(), client);
+  }
+
+  /** Returns whether a disconnected peer may have quorum, and no fencing is going to end that. */
+  private boolean isPeerUncertain() {
+    return term.quorate() && !control.fences() && !replication.isSoleWriter();
   }
 
   /**
@@ -115,6 +129,19 @@ public final class MemberChanges {
       return ("cannot verify that '%1$s' is down, so it may be running resources; power it off,"
               + " then run 'rulemaker fence confirm %1$s --force'")
           .formatted(name);
+    }
+    if (isPeerUncertain()) {
+      return PEER_UNCERTAIN;
+    }
+    Set<String> staying = members.without(name).names();
+    for (String other : staying) {
+      if (staying.size() > 1
+          && !term.followers().has(other)
+          && !MissedMembers.knowsAny(committed.cib(), other, staying)) {
+        return ("'%2$s' is disconnected and may know no member other than '%1$s', so it could not"
+                + " rejoin; reconnect or remove '%2$s' first")
+            .formatted(name, other);
+      }
     }
     Set<String> remaining = new TreeSet<>(quorum.voters().members());
     remaining.remove(name);

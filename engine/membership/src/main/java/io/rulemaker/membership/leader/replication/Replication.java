@@ -368,14 +368,16 @@ public final class Replication {
     if (inProgress == null
         || !term.isActive()
         || !term.quorate()
+        || (inProgress.members != null && !isSoleWriter())
         || !writeQuorum.isStored(inProgress.cib, progress.storedBy())) {
       return null;
     }
     ConfigurationChange change = inProgress;
     invariants.checkCommit(change, progress.storedBy());
+    Set<String> storedBy = Set.copyOf(progress.storedBy());
     use(new MemberDocument(0, term.number(), change.cib));
     quorum.adopt(committed.document());
-    records.handleCommit();
+    records.handleCommit(storedBy);
     List<Event> events = new ArrayList<>();
     if (change.ticket != null) {
       events.add(change.ticket);

@@ -1,0 +1,85 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.membership.ScriptedCluster.Machine;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the leader rejects membership changes that a disconnected member could not follow. */
+class MemberChangeRejectionTest {
+  private ScriptedCluster cluster;
+
+  private static Command add(String name) {
+    return new Command.AddMembers(List.of(new Command.MemberAddress(name, List.of())));
+  }
+
+  private void done(String asked, Command command) {
+    Reply reply = cluster.machine(asked).answer(command);
+    assertInstanceOf(Reply.Done.class, reply, reply::toString);
+    cluster.settle();
+  }
+
+  private void assertRejected(String asked, Command command, String reason) {
+    Reply reply = cluster.machine(asked).answer(command);
+    String text = assertInstanceOf(Reply.Refused.class, reply).text();
+    assertTrue(text.contains(reason), text);
+  }
+
+  private void join(String name) {
+    done("a", add(name));
+    cluster.add(cluster.virtual.addMachine(name)).start();
+    cluster.run(10_000);
+    cluster.settle();
+  }
+
+  @Test
+  void keepsLastMemberThatDisconnectedMemberKnows() {
+    cluster = ScriptedCluster.three(true);
+    Machine c = cluster.machine("c");
+    c.powerOff();
+    cluster.settle();
+    join("d");
+    join("e");
+    done("d", new Command.RemoveMember("a"));
+    cluster.run(10_000);
+
+    assertRejected("d", new Command.RemoveMember("b"), "'c' is disconnected");
+
+    c.start();
+    cluster.run(10_000);
+    done("d", new Command.RemoveMember("b"));
+    cluster.run(10_000);
+    assertTrue(c.state().quorate(), cluster::describe);
+  }
+
+  @Test
+  void addsNoMemberWhileUnfencedPeerMayHaveQuorum() {
+    cluster = TwoNodesTest.two(false);
+    cluster.partition(List.of("a"), List.of("b"));
+    cluster.settle();
+
+    assertRejected("a", add("c"), "rulemaker fence confirm");
+
+    cluster.machine("b").powerOff();
+    done("a", new Command.ConfirmDown("b"));
+    done("a", add("c"));
+  }
+
+  @Test
+  void doesNotAcknowledgeMemberThatUnfencedPeerHasNotStored() {
+    cluster = TwoNodesTest.two(false);
+    Machine a = cluster.machine("a");
+    cluster.partition(List.of("a"), List.of("b"));
+
+    long request = a.ask(add("c"));
+    cluster.run(10_000);
+
+    assertFalse(a.reply(request) instanceof Reply.Done);
+    cluster.heal();
+    cluster.settle();
+    done("a", add("c"));
+  }
+}
