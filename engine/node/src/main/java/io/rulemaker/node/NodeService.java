@@ -164,7 +164,10 @@ public final class NodeService {
             clocks.wall(),
             new EventDispatcher(integrations, alerts, loop::leads));
     this.storageProbe =
-        new StorageProbe(config.data().resolve("cib"), publisher(SafetyWarning.STORAGE_ATTRIBUTE));
+        new StorageProbe(
+            config.data().resolve("cib"),
+            publisher(SafetyWarning.STORAGE_ATTRIBUTE),
+            () -> failureTimeout);
     this.sbd = new SbdGuard(current, publisher(SbdReport.ATTRIBUTE), config.runtimePath("sbd"));
     this.restartGuard = new RestartGuard(config.runtimePath("running"));
 

@@ -6,6 +6,7 @@ import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.node.runtime.AttributePublisher;
 import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -13,12 +14,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Periodically tests that the configuration store can be written. An idle cluster writes nothing,
- * so a full or read-only disk would otherwise go unnoticed until the next election needs it.
+ * so a full, slow or read-only disk would otherwise go unnoticed until the next election needs it.
  */
 public final class StorageProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StorageProbe.class);
@@ -32,14 +35,18 @@ public final class StorageProbe implements AutoCloseable {
 
   private final Path directory;
   private final AttributePublisher publisher;
+  private final Supplier<FailureTimeout> failureTimeout;
+  private final SlowDiskDetector slowDisk = new SlowDiskDetector();
 
   /** A dedicated thread for the probe, so that a hung disk does not delay the member's timers. */
   private final NodeTimers thread = new NodeTimers(1);
 
   /** Creates a probe for a directory. Write failures are published to all members. */
-  public StorageProbe(Path directory, AttributePublisher publisher) {
+  public StorageProbe(
+      Path directory, AttributePublisher publisher, Supplier<FailureTimeout> failureTimeout) {
     this.directory = directory;
     this.publisher = publisher;
+    this.failureTimeout = failureTimeout;
   }
 
   public void start(NodeTimers timers) {
@@ -50,9 +57,12 @@ public final class StorageProbe implements AutoCloseable {
   private void probe(TaskTimer timers) {
     String hanging = directory + ": a write takes more than " + TIMEOUT_MS / 1000 + " s";
     TaskTimer.Timer timeout = timers.after(TIMEOUT_MS, () -> report(hanging));
+    long startNanos = System.nanoTime();
     String problem = problem(directory);
+    long durationMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     timeout.cancel();
-    report(problem);
+    String slow = slowDisk.record(durationMs, failureTimeout.get());
+    report(problem == null && slow != null ? directory + ": " + slow : problem);
   }
 
   private void report(String problem) {
