@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Applies every pair of operator actions while a lost node cannot be fenced. The resource that is
@@ -55,6 +56,26 @@ class UnfencedNodeOperationsTest {
         assertEquals(List.of(), nodesOf(activation), first + ", " + second);
       }
     }
+  }
+
+  /** The leader's shutdown is ordered after fencing, but must not wait for it forever. */
+  @ParameterizedTest
+  @ValueSource(strings = {"x", "c"})
+  void leaderRestartsGracefully(String node) {
+    lost = node;
+    loseActiveNode(Task.START);
+    ScriptedCluster.Machine leader = cluster.machine("a");
+
+    submit(new Event.ShutdownRequested("a"));
+    cluster.until(() -> leader.left != null);
+    assertEquals("clean: all local resources have stopped", leader.left);
+    leader.start();
+    cluster.run(30_000);
+
+    assertEquals(List.of(), nodesOf(Task.START));
+    cluster.fencingWorks(true);
+    perform(Action.REFRESH_CONNECTION);
+    assertEquals(1, nodesOf(Task.START).size(), cluster::describe);
   }
 
   private void loseActiveNode(Task activation) {

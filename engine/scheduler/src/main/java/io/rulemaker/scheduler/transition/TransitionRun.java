@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.transition;
 
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -214,10 +215,25 @@ public final class TransitionRun {
     abort(Score.add(item.priority, 1));
   }
 
-  /** Like {@link #fail}, but the actions that do not depend on the failed one still run. */
-  public void giveUp(int action) {
-    finish(remove(action), false);
+  /**
+   * Marks a fencing as failed for good. Unlike with {@link #fail}, the actions that do not depend
+   * on it still run. So does the leader's shutdown, which waits only so that the fencing is
+   * attempted.
+   */
+  public void giveUp(int fencing) {
+    finish(remove(fencing), false);
+    releaseShutdownAfter(fencing);
     aborted = true;
+  }
+
+  private void releaseShutdownAfter(int fencing) {
+    for (Item waiting : waitingFor.getOrDefault(fencing, List.of())) {
+      if (waiting.action.is(Task.STONITH)) {
+        releaseShutdownAfter(waiting.action.id()); // Without concurrent-fencing, they form a chain.
+      } else if (waiting.action.is(Task.DO_SHUTDOWN) && --waiting.unconfirmed == 0) {
+        nextPass.add(waiting);
+      }
+    }
   }
 
   /**
