@@ -52,6 +52,9 @@ class SafetyChecker implements Watcher {
    */
   private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
 
+  /** For each leader, the primitives that were active in its partition at its last decision. */
+  private final Map<String, Set<String>> activeAtDecision = new HashMap<>();
+
   private final Set<String> unconfirmed = new TreeSet<>();
   private final Counts counts = new Counts();
   private boolean leadersOnly;
@@ -128,6 +131,9 @@ class SafetyChecker implements Watcher {
   public void onEffect(SimulatedService service, Effect effect) {
     if (effect instanceof Effect.Decided) {
       counts.decisions++;
+      Set<String> active = new TreeSet<>(lastStartedOn.keySet());
+      active.removeIf(name -> lastStartedOn.get(name).stream().noneMatch(service::sees));
+      activeAtDecision.put(service.node(), active);
     }
   }
 
@@ -157,13 +163,13 @@ class SafetyChecker implements Watcher {
 
   /**
    * Returns whether no-quorum-policy permits an operation without quorum. Under {@code freeze}, a
-   * partition may restart or move only the resources that are already active in it (Q-5). Under
-   * {@code demote}, the same applies to unpromoted instances (Q-3).
+   * partition may restart or move only the resources that were active in it when the leader decided
+   * (Q-5). Under {@code demote}, the same applies to unpromoted instances (Q-3).
    */
   private boolean isFrozenRecovery(SimulatedService leader, OperationRequest request) {
     boolean demotable = request.meta().containsKey("promoted_max") && !request.is(Task.PROMOTE);
     return (policy(leader).equals("freeze") || (policy(leader).equals("demote") && demotable))
-        && lastStartedOn.getOrDefault(primitive(request), Set.of()).stream().anyMatch(leader::sees);
+        && activeAtDecision.getOrDefault(leader.node(), Set.of()).contains(primitive(request));
   }
 
   private static String primitive(OperationRequest request) {
