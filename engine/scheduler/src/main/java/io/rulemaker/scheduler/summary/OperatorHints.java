@@ -40,7 +40,7 @@ public final class OperatorHints {
     } else if (!resource.isManaged()) {
       hints.add(
           "%s is shutting down without stopping %s, which is unmanaged: ".formatted(node, resource)
-              + "before you manage it again, let the node rejoin or stop the resource manually");
+              + "it will not start elsewhere until the node rejoins, is fenced or is confirmed down");
     }
   }
 
