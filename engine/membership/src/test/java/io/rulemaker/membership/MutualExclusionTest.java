@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import io.rulemaker.controller.Members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -238,6 +239,24 @@ class MutualExclusionTest {
     ask(new Command.ConfirmDown("c"));
     assertEquals(1, cluster.nodesOf("db").size());
     assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void memberThatLeftResourceRunningIsRemovedOnlyOnceItIsDown() {
+    start(preferring("c"));
+    configure(preferring("c") + MAINTENANCE);
+
+    ask(new Command.RemoveMember("c"));
+
+    assertRunsOn("c");
+    assertEquals(Set.of("a", "b", "c"), memberNames());
+    cluster.machine("c").powerOff();
+    ask(new Command.ConfirmDown("c"));
+    assertEquals(Set.of("a", "b"), memberNames());
+  }
+
+  private Set<String> memberNames() {
+    return Members.of(cluster.machine("b").state().cib()).orElseThrow().names();
   }
 
   @Test

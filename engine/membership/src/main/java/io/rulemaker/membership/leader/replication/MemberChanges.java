@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Members.State;
 import io.rulemaker.controller.Voters;
@@ -156,7 +157,8 @@ public final class MemberChanges {
   }
 
   private boolean isStateUncertain(String name) {
-    return !term.followers().has(name) && committed.activeNodes().contains(name);
+    boolean leftResources = registry.guard().contact(name) == Holder.Contact.LEFT;
+    return !term.followers().has(name) && (committed.activeNodes().contains(name) || leftResources);
   }
 
   /** Returns whether a member is being removed, is running nothing and is not a follower. */
