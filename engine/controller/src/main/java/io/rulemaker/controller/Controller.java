@@ -457,6 +457,11 @@ public final class Controller {
     leaving.add(node);
   }
 
+  /** Makes a node stay until the next decision allows it to leave. */
+  void postponeLeave(String node) {
+    leaving.remove(node);
+  }
+
   /**
    * Releases the leaving nodes whose actions are complete. A node must stay while it is being
    * probed, or if a probe has found an active resource on it. Otherwise that resource could become

@@ -174,6 +174,9 @@ final class ResultProcessor {
         countFailure(request, step);
       }
     }
+    if (request.probes()) {
+      controller.postponeLeave(request.node()); // The resource may have to be stopped first.
+    }
     controller.abortAndDecide(DecisionCauses.of(request, event.result()));
   }
 

@@ -1,8 +1,8 @@
 package io.rulemaker.membership;
 
-import io.rulemaker.controller.Members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
@@ -13,6 +13,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
+import io.rulemaker.controller.Members;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import java.util.List;
 import java.util.Set;
@@ -173,6 +174,24 @@ class MutualExclusionTest {
     configure(preferring(node) + noProbes + "location nowhere db rule -inf: defined #uname\n");
 
     assertRunsOn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "c"})
+  void memberStopsResourceWhoseHistoryIsClearedDuringItsShutdown(String node) {
+    start(onlyOn(node));
+    cluster.fencingWorks(false);
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("db", node, "stop", ExitCode.ERROR, false, "busy", 1));
+    configure(onlyOn("b"));
+    submit(new Event.ShutdownRequested(node));
+
+    submit(new Event.HistoryCleared("db", node, false));
+
+    assertRunsOn("b");
+    assertNotNull(cluster.machine(node).left);
   }
 
   @Test

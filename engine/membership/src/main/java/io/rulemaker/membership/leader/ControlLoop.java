@@ -187,8 +187,10 @@ public final class ControlLoop {
     } else if (effect instanceof FenceNode action) {
       dispatcher.fence(action);
     } else if (effect instanceof Effect.LetLeave permission) {
-      pendingLeaves.add(permission);
-      advanceMembership();
+      if (!holders.awaitsProbe(permission.node())) {
+        pendingLeaves.add(permission);
+        advanceMembership();
+      }
     } else if (effect instanceof Effect.SetTimer timer) {
       control.setTimer(timer.timer(), timer.delayMs());
     } else if (effect instanceof Effect.Note note) {

@@ -160,12 +160,8 @@ final class HolderResolver {
   private void probeUnrecorded() {
     for (Element state : StatusDocument.statesOf(control.cib())) {
       String node = state.get("uname", "");
-      List<Hold> holds = guard.contact(node) == Contact.ADMITTED ? guard.holds(node) : List.of();
-      Set<String> recorded = holds.isEmpty() ? Set.of() : recordedResources(state);
-      for (Hold hold : holds) {
-        if (!recorded.contains(hold.resource())
-            && isProbeConclusive(hold)
-            && mayAttempt(new Holder(node, Contact.ADMITTED, hold.resource(), false))) {
+      for (Hold hold : unrecordedHolds(state)) {
+        if (mayAttempt(new Holder(node, Contact.ADMITTED, hold.resource(), false))) {
           OperationRequest request =
               new OperationRequest(
                   hold.resource(), hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
@@ -173,6 +169,25 @@ final class HolderResolver {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether a node holds an instance that the scheduler does not know of. The instance will
+   * be probed, and the result causes a new decision.
+   */
+  boolean awaitsProbe(String node) {
+    return StatusDocument.stateOf(control.cib(), node)
+        .filter(state -> !unrecordedHolds(state).isEmpty())
+        .isPresent();
+  }
+
+  private List<Hold> unrecordedHolds(Element state) {
+    String node = state.get("uname", "");
+    List<Hold> holds = guard.contact(node) == Contact.ADMITTED ? guard.holds(node) : List.of();
+    Set<String> recorded = holds.isEmpty() ? Set.of() : recordedResources(state);
+    return holds.stream()
+        .filter(hold -> !recorded.contains(hold.resource()) && isProbeConclusive(hold))
+        .toList();
   }
 
   /** Without parameters, a node can probe only what it has started or found running. */
