@@ -58,6 +58,7 @@ public final class SimulatedMachine {
   private boolean frozen;
   private int bootCount;
   private boolean broken;
+  private int powerLocks;
   private long localFailureTimeoutMs = FailureTimeout.DEFAULT.ms();
 
   /**
@@ -267,9 +268,16 @@ public final class SimulatedMachine {
     broken = now;
   }
 
+  /** Powers off the machine, and prevents it from booting until the returned task has run. */
+  public Runnable keepOff() {
+    powerOff("switched off by the operator");
+    powerLocks++;
+    return () -> powerLocks--;
+  }
+
   /** Powers on the machine without starting any process. */
   public void powerOn() {
-    if (on || broken) {
+    if (on || broken || powerLocks > 0) {
       return;
     }
     on = true;

@@ -100,6 +100,7 @@ final class ConvergenceChecker {
                 this::findDisagreement,
                 this::findLaggingExecutor,
                 this::findDivergentReplica,
+                this::findRestriction,
                 this::findFailedStop,
                 this::findMisplacedResource,
                 this::findRunningOrphan)
@@ -230,6 +231,10 @@ final class ConvergenceChecker {
     return states.get(0).cib().getOrCreateChild("configuration").getOrCreateChild(name);
   }
 
+  private String findRestriction() {
+    return operator.isRepairing(leading().cib()) ? "the operator's restrictions remain" : null;
+  }
+
   /**
    * Describes the failed stop operations that remain in the history, or returns null if there are
    * none. Unless the node is fenced, a failed stop remains until an operator cleans it up.
@@ -252,12 +257,12 @@ final class ConvergenceChecker {
           Elements.find(top, each -> each.is("primitive") && !CibQueries.isConnection(each));
       for (Element primitive : primitives) {
         Set<String> nodes = actualState.nodesOf(primitive.id());
-        int wanted = top.is("clone") ? cluster.all().size() : 1;
+        int wanted = top.is("clone") ? instanceCount(top) : 1;
         if (nodes.size() != wanted) {
           return primitive.id() + " runs on " + nodes + " instead of on " + wanted + " nodes";
         }
       }
-      if ("true".equals(NameValueBlocks.get(top, "meta_attributes", "promotable"))) {
+      if (ResourceEdits.isPromotable(top)) {
         Set<String> promoted = actualState.promotedNodesOf(primitives.get(0).id());
         if (promoted.size() != 1) {
           return top.id() + " is promoted on " + promoted;
@@ -265,6 +270,11 @@ final class ConvergenceChecker {
       }
     }
     return null;
+  }
+
+  private int instanceCount(Element clone) {
+    String max = NameValueBlocks.get(clone, "meta_attributes", "clone-max");
+    return Math.min(cluster.all().size(), max == null ? Integer.MAX_VALUE : Integer.parseInt(max));
   }
 
   /** Describes a deleted resource that is still running; null if there is none. */

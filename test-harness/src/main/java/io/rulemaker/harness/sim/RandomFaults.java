@@ -207,13 +207,32 @@ final class RandomFaults {
 
   private void breakFencing(SimulatedMachine machine) {
     if (random.percent(50)) {
-      log(machine.name(), "its fence device is broken");
-      cluster.fencer().setBroken(machine.name(), true);
-      later(random.between(1_000, 40_000), () -> cluster.fencer().setBroken(machine.name(), false));
+      breakFenceDevice(machine, random.between(1_000, 40_000));
     } else {
       log("fencing", "is slow");
       cluster.fencer().setExtraLatency(random.between(1_000, 20_000));
       later(random.between(1_000, 30_000), () -> cluster.fencer().setExtraLatency(0));
+    }
+  }
+
+  /** Makes the fencing of a machine fail for a time in ms. */
+  void breakFenceDevice(SimulatedMachine machine, long forMs) {
+    log(machine.name(), "its fence device is broken");
+    cluster.fencer().setBroken(machine.name(), true);
+    later(forMs, () -> cluster.fencer().setBroken(machine.name(), false));
+  }
+
+  /** Makes a node unreachable for a time in ms. Its resources usually keep running. */
+  void loseNode(SimulatedMachine machine, long forMs) {
+    faults++;
+    switch (random.between(0, 5)) {
+      case 0, 1, 2 -> network.isolate(machine, forMs);
+      case 3 -> inject(HostFault.Kind.HOST_FROZEN, machine, forMs);
+      case 4 -> {
+        machine.kill();
+        later(forMs, machine::start);
+      }
+      default -> losePower(machine);
     }
   }
 

@@ -1,6 +1,9 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
@@ -54,6 +57,9 @@ class SafetyChecker implements Watcher {
 
   /** For each leader, the primitives that were active in its partition at its last decision. */
   private final Map<String, Set<String>> activeAtDecision = new HashMap<>();
+
+  /** For each node, the resources that were unmanaged in a decision about its shutdown. */
+  private final Map<String, Set<String>> unmanagedAtShutdown = new HashMap<>();
 
   private final Set<String> unconfirmed = new TreeSet<>();
   private final Counts counts = new Counts();
@@ -128,12 +134,33 @@ class SafetyChecker implements Watcher {
   }
 
   @Override
+  public void wanted(String node, MemberOutput output) {
+    if (output instanceof MemberOutput.SaveInput input) {
+      for (Element state : input.cib().childrenOf("status", "node_state")) {
+        recordUnmanagedResources(input.cib(), state.get("uname"));
+      }
+    }
+  }
+
+  private void recordUnmanagedResources(Element cib, String node) {
+    if (node != null && TransientAttributes.of(cib, node).containsKey("shutdown")) {
+      actualState.servicesOn(node).stream()
+          .filter(
+              resource ->
+                  UnmanagedResources.isUnmanaged(
+                      cib, resource, node, actualState.nodesOf(resource)))
+          .forEach(unmanagedAtShutdown.computeIfAbsent(node, name -> new TreeSet<>())::add);
+    }
+  }
+
+  @Override
   public void onEffect(SimulatedService service, Effect effect) {
     if (effect instanceof Effect.Decided) {
       counts.decisions++;
       Set<String> active = new TreeSet<>(lastStartedOn.keySet());
       active.removeIf(name -> lastStartedOn.get(name).stream().noneMatch(service::sees));
       activeAtDecision.put(service.node(), active);
+      mayRun.keySet().forEach(resource -> forgetRebootedNodes(service, resource));
     }
   }
 
@@ -153,6 +180,22 @@ class SafetyChecker implements Watcher {
       // Without quorum a leader may fence only nodes of its own partition (F-10).
       needsQuorum(service, "the fencing of " + action.request().target());
     }
+  }
+
+  /**
+   * Forgets that a resource ran on the nodes that have since rebooted and reconnected to a leader.
+   * They need no fencing, and with probes disabled, no agent call shows that they are empty.
+   */
+  private void forgetRebootedNodes(SimulatedService leader, String resource) {
+    VirtualCluster cluster = leader.machine().cluster();
+    mayRun
+        .get(resource)
+        .removeIf(
+            node ->
+                unconfirmed.contains(node)
+                    && leader.sees(node)
+                    && cluster.machine(node).serves()
+                    && actualState.service(node, resource) == null);
   }
 
   private static void needsQuorum(SimulatedService service, String what) {
@@ -260,6 +303,23 @@ class SafetyChecker implements Watcher {
         }
       }
       others.add(node);
+    } else if (request.is(Task.START) && request.meta().containsKey("clone_max")) {
+      checkInstanceCount(node, request);
+    }
+  }
+
+  /** Checks that a start neither exceeds clone-max nor duplicates a globally unique instance. */
+  private void checkInstanceCount(String node, OperationRequest request) {
+    Set<String> others = actualState.nodesOf(primitive(request));
+    others.remove(node);
+    if (others.size() < Integers.parse(request.meta().get("clone_max"), Integer.MAX_VALUE)) {
+      boolean unique = !request.resource().equals(primitive(request));
+      others.removeIf(other -> !unique || actualState.service(other, request.resource()) == null);
+    }
+    if (!others.isEmpty()) {
+      actualState.violated(
+          "instance %s was started on %s while it was running on %s"
+              .formatted(request.resource(), node, String.join(", ", others)));
     }
   }
 
@@ -313,11 +373,13 @@ class SafetyChecker implements Watcher {
     mayRun.values().forEach(nodes -> nodes.remove(node));
   }
 
-  /** Checks that a service that reports a graceful shutdown leaves no resources running. */
+  /** Checks that a service that reports a graceful shutdown leaves no managed resources. */
   @Override
   public void left(String node, MemberOutput.Leave leave) {
     Set<String> running = new TreeSet<>(actualState.servicesOn(node));
     running.remove("fencing");
+    running.removeAll(unmanagedAtShutdown.getOrDefault(node, Set.of()));
+    unmanagedAtShutdown.remove(node);
     if (leave.clean() && !running.isEmpty() && !leadersOnly) {
       throw new InvariantViolation(node + " left cleanly, but still runs " + running);
     }

@@ -2,6 +2,7 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
@@ -64,6 +65,9 @@ final class ServiceTruth implements Watcher {
   /** When a resource was promoted or demoted, by resource and node. */
   private final Map<List<String>, TreeSet<Long>> roleChanges = new HashMap<>();
 
+  /** The ID of the instance that was started last, by resource and node. */
+  private final Map<List<String>, String> startedInstances = new HashMap<>();
+
   /** Whether all nodes were up and connected, over time. */
   private final NavigableMap<Long, Boolean> connected = new TreeMap<>(Map.of(0L, false));
 
@@ -73,9 +77,9 @@ final class ServiceTruth implements Watcher {
 
   @Override
   public void called(String node, OperationRequest request) {
-    canceled.remove(List.of(request.resource(), node));
+    canceled.remove(List.of(name(request), node));
     if (request.probes()) {
-      probeEndMs.put(List.of(request.resource(), node), Long.MAX_VALUE);
+      probeEndMs.put(List.of(name(request), node), Long.MAX_VALUE);
     }
     for (String service : changedBy(request)) {
       changing.merge(List.of(service, node), 1, Integer::sum);
@@ -83,8 +87,11 @@ final class ServiceTruth implements Watcher {
         set(service, node, State.EITHER);
       }
     }
+    if (request.is(Task.START)) {
+      startedInstances.put(List.of(name(request), node), request.resource());
+    }
     if (request.is(Task.MIGRATE_FROM)) {
-      set(request.resource(), request.meta().get("migrate_source"), State.EITHER);
+      set(name(request), request.meta().get("migrate_source"), State.EITHER);
     }
   }
 
@@ -92,11 +99,11 @@ final class ServiceTruth implements Watcher {
   public void ended(String node, OperationRequest request, OperationResult result) {
     if (request.is(Task.PROMOTE) || request.is(Task.DEMOTE)) {
       roleChanges
-          .computeIfAbsent(List.of(request.resource(), node), key -> new TreeSet<>())
+          .computeIfAbsent(List.of(name(request), node), key -> new TreeSet<>())
           .add(cluster.time().nowMs());
     }
     if (request.probes()) {
-      probeEndMs.put(List.of(request.resource(), node), cluster.time().nowMs());
+      probeEndMs.put(List.of(name(request), node), cluster.time().nowMs());
     }
     recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
@@ -107,22 +114,25 @@ final class ServiceTruth implements Watcher {
             ? !request.isUnexpectedExitCode(result.exitCode())
             : REPORTS_ACTIVE.contains(request.type())
                 && isActive(result)
-                && !isUp(request.resource(), node);
-    boolean ignored = request.recurring() && canceled.contains(List.of(request.resource(), node));
+                && !isUp(name(request), node);
+    boolean ignored = request.recurring() && canceled.contains(List.of(name(request), node));
+    String started =
+        startedInstances.getOrDefault(List.of(name(request), node), request.resource());
     boolean undetected =
         request.is(Task.NOTIFY)
-            || ((passed || ignored) && state(request.resource(), node) == State.EITHER);
+            || (request.probes() && !started.equals(request.resource()))
+            || ((passed || ignored) && state(name(request), node) == State.EITHER);
     if (!"stonith".equals(request.agent().standard()) && !undetected) {
-      sample(request.resource(), node);
+      sample(name(request), node);
     }
     if (request.is(Task.MIGRATE_FROM)) {
-      sample(request.resource(), request.meta().get("migrate_source"));
+      sample(name(request), request.meta().get("migrate_source"));
     }
   }
 
   /** Records probes and failures. A monitor's failure lasts until the monitor passes again. */
   private void recordDoubt(String node, OperationRequest request, boolean failed) {
-    List<String> instance = List.of(request.resource(), node);
+    List<String> instance = List.of(name(request), node);
     boolean wasFailing = !request.is(Task.NOTIFY) && failing.remove(instance);
     if (request.probes() || failed || (wasFailing && request.recurring())) {
       doubts.computeIfAbsent(instance, key -> new TreeSet<>()).add(cluster.time().nowMs());
@@ -133,10 +143,10 @@ final class ServiceTruth implements Watcher {
   }
 
   private static List<String> changedBy(OperationRequest request) {
-    String promoted = ServiceLocations.promoted(request.resource());
+    String promoted = ServiceLocations.promoted(name(request));
     return switch ("stonith".equals(request.agent().standard()) ? Task.OTHER : request.type()) {
-      case START, MIGRATE_FROM -> List.of(request.resource());
-      case STOP -> List.of(request.resource(), promoted);
+      case START, MIGRATE_FROM -> List.of(name(request));
+      case STOP -> List.of(name(request), promoted);
       case PROMOTE, DEMOTE -> List.of(promoted);
       default -> List.of();
     };
@@ -146,14 +156,21 @@ final class ServiceTruth implements Watcher {
     return result.exitCode() == ExitCode.OK || result.exitCode() == ExitCode.PROMOTED;
   }
 
+  /** Returns the service of a request. The instances of a globally unique clone are one service. */
+  private static String name(OperationRequest request) {
+    return InstanceIds.stripInstanceNumber(request.resource());
+  }
+
   private boolean isUp(String resource, String node) {
-    ActualState.Service service = cluster.actualState().service(node, resource);
-    return service != null && service.healthy();
+    ActualState actual = cluster.actualState();
+    return actual.servicesOn(node).stream()
+        .filter(instance -> ActualState.isInstanceOfResource(resource, instance))
+        .anyMatch(instance -> actual.service(node, instance).healthy());
   }
 
   private void sample(String resource, String node) {
     boolean up = isUp(resource, node);
-    boolean promoted = up && cluster.actualState().service(node, resource).promoted();
+    boolean promoted = up && cluster.actualState().promotedNodesOf(resource).contains(node);
     sample(resource, node, up);
     sample(ServiceLocations.promoted(resource), node, promoted);
   }
@@ -177,7 +194,8 @@ final class ServiceTruth implements Watcher {
   }
 
   /** Records that a service has failed silently. */
-  void serviceFailed(String node, String resource) {
+  void serviceFailed(String node, String instance) {
+    String resource = InstanceIds.stripInstanceNumber(instance);
     for (String service : List.of(resource, ServiceLocations.promoted(resource))) {
       if (state(service, node) == State.UP) {
         set(service, node, State.EITHER);
@@ -252,7 +270,7 @@ final class ServiceTruth implements Watcher {
     if (input instanceof MemberInput.LocalEvent local
         && local.event() instanceof Event.OperationFinished end
         && end.request().is(Task.CANCEL)) {
-      canceled.add(List.of(end.request().resource(), node));
+      canceled.add(List.of(name(end.request()), node));
     }
     long nowMs = cluster.time().nowMs();
     Long beforeMs = lastStepMs.put(node, nowMs);

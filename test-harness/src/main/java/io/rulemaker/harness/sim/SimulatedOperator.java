@@ -2,7 +2,9 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -38,6 +39,7 @@ final class SimulatedOperator {
   private int denials;
   private int loads;
   private SimulatedMachine spared;
+  private ConfigurationRepair repair;
 
   /**
    * A change that one member of a two-node cluster acknowledged without the other member.
@@ -230,9 +232,27 @@ final class SimulatedOperator {
         });
   }
 
+  /** Makes {@link #reenableAllResources} undo all restrictions from now on. */
+  void beginRepair(ConfigurationRepair complete) {
+    repair = complete;
+  }
+
+  /** Returns whether a CIB has restrictions that the operator is about to undo. */
+  boolean isRepairing(Element cib) {
+    return repair != null && !repair.isComplete(cib);
+  }
+
   /** Brings all nodes out of standby and clears the constraints created by resource moves. */
   void reenableAllResources() {
-    queryState(state -> change(state, "re-enable all resources", edit -> undo(state.cib(), edit)));
+    queryState(
+        state -> {
+          if (repair == null) {
+            change(state, "re-enable all resources", edit -> undo(state.cib(), edit));
+          } else {
+            change(state, "undo all restrictions", repair::apply);
+            repair.transientChanges(state.cib()).forEach(this::injectEvent);
+          }
+        });
   }
 
   private void undo(Element cib, ConfigurationEdit edit) throws EditException {
@@ -291,26 +311,54 @@ final class SimulatedOperator {
   }
 
   private void change(Reply.State state, String what, Change change) {
-    String marker = CibQueries.MARKER_PREFIX + ++changes;
+    ConfigurationEdit edit = new ConfigurationEdit(state.cib());
     try {
-      ConfigurationEdit edit = new ConfigurationEdit(state.cib());
       change.make(edit);
-      edit.property(marker, "1");
-      SimulatedMachine asked =
-          ask(
-              what + " as " + marker,
-              Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
-              (machine, reply) -> answered(marker, machine, reply));
-      // Track the change now: the member may store it and then crash before responding.
-      if (asked != null
-          && asked.votes()
-          && asked.disk().durable() != null
-          && mayDiverge()
-          && !cluster.isFullyConnected()) {
-        recordIfSoleWriter(marker, asked);
-      }
     } catch (EditException e) {
       throw new IllegalStateException(e);
+    }
+    SimulatedMachine asked = pickNode();
+    if (asked != null) {
+      submit(
+          asked,
+          state.cib(),
+          Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
+          reply -> {});
+    }
+  }
+
+  /**
+   * Adds a new marker to a configuration change and sends it. The change also keeps the markers of
+   * its base CIB, so that an undo does not count as a lost change.
+   */
+  void submit(
+      SimulatedMachine asked,
+      Element base,
+      Command.ChangeConfiguration change,
+      Consumer<Reply> then) {
+    String marker = CibQueries.MARKER_PREFIX + ++changes;
+    Set<String> markers = CibQueries.markers(base);
+    markers.add(marker);
+    ConfigurationTree tree = new ConfigurationTree(change.configuration());
+    Element options = change.configuration().getOrCreateChild("crm_config");
+    for (String name : markers) {
+      NameValueBlocks.set(
+          tree, options, "cluster_property_set", "cib-bootstrap-options", name, "1");
+    }
+    send(
+        asked,
+        change.what() + " as " + marker,
+        change,
+        reply -> {
+          answered(marker, asked, reply);
+          then.accept(reply);
+        });
+    // Track the change now: the member may store it and then crash before responding.
+    if (asked.votes()
+        && asked.disk().durable() != null
+        && mayDiverge()
+        && !cluster.isFullyConnected()) {
+      recordIfSoleWriter(marker, asked);
     }
   }
 
@@ -357,21 +405,29 @@ final class SimulatedOperator {
     return stored != null && CibQueries.markers(stored.cib()).contains(marker);
   }
 
+  /** Sends a command to a random running node, if there is one. */
   private void ask(String what, Command command, Consumer<Reply> then) {
-    ask(what, command, (machine, reply) -> then.accept(reply));
+    SimulatedMachine machine = pickNode();
+    if (machine != null) {
+      send(machine, what, command, then);
+    }
   }
 
-  /** Sends a command to a random running node, and returns that node; null if none is running. */
-  private SimulatedMachine ask(
-      String what, Command command, BiConsumer<SimulatedMachine, Reply> then) {
+  /** Returns a random running node; null if there is none. */
+  private SimulatedMachine pickNode() {
     List<SimulatedMachine> serving =
         cluster.all().stream()
             .filter(machine -> machine.serves() && (machine.votes() || denials < MAX_DENIALS))
             .toList();
-    if (serving.isEmpty()) {
-      return null;
-    }
-    SimulatedMachine machine = random.pick(serving);
+    return serving.isEmpty() ? null : random.pick(serving);
+  }
+
+  /** Sends a command that does not change the configuration. A reply is not guaranteed. */
+  void send(SimulatedMachine machine, Command command, Consumer<Reply> then) {
+    send(machine, TraceFormatter.of(command), command, then);
+  }
+
+  private void send(SimulatedMachine machine, String what, Command command, Consumer<Reply> then) {
     cluster.trace().log("operator", () -> "asks " + machine.name() + ": " + what);
     machine
         .service()
@@ -382,8 +438,7 @@ final class SimulatedOperator {
               if (reply instanceof Reply.Refused refused && refused.kind() == Reply.Kind.DENIED) {
                 denials++;
               }
-              then.accept(machine, reply);
+              then.accept(reply);
             });
-    return machine;
   }
 }

@@ -10,6 +10,7 @@ import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -35,6 +36,7 @@ public final class SimulationRun {
 
   private static final long OBSERVER_SALT = 0x0b5e;
   private static final long MIGRATION_SALT = 0x316a;
+  private static final long SESSION_SALT = 0x09e4;
 
   private final long seed;
   private final List<String> nodes;
@@ -47,6 +49,7 @@ public final class SimulationRun {
   private final DowntimeChecker downtime;
   private final SimulatedOperator operator;
   private final RandomFaults randomFaults;
+  private final OperatorSession session;
   private final MembershipChanger membership;
   private final DiskLossFaults diskLosses;
 
@@ -115,6 +118,9 @@ public final class SimulationRun {
       new StatusChecker(cluster, truth, observers).start();
     }
     this.randomFaults = new RandomFaults(cluster, operator, truth, random.split());
+    this.session =
+        new OperatorSession(
+            cluster, operator, randomFaults, new RandomChoices(seed ^ SESSION_SALT));
     this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERSHIP_SALT));
     this.diskLosses =
         new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SALT));
@@ -145,6 +151,20 @@ public final class SimulationRun {
     SimulationRun run = new SimulationRun(seed, forceWitness, checkReports, trace);
     String arguments = forceWitness ? "faults --witness" : "faults";
     return SimulationVerdict.of(seed, arguments, run.cluster, run::simulate, run::summary);
+  }
+
+  /**
+   * Runs a simulation, and returns the names of the admin operations that the cluster accepted.
+   *
+   * @param preferred the names of the operations that the operator chooses from at random
+   */
+  static Set<String> acceptedOperations(
+      long seed, boolean forceWitness, Set<String> preferred, Consumer<VirtualCluster> prepare) {
+    SimulationRun run = new SimulationRun(seed, forceWitness, false, null);
+    prepare.accept(run.cluster);
+    run.session.focusOn(preferred);
+    run.simulate();
+    return run.session.accepted();
   }
 
   /** Configures a new cluster. The simulated network may lose the request or its response. */
@@ -185,12 +205,15 @@ public final class SimulationRun {
       cluster.network().delivery().setDuplicateRate(start.between(1, 100));
     }
     enableDecisionFaults(new RandomChoices(seed ^ DECISION_SALT));
-    randomFaults.plan(faults, faultPhaseMs);
+    // With many faults, the cluster often lacks quorum and rejects the operator's commands.
+    boolean calm = new RandomChoices(~seed ^ SESSION_SALT).percent(25);
+    randomFaults.plan(calm ? 1 : faults, faultPhaseMs);
     TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKET_SALT));
     tickets.plan(faultPhaseMs);
     changeMembers(new RandomChoices(~seed ^ MEMBERSHIP_SALT));
-    cluster.pass(faultPhaseMs);
+    session.run(faultPhaseMs, calm);
     randomFaults.end();
+    operator.beginRepair(new ConfigurationRepair(cluster, cib));
     membership.finish(this::intervene);
     cluster.pass(5_000);
     operator.reenableAllResources();

@@ -130,8 +130,12 @@ final class StatusChecker {
   private void requireMentioned(StatusView view, Set<String> mentioned, long sinceMs) {
     for (JsonNode node : view.document().get("nodes")) {
       String name = node.get("name").asText();
-      for (String service : cluster.actualState().servicesOn(name)) {
-        boolean shown = node.get("unknown").asBoolean() || mentioned.contains(service + "@" + name);
+      for (String instance : cluster.actualState().servicesOn(name)) {
+        String service = InstanceIds.stripInstanceNumber(instance);
+        boolean shown =
+            node.get("unknown").asBoolean()
+                || mentioned.contains(service + "@" + name)
+                || namesHolder(view, service, name);
         if (!shown
             && was(UP, service, name, sinceMs)
             && !isDeletedAndUnprobed(view.state(), service, name, sinceMs)) {
@@ -139,6 +143,12 @@ final class StatusChecker {
         }
       }
     }
+  }
+
+  /** Returns whether the status warns that a node may be running a service. */
+  private static boolean namesHolder(StatusView view, String service, String node) {
+    return view.uncertainty().holders().stream()
+        .anyMatch(holder -> holder.node().equals(node) && holder.mayHold(service));
   }
 
   /** After a service restart, only the node's own probe can find a deleted resource. */

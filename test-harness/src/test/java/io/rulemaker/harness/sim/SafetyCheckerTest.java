@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.TransitionKey;
@@ -147,6 +149,58 @@ class SafetyCheckerTest {
         "n1 left cleanly, but still runs",
         () -> safety.left("n1", new MemberOutput.Leave(true, "asked")));
     assertDoesNotThrow(() -> safety.left("n1", new MemberOutput.Leave(false, "told to go")));
+  }
+
+  @Test
+  void acceptsOnlyUnmanagedResourcesAfterGracefulShutdown() {
+    start("n1");
+    MemberOutput.Leave leave = new MemberOutput.Leave(true, "asked");
+
+    decideShutdownOfN1("true");
+    assertDoesNotThrow(() -> safety.left("n1", leave));
+
+    decideShutdownOfN1("false");
+    assertCaught("n1 left cleanly, but still runs", () -> safety.left("n1", leave));
+  }
+
+  private void decideShutdownOfN1(String maintenanceMode) {
+    Element cib = new Element("cib");
+    cib.add(new ConfigurationEdit(cib).property("maintenance-mode", maintenanceMode).result());
+    cib.getOrCreateChild("status")
+        .add("node_state", "1")
+        .set("uname", "n1")
+        .add("transient_attributes", "1")
+        .add("instance_attributes", "status-1")
+        .addPair("status-1-shutdown", "shutdown", "1");
+    safety.wanted("n2", new MemberOutput.SaveInput(1, "pe-input", 1, cib));
+  }
+
+  @Test
+  void detectsMoreInstancesThanCloneMax() {
+    startInstance("db", "n1");
+    startInstance("db", "n2");
+    assertDoesNotThrow(safety::check);
+
+    startInstance("db", "n3");
+
+    assertCaught("instance db was started on n3 while", safety::check);
+  }
+
+  @Test
+  void detectsGloballyUniqueInstanceOnTwoNodes() {
+    startInstance("db:0", "n1");
+    startInstance("db:0", "n2");
+
+    assertCaught("instance db:0 was started on n2 while", safety::check);
+  }
+
+  private void startInstance(String id, String node) {
+    AgentId agent = AgentId.parse("ocf:sim:Dummy");
+    OperationRequest request =
+        new OperationRequest(
+            id, agent, "start", 0, node, Map.of(), Map.of("clone_max", "2"), 20_000, 0);
+    safety.called(node, request);
+    actualState.perform(request);
   }
 
   private static void assertCaught(String text, Executable step) {

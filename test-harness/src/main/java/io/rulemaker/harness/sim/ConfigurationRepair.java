@@ -1,0 +1,111 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.controller.Event;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Undoes the changes of the simulated operator that legitimately keep a resource stopped or
+ * blocked. Renamed, regrouped, cloned and deleted services stay as they are.
+ *
+ * @param initial the CIB with which the cluster was configured
+ */
+record ConfigurationRepair(VirtualCluster cluster, Element initial) {
+  /** The node attributes that keep resources off a node, or unmanaged. */
+  static final List<String> NODE_RESTRICTIONS = List.of("standby", "maintenance", "terminate");
+
+  private static final List<String> RESOURCE_RESTRICTIONS =
+      List.of("target-role", "is-managed", "maintenance");
+  private static final List<String> PROPERTIES =
+      List.of("maintenance-mode", "enable-startup-probes", "stonith-max-attempts", "witness");
+
+  /** Returns whether a CIB, including its status, has nothing left to undo. */
+  boolean isComplete(Element cib) {
+    ConfigurationEdit edit = new ConfigurationEdit(cib);
+    try {
+      apply(edit);
+    } catch (EditException e) {
+      throw new IllegalStateException(e);
+    }
+    return edit.result().contentEquals(cib.child("configuration"))
+        && transientChanges(cib).isEmpty();
+  }
+
+  /** Undoes the restrictions in the configuration. */
+  void apply(ConfigurationEdit edit) throws EditException {
+    Element options = edit.result().getOrCreateChild("crm_config");
+    for (String name : PROPERTIES) {
+      String value = CibQueries.property(initial, name);
+      if (value != null || options.pair("cluster_property_set", name) != null) {
+        edit.property(name, value);
+      }
+    }
+    for (Element resource : edit.tree().resources()) {
+      for (String name : RESOURCE_RESTRICTIONS) {
+        if (NameValueBlocks.get(resource, "meta_attributes", name) != null) {
+          edit.meta(resource.id(), name, null);
+        }
+      }
+    }
+    for (Element node : edit.result().childrenOf("nodes", "node")) {
+      for (String name : NODE_RESTRICTIONS) {
+        if (NameValueBlocks.get(node, "instance_attributes", name) != null) {
+          edit.nodeAttribute(node.get("uname"), name, null);
+        }
+      }
+    }
+    edit.result()
+        .getOrCreateChild("constraints")
+        .removeChildren(each -> each.id().startsWith("cli-") || each.has("resource-discovery"));
+    restoreFenceDevice(edit);
+    cluster.executors().forEach(executor -> completeExecutor(edit, executor.name()));
+  }
+
+  private void restoreFenceDevice(ConfigurationEdit edit) {
+    Element device =
+        CibQueries.section(initial, "resources").child("primitive", "class", "stonith");
+    if (device != null && edit.tree().findResource(device.id()) == null) {
+      edit.result().getOrCreateChild("resources").add(device.copy());
+    }
+  }
+
+  /** Adds an executor's node or connection. If both are missing, the leader must add them. */
+  private static void completeExecutor(ConfigurationEdit edit, String name) {
+    boolean hasNode = edit.tree().findNode(name) != null;
+    boolean hasConnection = edit.tree().findResource(name) != null;
+    if (hasConnection && !hasNode) {
+      edit.result()
+          .getOrCreateChild("nodes")
+          .add("node", name)
+          .set("uname", name)
+          .set("type", "remote");
+    } else if (hasNode && !hasConnection) {
+      Element connection = edit.result().getOrCreateChild("resources").add("primitive", name);
+      connection.set("class", "ocf").set("provider", "pacemaker").set("type", "remote");
+      connection
+          .getOrCreateChild("operations")
+          .add("op", name + "-monitor-1s")
+          .set("name", "monitor")
+          .set("interval", "1s");
+    }
+  }
+
+  /** Returns the events that remove the transient restrictions of the nodes. */
+  List<Event> transientChanges(Element cib) {
+    List<Event> changes = new ArrayList<>();
+    for (SimulatedMachine machine : cluster.all()) {
+      NODE_RESTRICTIONS.stream()
+          .filter(TransientAttributes.of(cib, machine.name())::containsKey)
+          .forEach(name -> changes.add(new Event.AttributeChanged(machine.name(), name, null)));
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,46 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import java.util.Set;
+
+/** Determines from a CIB whether a resource is unmanaged, independently of the scheduler. */
+final class UnmanagedResources {
+  private UnmanagedResources() {}
+
+  /**
+   * Returns whether the operator has told the cluster not to stop a resource on a node.
+   *
+   * @param activeOn all nodes that run the resource. Unless it is cloned, the maintenance of any of
+   *     them applies to the resource as a whole.
+   */
+  static boolean isUnmanaged(Element cib, String instance, String node, Set<String> activeOn) {
+    ConfigurationTree tree = new ConfigurationTree(cib.child("configuration"));
+    Element resource = tree.findResource(InstanceIds.stripInstanceNumber(instance));
+    boolean cloned = resource != null && ConfigurationTree.enclosingClone(resource) != null;
+    return "true".equals(CibQueries.property(cib, "maintenance-mode"))
+        || inherits(resource, "is-managed", "false")
+        || inherits(resource, "maintenance", "true")
+        || (cloned ? Set.of(node) : activeOn).stream().anyMatch(each -> isInMaintenance(cib, each));
+  }
+
+  private static boolean isInMaintenance(Element cib, String node) {
+    ConfigurationTree tree = new ConfigurationTree(cib.child("configuration"));
+    Element entry = tree.findNode(node);
+    return "true".equals(TransientAttributes.of(cib, node).get("maintenance"))
+        || (entry != null
+            && "true".equals(NameValueBlocks.get(entry, "instance_attributes", "maintenance")))
+        || inherits(tree.findResource(node), "maintenance", "true");
+  }
+
+  private static boolean inherits(Element resource, String name, String value) {
+    return resource != null
+        && ConfigurationTree.isResource(resource)
+        && (value.equals(NameValueBlocks.get(resource, "meta_attributes", name))
+            || inherits(resource.parent(), name, value));
+  }
+}
