@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.ScriptedCluster.Machine;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.MemberContext;
 import java.lang.reflect.Field;
 import java.util.List;

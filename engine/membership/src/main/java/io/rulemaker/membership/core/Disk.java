@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import java.util.ArrayDeque;

@@ -3,6 +3,7 @@ package io.rulemaker.membership.core;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Voting.WitnessVerdict;
 import io.rulemaker.membership.WitnessMessage.Refusal;

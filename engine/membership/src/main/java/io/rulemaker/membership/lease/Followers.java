@@ -1,7 +1,7 @@
 package io.rulemaker.membership.lease;
 
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.rulemaker.membership.lease;
 
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;

@@ -1,7 +1,7 @@
 package io.rulemaker.membership.lease;
 
 import io.rulemaker.controller.Event;
-import io.rulemaker.membership.core.Invariant;
+import io.rulemaker.membership.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

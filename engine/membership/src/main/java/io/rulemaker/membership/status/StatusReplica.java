@@ -2,13 +2,13 @@ package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.membership.core.Invariant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.rulemaker.membership.voter;
 
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage.VoteRejection;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;

@@ -1,7 +1,7 @@
 package io.rulemaker.membership.voter;
 
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.lease.Term;

@@ -1,6 +1,6 @@
 package io.rulemaker.membership.voter;
 
-import io.rulemaker.membership.core.Invariant;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.Leadership;
 import io.rulemaker.membership.voter.MemberState.Candidate;

@@ -1,12 +1,12 @@
 package io.rulemaker.membership.voter;
 
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;

@@ -3,10 +3,10 @@ package io.rulemaker.membership.voter;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.WitnessMessage.Refusal;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
-import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.TermFilter;
 import java.util.function.Consumer;
 

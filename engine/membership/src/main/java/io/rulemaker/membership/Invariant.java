@@ -1,4 +1,4 @@
-package io.rulemaker.membership.core;
+package io.rulemaker.membership;
 
 import java.util.Arrays;
 
