@@ -204,7 +204,8 @@ class LocalServerTest {
   void doesNotBlockOnStalledClients() throws IOException {
     List<SocketChannel> stalled = new ArrayList<>();
     try {
-      for (int i = 0; i < 20; i++) { // Each client requests a large reply and never reads it.
+      // Each client requests a large reply and never reads it. Only root may have more clients.
+      for (int i = 0; i < LocalSockets.MAX_CLIENTS_PER_USER - 3; i++) {
         SocketChannel client = rawClient();
         stalled.add(client);
         String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}\n";
