@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * Walks the command tree, and verifies that each command that needs only a cluster connection
  * prints one JSON document. Commands that change the cluster are run as dry runs.
  */
+@Tag("system")
 class JsonOutputTest {
   private static final String GROUPS =
       "(status|resource|node|property|attribute|configure|fence|incident|integration|ticket|agent"

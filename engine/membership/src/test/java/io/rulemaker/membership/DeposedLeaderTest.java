@@ -8,6 +8,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * without the next leader's knowledge. The old leader may not notice its isolation for up to one
  * lease period.
  */
+@Tag("system")
 class DeposedLeaderTest {
   private static final String PLACES =
       """

@@ -10,6 +10,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -98,6 +99,7 @@ class TwoNodesTest {
    * each other, and then alternated as leader.
    */
   @Test
+  @Tag("system")
   void convergesOnOneLeaderDespiteSlowMessagesAndDisks() {
     Random random = new Random(5);
     for (int i = 0; i < 100; i++) {
@@ -125,6 +127,7 @@ class TwoNodesTest {
    * although its vote request was rejected.
    */
   @Test
+  @Tag("system")
   void followsCurrentLeaderAfterResumingFromPause() {
     Random random = new Random(7);
     for (int i = 0; i < 200; i++) {

@@ -8,6 +8,7 @@ import io.rulemaker.controller.Event;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Applies every pair of operator actions while a lost node cannot be fenced. The resource that is
  * running or promoted on that node must not be started or promoted elsewhere.
  */
+@Tag("system")
 class UnfencedNodeOperationsTest {
   private static final String PROMOTABLE =
       """

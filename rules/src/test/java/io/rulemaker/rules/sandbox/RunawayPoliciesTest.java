@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that a policy fails with an explanation if it would exhaust time, memory or stack, or
  * corrupt the facts. No process limit is involved.
  */
+@Tag("system")
 class RunawayPoliciesTest {
   @TempDir Path proofs;
 

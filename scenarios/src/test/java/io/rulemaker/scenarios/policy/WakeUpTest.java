@@ -33,6 +33,7 @@ class WakeUpTest {
           7200 | DecisionTime( hour == 2 )
           91   | $start : ResourceStarted() not OperationFailed( this after[ 0s, 90s ] $start )
           """)
+  @Tag("system")
   void actsWhenTimeConditionBecomesTrue(int seconds, String condition) throws Exception {
     passes(
         directory,

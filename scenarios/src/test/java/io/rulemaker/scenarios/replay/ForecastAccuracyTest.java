@@ -90,6 +90,7 @@ class ForecastAccuracyTest {
         "patterns/active-active/cluster.xml",
         "patterns/split-site/paris.xml"
       })
+  @Tag("system")
   void matchesSimulationForSingleFailures(String cluster) throws Exception {
     checkSingleFailures(cluster);
   }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verifies the effect of built-in policies by omitting them one at a time. Omitting a policy may
  * change the decision only for random clusters that use the feature it governs.
  */
+@Tag("system")
 class PolicyEffectTest {
   private static final int CLUSTERS = 60;
 

@@ -124,6 +124,7 @@ class SchedulerSessionTest {
   }
 
   @Test
+  @Tag("system")
   void matchesFreshSchedulerAfterRandomControllerEvents() throws CibException {
     int decisions = 0;
     for (long seed = 0; seed < 80; seed++) {

@@ -24,6 +24,7 @@ import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.stack.IpAddress;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests three nodes over two lossy links: each message is delivered once and in order, and no node
  * is falsely considered failed.
  */
+@Tag("system")
 class LossyLinksTest {
   private static final int NODES = 3;
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
  * Checks {@code survive} and {@code explain} against replays of random clusters, in which the real
  * members, controller and fencer run.
  */
+@Tag("system")
 class AdviceAgreementTest {
   private static final RuntimeFacts AS_IN_REPLAY =
       new RuntimeFacts(0, Timing.USUAL.lossMs(), Timing.USUAL.fencingMs(), null);

@@ -20,10 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands for policies in the replicated configuration. */
+@Tag("system")
 class ClusterPoliciesTest extends LiveConnectionTest {
   private static final String NEVER_ON_N1 =
       """

@@ -18,11 +18,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the commands with {@code --server}. */
 @Timeout(120)
+@Tag("system")
 class RemoteCommandsTest extends HttpsTest {
   private String output;
   private String errors;

@@ -9,6 +9,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +147,7 @@ class SecretsTest {
   @ParameterizedTest
   @ValueSource(strings = {"a", "pass", "a://b:", "-----BEGIN ", "ipmitool ", "a  ", "-u "})
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Tag("system")
   void redactsLongTextInLinearTime(String unit) {
     String text = unit.repeat(300_000 / unit.length());
     Secrets secrets = new Secrets();

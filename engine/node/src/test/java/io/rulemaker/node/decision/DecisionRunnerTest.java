@@ -30,11 +30,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests decisions in a real worker process: every request gets the right plan, or a failure. */
 @Timeout(300)
+@Tag("system")
 class DecisionRunnerTest {
   private static final String FAILING_POLICY =
       """

@@ -14,11 +14,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Verifies that no HTTPS client can disrupt the node or block other clients. */
 @Timeout(120)
+@Tag("system")
 class HttpsHarmTest extends HttpsTest {
   private static final int TIMEOUT_MS = 2_000;
 

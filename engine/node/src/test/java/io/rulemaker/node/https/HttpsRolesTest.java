@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -197,6 +198,7 @@ class HttpsRolesTest extends HttpsTest {
   }
 
   @Test
+  @Tag("system")
   void policyCannotRevealHiddenParameter() throws Exception {
     enableAcls(REVEALING, new PolicySource("hidden.drl", "package b; // hunter2"));
     assertTrue(getAs(operator, "/policies").body().contains("revealing.drl"));
@@ -222,6 +224,7 @@ class HttpsRolesTest extends HttpsTest {
   }
 
   @Test
+  @Tag("system")
   void userWhoCannotReadParametersLoadsPolicy() throws Exception {
     enableAcls();
     String body = "{\"policies\":[{\"name\":\"empty.drl\",\"text\":\"package site;\"}]}";

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -175,6 +176,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
+  @Tag("system")
   void documentedExamplesReturnResponsesThatMatchSchemas() throws Exception {
     prepareCluster();
     for (Operation operation : operations) {
@@ -188,6 +190,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
+  @Tag("system")
   void dryRunOfEveryChangeSucceedsWithoutSideEffects() throws Exception {
     prepareCluster();
     String before = cluster.text();
@@ -258,6 +261,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
 
   /** Sends every HTTP method to every documented path as a viewer. */
   @Test
+  @Tag("system")
   void viewerCannotMakeChangesOrSeeParameters() throws Exception {
     Path file = directory.resolve("hidden.crm");
     Files.writeString(file, HIDDEN);

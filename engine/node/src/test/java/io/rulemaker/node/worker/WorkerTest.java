@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the limits and the isolation of a real worker process. */
 @Timeout(300)
+@Tag("system")
 class WorkerTest {
   private static final ManualTimers TIMERS = new ManualTimers();
   private static final Worker WORKER =
@@ -105,7 +106,6 @@ class WorkerTest {
   }
 
   @Test
-  @Tag("system")
   void doesNotRaiseSessionPriorityOfDecisionWorker() throws Exception {
     assumeTrue(Files.exists(Path.of("/proc/self/autogroup")), "the kernel has no autogroups");
     WorkerLimits limits = new WorkerLimits(48, ManualTimers.TIMEOUT_MS);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class PerformancePageTest {
   }
 
   @Test
+  @Tag("system")
   void appendedRunIsJudgedWithoutEarlierTimeout() throws IOException, LabException {
     emptyPage();
     Run timedOut = new Run(Map.of(Metric.START_MS, 600_000L), Metric.START_MS);
