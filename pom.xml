@@ -403,7 +403,7 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.processes}</forkCount>
-          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+          <argLine>@{argLine} -XX:TieredStopAtLevel=${test.jit.level} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
           <systemPropertyVariables>
             <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
             <!-- The test JVMs of all modules share the policies that they compile. -->
