@@ -290,8 +290,8 @@ class LocalServerTest {
     assertThrows(
         IOException.class, () -> new LocalServer(socket, null, "n2", user -> (c, a) -> {}));
     Path abandoned = directory.resolve("abandoned");
-    try (java.nio.channels.ServerSocketChannel dead =
-        java.nio.channels.ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+    // Never listen: a process that another thread is starting would keep the socket open briefly.
+    try (SocketChannel dead = SocketChannel.open(StandardProtocolFamily.UNIX)) {
       dead.bind(UnixDomainSocketAddress.of(abandoned));
     }
     new LocalServer(abandoned, null, "n2", user -> (c, a) -> {}).close();
