@@ -17,6 +17,7 @@ import io.rulemaker.cib.edit.MoveTarget;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Dates;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Resource;
@@ -197,6 +198,7 @@ public final class ResourceChanges {
       }
       if (node != null) {
         Cibs.requireNode(cib, node);
+        requireNotLost(cib, node);
       }
       context.submit(
           new Command.SubmitEvent(new Event.HistoryCleared(id, node, failuresOnly, operation)),
@@ -209,6 +211,17 @@ public final class ResourceChanges {
         context.await(CibVersion.of(cib), ExpectedState.of(id == null ? failed(cib) : Set.of(id)));
       }
     };
+  }
+
+  /** The leader keeps the history of a lost node, because it cannot probe that node again. */
+  private static void requireNotLost(Element cib, String node) {
+    if (StatusDocument.stateOf(cib, node).filter(StatusDocument::isLost).isPresent()) {
+      throw INVALID_ARGUMENT.exception(
+          "Cannot clear the history of '%1$s': it is lost and may be running resources. Run"
+              + " 'rulemaker fence node %1$s', or power it off and run 'rulemaker fence confirm"
+              + " %1$s --force'.",
+          node);
+    }
   }
 
   private static Set<String> failed(Element cib) {

@@ -9,7 +9,6 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.StatusDocument;
-import io.rulemaker.scheduler.status.StatusReader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -66,10 +65,8 @@ final class HistoryCleaner {
    * its resources would appear to be stopped.
    */
   private static boolean appliesTo(Event.HistoryCleared event, Element state) {
-    boolean lostMember = "down".equals(state.get("join")) && "member".equals(state.get("expected"));
     return (event.node() == null || event.node().equals(state.get("uname")))
-        && !lostMember
-        && !state.has(StatusReader.NODE_LOST);
+        && !StatusDocument.isLost(state);
   }
 
   /** Clears the selected fail counts, and returns whether the history must be cleared too. */

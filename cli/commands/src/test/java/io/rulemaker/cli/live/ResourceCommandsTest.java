@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeClusterParts;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -275,6 +277,19 @@ class ResourceCommandsTest extends LiveConnectionTest {
         onlyCommand(Command.SubmitEvent.class));
     refused(105, "resource", "cleanup", "nothing");
     refused(105, "resource", "cleanup", "db", "n9");
+  }
+
+  @Test
+  void rejectsRefreshOfLostNode() {
+    StatusDocument.stateOf(cluster.cib, "n2")
+        .orElseThrow()
+        .set("join", "down")
+        .set("expected", "member");
+
+    refused(64, "resource", "refresh", "db", "--node", "n2");
+
+    assertTrue(errors.contains("rulemaker fence confirm n2 --force"), errors);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test

@@ -70,6 +70,12 @@ public final class StatusDocument {
     return !nodeState.has("join") || Booleans.isTrue(nodeState.get("remote_node"));
   }
 
+  /** Returns whether a member or an executor was lost, and is not confirmed down. */
+  public static boolean isLost(Element nodeState) {
+    return nodeState.has(StatusReader.NODE_LOST)
+        || ("down".equals(nodeState.get("join")) && "member".equals(nodeState.get("expected")));
+  }
+
   /** Returns the resource histories in a node's state. */
   public static List<Element> historiesOf(Element nodeState) {
     return nodeState.children("lrm").stream()
