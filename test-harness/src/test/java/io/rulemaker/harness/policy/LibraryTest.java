@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Verifies that every policy in the documentation library compiles unchanged and passes its tests
  * and scenario.
  */
+@Tag("system")
 class LibraryTest {
   private static final Path LIBRARY = Path.of("../docs/library");
 

@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that loading a configuration keeps the state that agents have stored in it. */
+@Tag("system")
 class AgentEntriesTest extends LiveConnectionTest {
   private static final String FENCE = "drbd-fence-by-handler-r0-data-clone";
   private static final String BASE =

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +118,7 @@ class TimelineRecorderTest {
 
   /** Time that the recorder does not observe would count as possible downtime. */
   @Test
+  @Tag("system")
   void keepsRecordingWhileSuggestedFixIsComputed() throws Exception {
     Semaphore started = new Semaphore(0);
     Semaphore finished = new Semaphore(0);
@@ -246,6 +248,7 @@ class TimelineRecorderTest {
   }
 
   @Test
+  @Tag("system")
   void savesSplitIncidentOnceDiskIsWritableAgain() throws Exception {
     Path obstacle = Files.createFile(directory.resolve("incidents"));
     addOversizedIncident();
@@ -272,6 +275,7 @@ class TimelineRecorderTest {
   }
 
   @Test
+  @Tag("system")
   void resolvesIncidentThatLastsForWeeks() throws Exception {
     lines.add(segmentStart(BEGIN_MS));
     lines.add(lossOfN1());
