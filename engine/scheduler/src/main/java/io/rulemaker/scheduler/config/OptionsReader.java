@@ -81,7 +81,7 @@ public final class OptionsReader {
    * are evaluated as specified (CF-26).
    */
   private boolean mayIgnoreQuorum() {
-    return !"rulemaker".equals(texts.get("cluster-infrastructure"))
+    return !cluster.options().isRulemakerCluster()
         || !cluster.options().fencingEnabled
         || !IgnoredQuorum.hasThirdNode(cluster.cib, List.of(), texts.containsKey("witness"));
   }

@@ -146,4 +146,9 @@ public final class Options {
     MINIMAL,
     BALANCED
   }
+
+  /** Returns whether the CIB is that of a Rulemaker cluster, rather than of another cluster. */
+  public boolean isRulemakerCluster() {
+    return "rulemaker".equals(texts.get("cluster-infrastructure"));
+  }
 }

@@ -23,6 +23,10 @@ final class InstanceChooser {
   private final Cluster cluster;
   private final Map<Clone, Locations> locations = new HashMap<>();
 
+  private final Map<NumberedInstance, Resource> formerlyUnique = new HashMap<>();
+
+  private record NumberedInstance(Clone parent, String suffix, Node node) {}
+
   /** The known locations of one clone's instances. */
   private static final class Locations {
     final Map<Node, List<Resource>> byNode = new HashMap<>();
@@ -64,6 +68,23 @@ final class InstanceChooser {
     return chosen != null
         ? chosen
         : memberNamed(ResourceReader.createInstance(cluster, clone, true), name);
+  }
+
+  /**
+   * Returns a removed instance for a history from the time when the clone was globally unique
+   * (ST-19a). Only a removed instance is stopped under the ID with which it was started.
+   */
+  Primitive formerlyUnique(Clone clone, String historyId, Node node) {
+    String name = InstanceIds.stripInstanceNumber(historyId);
+    Resource instance =
+        formerlyUnique.computeIfAbsent(
+            new NumberedInstance(clone, historyId.substring(name.length()), node),
+            key -> ResourceReader.createInstance(cluster, clone, true));
+    Primitive member = memberNamed(instance, name);
+    if (member != null) {
+      member.seen.setHistoryName(historyId);
+    }
+    return member;
   }
 
   /**

@@ -36,6 +36,9 @@ final class ResourceMapping {
     Primitive found = hit;
     if (hit.top() instanceof Clone clone && !clone.isUnique()) {
       Bundle bundle = hit.enclosingBundle();
+      if (bundle == null && historyId.contains(":") && cluster.options().isRulemakerCluster()) {
+        return instances.formerlyUnique(clone, historyId, node);
+      }
       found =
           bundle == null
               ? instances.choose(clone, InstanceIds.stripInstanceNumber(historyId), node)
