@@ -24,7 +24,7 @@ public final class StatusJson {
 
   /** Returns the status of an observed cluster. */
   public static ObjectNode of(Cluster cluster) {
-    return of(cluster, Uncertainty.NONE);
+    return of(cluster, Uncertainty.recordedIn(cluster.cib));
   }
 
   /** Returns the status of a running cluster, in which some states may be unknown. */

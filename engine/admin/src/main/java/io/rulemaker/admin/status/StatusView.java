@@ -86,7 +86,8 @@ public record StatusView(Reply.State state, Cluster cluster) {
   /** Like {@link #uncertainty()}, but cheap, because it considers only members. */
   public static Uncertainty uncertainty(Reply.State state) {
     if (state.members().isEmpty() || state.cib() == null) {
-      return Uncertainty.NONE; // The status comes from a file.
+      // The status comes from a file.
+      return state.cib() == null ? Uncertainty.NONE : Uncertainty.recordedIn(state.cib());
     }
     Set<String> nodes = new TreeSet<>();
     Element status = state.cib().child("status");

@@ -28,7 +28,7 @@ public final class StatusReport {
    *     predicted status
    */
   public StatusReport(Cluster cluster, boolean showPending, Set<Section> sections) {
-    this(cluster, showPending, sections, Uncertainty.NONE);
+    this(cluster, showPending, sections, Uncertainty.recordedIn(cluster.cib));
   }
 
   /** Creates a report of a running cluster, in which some states may be unknown. */

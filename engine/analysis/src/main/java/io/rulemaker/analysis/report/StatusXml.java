@@ -49,21 +49,22 @@ public final class StatusXml {
   }
 
   public static Element resources(Cluster cluster) {
+    Uncertainty unknown = Uncertainty.recordedIn(cluster.cib);
     Element list = new Element("resources");
     for (Resource resource : cluster.resources) {
       if (!resource.config.internal() && !Activity.isGone(resource)) {
-        list.add(resource(resource));
+        list.add(resource(resource, unknown));
       }
     }
     return list;
   }
 
-  private static Element resource(Resource resource) {
+  private static Element resource(Resource resource, Uncertainty unknown) {
     if (resource instanceof Primitive primitive) {
-      return primitive(primitive);
+      return primitive(primitive, unknown.covers(primitive));
     }
     if (resource instanceof Bundle bundle) {
-      return bundle(bundle);
+      return bundle(bundle, unknown);
     }
     Element element = new Element(resource instanceof Group ? "group" : "clone");
     element.set("id", resource.id);
@@ -86,13 +87,13 @@ public final class StatusXml {
     }
     for (Resource child : resource.children()) {
       if (!Activity.isGone(child)) {
-        element.add(resource(child));
+        element.add(resource(child, unknown));
       }
     }
     return element;
   }
 
-  private static Element bundle(Bundle bundle) {
+  private static Element bundle(Bundle bundle, Uncertainty unknown) {
     Element element =
         new Element("bundle")
             .set("id", bundle.id)
@@ -106,14 +107,14 @@ public final class StatusXml {
       Element xml = element.add(new Element("replica").set("id", Integer.toString(number++)));
       Stream.of(replica.address(), replica.instance(), replica.container(), replica.connection())
           .filter(Objects::nonNull)
-          .forEach(part -> xml.add(resource(part)));
+          .forEach(part -> xml.add(resource(part, unknown)));
     }
     return element;
   }
 
-  private static Element primitive(Primitive resource) {
+  private static Element primitive(Primitive resource, boolean unknown) {
     boolean active = Activity.isActive(resource);
-    Role role = PrimitiveStatusFormatter.displayedRole(resource);
+    Role role = unknown ? Role.UNKNOWN : PrimitiveStatusFormatter.displayedRole(resource);
     Element element =
         new Element("resource")
             .set("id", DisplayNames.shown(resource))
@@ -122,7 +123,7 @@ public final class StatusXml {
             .set("target_role", resource.config.meta("target-role"))
             .set("active", bool(active))
             .set("orphaned", bool(resource.seen.removed()))
-            .set("blocked", bool(resource.isBlocked()))
+            .set("blocked", bool(unknown || resource.isBlocked()))
             .set("maintenance", bool(resource.seen.maintenance()))
             .set("managed", bool(resource.isManaged()))
             .set("failed", bool(resource.hasFailed()))

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.report;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -18,6 +19,11 @@ public record Uncertainty(
     boolean stale, Set<String> nodes, Set<HiddenFailure> failures, Set<Holder> holders) {
   /** No uncertainty, as for a status that is read from a file. */
   public static final Uncertainty NONE = new Uncertainty(false, Set.of(), Set.of(), Set.of());
+
+  /** Returns the uncertainty that a CIB itself records: the holders that its leader reported. */
+  public static Uncertainty recordedIn(Element cib) {
+    return new Uncertainty(false, Set.of(), Set.of(), Holder.read(cib, Holder.REPORTED));
+  }
 
   public boolean covers(Node node) {
     return stale || nodes.contains(node.name);
@@ -41,7 +47,7 @@ public record Uncertainty(
   }
 
   /** Returns whether a node may be running any part of a resource without a record. */
-  boolean mayHold(Node node, Resource resource) {
+  public boolean mayHold(Node node, Resource resource) {
     return holders.stream()
         .filter(holder -> holder.node().equals(node.name))
         .anyMatch(holder -> resource.primitives().stream().anyMatch(p -> holder.mayHold(p.id)));

@@ -1,10 +1,12 @@
 package io.rulemaker.analysis.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
@@ -140,5 +142,22 @@ class ExplainerTest {
     assertMentions(
         ExplanationText.of(explainer.action("B_start_0").get(0)), "after  A_start_0 on n1");
     assertEquals(List.of(), explainer.action("nothing_start_0"));
+  }
+
+  @Test
+  void namesNodeThatMayStillRunResource() {
+    Holder holder = new Holder("n2", Holder.Contact.LEFT, "A", false);
+    Holder.write(decision.cluster().cib, Holder.REPORTED, List.of(holder));
+
+    assertTrue(
+        explainer
+            .resource(decision.cluster().resource("A"))
+            .toString()
+            .contains("blocked: " + holder.describe()));
+    assertFalse(
+        explainer
+            .resource(decision.cluster().resource("C"))
+            .toString()
+            .contains(holder.describe()));
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.scheduler.model.Bundle;
@@ -121,7 +122,12 @@ record Listings(Request request) {
     List<Node> nodes = Request.activeNodes(resource);
     XmlNode xml = request.output.xml().add("nodes").set("resource", id);
     if (nodes.isEmpty() && !request.options.quiet && !request.output.isXml()) {
-      request.output.error("resource %s is NOT running".formatted(id));
+      Uncertainty unknown = Uncertainty.recordedIn(request.cluster().cib);
+      String state =
+          resource.primitives().stream().anyMatch(unknown::covers)
+              ? "is in an unknown state; see 'rulemaker status'"
+              : "is NOT running";
+      request.output.error("resource %s %s".formatted(id, state));
     }
     OutlineWriter out = nodes.isEmpty() ? null : request.list("Nodes");
     for (Node node : ConstraintTree.reversed(nodes)) {

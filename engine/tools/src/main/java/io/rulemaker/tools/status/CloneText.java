@@ -113,7 +113,8 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
         String masked = CloneStatusFormatter.maskedText(maskedProbes, clone, node);
         String reason = masked == null && disabled ? "disabled" : masked;
         String status = reason == null ? "Stopped" : "Stopped (" + reason + ")";
-        lists.computeIfAbsent(status, key -> new ArrayList<>()).add(node.name);
+        boolean known = !view.unknown().mayHold(node, clone);
+        lists.computeIfAbsent(known ? status : "UNKNOWN", key -> new ArrayList<>()).add(node.name);
       }
     }
     return lists;

@@ -32,7 +32,8 @@ public final class ResourceText {
   private ResourceText(View view, MaskedProbes maskedProbes) {
     this.view = view;
     this.maskedProbes = maskedProbes;
-    this.formatter = new PrimitiveStatusFormatter(maskedProbes, view.shows(Show.PENDING));
+    this.formatter =
+        new PrimitiveStatusFormatter(maskedProbes, view.shows(Show.PENDING), view.unknown());
   }
 
   /** Writes the top-level resources as items of the current list; false if there are none. */
@@ -128,7 +129,7 @@ public final class ResourceText {
     if (hidesInactive && !view.shows(Show.BRIEF)) {
       members =
           members.stream()
-              .filter(member -> Activity.isActive(member) || view.selection().singlesOut(member))
+              .filter(member -> view.mayBeActive(member) || view.selection().singlesOut(member))
               .toList();
     }
     if (members.isEmpty()) {

@@ -43,17 +43,18 @@ public record ResourceXml(View view) {
     PrimitiveStatusFormatter formatter =
         new PrimitiveStatusFormatter(null, view.shows(Show.PENDING));
     boolean monitoring = view.shows(Show.PENDING) && resource.seen.pendingTask() == Task.MONITOR;
+    boolean unknown = view.unknown().covers(resource);
     Lock lock = resource.seen.lock();
     XmlNode element =
         parent
             .add("resource")
             .set("id", DisplayNames.shown(resource))
             .set("resource_agent", resource.config.agent())
-            .set("role", formatter.stateLabel(resource))
+            .set("role", unknown ? Role.UNKNOWN.text() : formatter.stateLabel(resource))
             .set("target_role", resource.config.meta("target-role"))
             .set("active", Activity.isActive(resource))
             .set("orphaned", resource.seen.removed())
-            .set("blocked", resource.isBlocked())
+            .set("blocked", unknown || resource.isBlocked())
             .set("managed", resource.isManaged())
             .set("failed", resource.hasFailed())
             .set("failure_ignored", resource.seen.failureIgnored())

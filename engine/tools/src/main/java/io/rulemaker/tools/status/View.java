@@ -1,6 +1,7 @@
 package io.rulemaker.tools.status;
 
 import io.rulemaker.analysis.report.Activity;
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -17,6 +18,10 @@ public record View(Cluster cluster, Selection selection, Set<Show> options) {
   /** Creates a view of the whole cluster. */
   public static View of(Cluster cluster, Show... options) {
     return new View(cluster, Selection.ALL, Set.of(options));
+  }
+
+  Uncertainty unknown() {
+    return Uncertainty.recordedIn(cluster.cib);
   }
 
   boolean shows(Show option) {
@@ -50,8 +55,14 @@ public record View(Cluster cluster, Selection selection, Set<Show> options) {
   /** Returns whether the state of a resource qualifies it for the resource list. */
   boolean isInListedState(Resource resource) {
     return !Activity.isGone(resource)
-        && (shows(Show.INACTIVE) || Activity.isActive(resource))
+        && (shows(Show.INACTIVE) || mayBeActive(resource))
         && !(shows(Show.BY_NODE) && Activity.isFullyActive(resource));
+  }
+
+  /** Returns whether a part of a resource is active, or in an unknown state. */
+  boolean mayBeActive(Resource resource) {
+    return Activity.isActive(resource)
+        || resource.primitives().stream().anyMatch(unknown()::covers);
   }
 
   private boolean isListed(Resource resource) {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.Invocation;
@@ -72,6 +74,22 @@ class LiveStatusTest implements LiveCluster {
     cluster.cib.getOrCreateChild("status").getOrCreateChild("tickets").add("ticket_state", "site");
     String printed = run(0, "crm_mon", "--output-as=xml");
     assertTrue(printed.contains("</fence_history>\n  <tickets>"), printed);
+  }
+
+  @Test
+  void doesNotShowResourceWithPossibleHolderAsStopped() {
+    cluster.cib.descendants("lrm_resource").forEach(Element::detach);
+    Holder.write(
+        cluster.cib,
+        Holder.REPORTED,
+        List.of(Holder.connected("n1", "db"), Holder.connected("n2", "st")));
+
+    assertTrue(run(0, "crm_mon", "-1").matches("(?s).*db\\s+\\(\\S+\\):\\s+UNKNOWN.*"));
+    assertTrue(run(0, "crm_mon", "-1r").contains("UNKNOWN: [ n2 ]"));
+    String xml = run(0, "crm_mon", "-X");
+    assertTrue(xml.matches("(?s).*<resource id=\"db\"[^>]* role=\"UNKNOWN\".*"), xml);
+    assertTrue(xml.matches("(?s).*<resource id=\"vip\"[^>]* role=\"Stopped\".*"), xml);
+    assertTrue(run(0, "crm_resource", "--locate", "-r", "db").contains("unknown state"));
   }
 
   @Test

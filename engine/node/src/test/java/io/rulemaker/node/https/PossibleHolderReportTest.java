@@ -1,0 +1,51 @@
+package io.rulemaker.node.https;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Holder;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests how a resource is reported that has no history, but that a node left running. */
+class PossibleHolderReportTest {
+  private static final String REMEDY = "rulemaker fence confirm n3 --force";
+
+  private StatusView view;
+
+  @BeforeEach
+  void leaveResourceRunning() {
+    FakeCluster cluster = new FakeCluster();
+    cluster.cib.descendants("lrm_resource").forEach(Element::detach);
+    Holder holder = new Holder("n3", Holder.Contact.LEFT, "db", false);
+    Holder.write(cluster.cib, Holder.REPORTED, List.of(holder));
+    view = StatusView.of((Reply.State) cluster.ask(new Command.Query()));
+  }
+
+  private static void assertHasLine(String text, String pattern) {
+    assertTrue(text.lines().anyMatch(line -> line.matches(pattern)), text);
+  }
+
+  @Test
+  void statusNamesHolderAndRemedy() {
+    assertHasLine(view.text(), ".*n3 shut down without stopping db.*" + REMEDY + ".*");
+    assertHasLine(view.text(), ".* db\\s.*UNKNOWN.*");
+    assertHasLine(view.text(), ".* vip\\s.*Stopped.*");
+    assertHasLine(view.xml(), ".*<resource id=\"db\".* role=\"UNKNOWN\".*");
+  }
+
+  @Test
+  void metricsNameHolderAndRemedy() throws IOException {
+    String metrics = new String(new Metrics(view, 0).text(), UTF_8);
+
+    assertHasLine(metrics, "rulemaker_possible_holder.*node=\"n3\".*" + REMEDY + ".*\"db\"} 1.0");
+    assertHasLine(metrics, "rulemaker_resource_unknown.*\"db\"} 1.0");
+  }
+}
