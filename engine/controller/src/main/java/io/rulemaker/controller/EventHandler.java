@@ -124,7 +124,6 @@ final class EventHandler {
       boolean joined = join(node, event.historyOf(node), step);
       controller.abortAndDecide(joined ? node + " joined" : event.leader() + BECAME_LEADER);
     }
-    cib.stopUnprobed(step.nowSeconds());
     if (cib.setLeader(event.leader(), FEATURE_SET)) {
       controller.abortAndDecide(event.leader() + BECAME_LEADER);
     }

@@ -3,21 +3,14 @@ package io.rulemaker.controller;
 import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.Integers;
-import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.HistoryWriter;
-import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Clears resource history so that the nodes are probed again, without losing track of any running
- * resource.
- */
+/** Clears resource history so that the nodes are probed again. */
 final class HistoryCleaner {
   private final Element cib;
   private final StatusDocument status;
@@ -34,9 +27,8 @@ final class HistoryCleaner {
   }
 
   /**
-   * Clears history (L-39). A resource that is no longer configured is never probed, so without its
-   * history it would never be stopped. Unless such a resource is named explicitly, only its
-   * failures are cleared, which retries a failed stop.
+   * Clears history (L-39). The scheduler does not probe a resource that is no longer configured.
+   * The leader does, if a node still holds it.
    */
   void clear(Event.HistoryCleared event) {
     List<String> ids = event.resource() == null ? null : primitives(event.resource());
@@ -48,9 +40,7 @@ final class HistoryCleaner {
           if (!selected || !clearFailCounts(state, id, event)) {
             continue;
           }
-          if (ids == null && !isConfigured(id)) {
-            resetToRunning(state, id);
-          } else if (isConfigured(id)) {
+          if (isConfigured(id)) {
             status.clearOperationHistory(state, id);
           } else {
             status.removeResourceHistory(state, id);
@@ -103,50 +93,15 @@ final class HistoryCleaner {
         || bundles.stream().anyMatch(id::startsWith);
   }
 
-  /**
-   * Marks a resource as running if it is no longer configured and its state is unknown, so that the
-   * scheduler stops it. No probe would ever find such a resource. On a node that is down, such a
-   * history is left over from a shutdown lock, and is removed.
-   *
-   * @param nowSeconds the time, in epoch seconds
-   */
-  void stopUnprobed(long nowSeconds) {
+  /** Removes the empty histories of deleted resources, which no probe would fill. */
+  void removeEmptyOrphans() {
     for (Element state : status.nodeStates()) {
       for (Element history : StatusDocument.historiesOf(state)) {
-        if (!isStateUnknown(history) || isConfigured(history.id())) {
-          continue;
-        }
-        if ("down".equals(state.get("join")) && "down".equals(state.get("expected"))) {
+        if (history.child("lrm_rsc_op") == null && !isConfigured(history.id())) {
           status.removeResourceHistory(state, history.id());
-        } else {
-          recordAsRunning(state, history, nowSeconds);
         }
       }
     }
-  }
-
-  /**
-   * Returns whether a history is empty, or a pending stop or probe has replaced its only evidence
-   * that the resource is active. The scheduler would consider such a resource stopped.
-   */
-  private static boolean isStateUnknown(Element history) {
-    Element last = history.child("lrm_rsc_op", "id", history.id() + "_last_0");
-    if (last == null || !HistoryWriter.isPending(last)) {
-      return history.child("lrm_rsc_op") == null;
-    }
-    return Set.of("stop", "monitor").contains(last.get("operation"))
-        && history.children("lrm_rsc_op").stream().noneMatch(HistoryCleaner::foundActive);
-  }
-
-  private static boolean foundActive(Element operation) {
-    return ExitCode.isActive(Integers.parse(operation.get("rc-code"), ExitCode.UNKNOWN));
-  }
-
-  private void recordAsRunning(Element state, Element history, long nowSeconds) {
-    OperationRecord.Ending found = OperationRecord.Ending.simulated(ExitCode.OK, "", nowSeconds);
-    OperationRecord probe = OperationRecord.of(history, Task.MONITOR, state.get("uname"), found);
-    new HistoryWriter(status).record(state, history.id(), probe);
-    history.children("lrm_rsc_op").forEach(entry -> entry.set(HistoryWriter.UNCONFIRMED, "true"));
   }
 
   private static boolean isFailedStop(Element operation) {
@@ -157,21 +112,6 @@ final class HistoryCleaner {
 
   private static boolean isFailure(Element operation, String resource) {
     return (resource + "_last_failure_0").equals(operation.id());
-  }
-
-  /**
-   * Removes a resource's last failure and rewrites a failed stop as a probe that found it running.
-   */
-  private void resetToRunning(Element state, String resource) {
-    status.histories(state, resource).forEach(HistoryWriter::markEntriesBeforeFailure);
-    for (Element operation : status.operations(state, resource)) {
-      if (isFailure(operation, resource)) {
-        operation.detach();
-      } else if (isFailedStop(operation)) {
-        HistoryWriter.rewriteAsSuccess(operation, resource, Task.MONITOR);
-        operation.set(HistoryWriter.UNCONFIRMED, "true");
-      }
-    }
   }
 
   private boolean failed(Element state, String resource) {

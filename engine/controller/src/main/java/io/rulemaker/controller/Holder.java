@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.port.OperationRequest;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -25,8 +26,11 @@ public record Holder(String node, Contact contact, String resource, boolean prom
   /** The attribute of the status root with the holders that need attention. */
   public static final String REPORTED = "possible-holders";
 
-  /** The attribute of the committed CIB with what nodes left running when they shut down. */
-  public static final String LEFT_RUNNING = "left-running";
+  /**
+   * The attribute of the committed CIB with the holders that no node would report to a new leader:
+   * nodes that have shut down, and the targets of live migrations.
+   */
+  public static final String COMMITTED = "committed-holders";
 
   private static final Comparator<Holder> ORDER =
       Comparator.comparing(Holder::node)
@@ -62,6 +66,11 @@ public record Holder(String node, Contact contact, String resource, boolean prom
     return new Holder(node, contact, null, true);
   }
 
+  /** Returns an admitted node as the holder of an instance, regardless of its role. */
+  public static Holder connected(String node, String instance) {
+    return new Holder(node, Contact.ADMITTED, instance, false);
+  }
+
   /** Returns whether this node may be running a primitive, or one of its clone instances. */
   public boolean mayHold(String primitive) {
     return resource == null
@@ -75,8 +84,9 @@ public record Holder(String node, Contact contact, String resource, boolean prom
     String text =
         switch (contact) {
           case ADMITTED ->
-              "%1$s may be running %2$s, which is not activated elsewhere until it has stopped"
-                  + " there. It is probed on %1$s. If it stays blocked, stop it there manually.";
+              "%1$s may be running %2$s, which is not activated elsewhere until a probe or a stop"
+                  + " shows that it is not. If this persists, stop it there manually and run"
+                  + " 'rulemaker resource refresh'.";
           case AWAITED ->
               "No resource is activated until %1$s has reported what it runs. If this persists,"
                   + " check its service and its disk, or "
@@ -91,6 +101,17 @@ public record Holder(String node, Contact contact, String resource, boolean prom
                   + confirm;
         };
     return text.formatted(node, resource);
+  }
+
+  /** Returns the log line for an action that the given holders prevent. */
+  public static String describeRefusal(OperationRequest request, Collection<Holder> holders) {
+    String nodes =
+        holders.stream()
+            .map(holder -> "%s (%s)".formatted(holder.node(), holder.contact().id()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return "refused %s of %s on %s: possibly active on %s"
+        .formatted(request.task(), request.resource(), request.node(), nodes);
   }
 
   /** Returns the holders in an attribute of a CIB's root. Malformed entries are ignored. */

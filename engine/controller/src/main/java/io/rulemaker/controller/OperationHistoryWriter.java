@@ -142,10 +142,9 @@ final class OperationHistoryWriter {
    *
    * <p>If the action was never delivered, the previous history is restored, because the node may be
    * unreachable and then cannot be probed. Otherwise the history is cleared, so that the resource
-   * is probed. A resource that is no longer configured is never probed: it is treated as running
-   * and stopped.
+   * is probed.
    */
-  static void recordRejected(WorkingCib cib, OperationFinished event, long nowSeconds) {
+  static void recordRejected(WorkingCib cib, OperationFinished event) {
     TransitionKey key = event.key();
     OperationRequest request = event.request();
     Element state = cib.nodeState(request.node());
@@ -156,7 +155,6 @@ final class OperationHistoryWriter {
           restoreReplacedEntry(entry.parent(), entry, before);
         } else {
           cib.status().clearOperationHistory(state, request.resource());
-          cib.stopUnprobed(nowSeconds);
         }
         cib.statusChanged();
         return;

@@ -67,7 +67,7 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRejected(result)) {
-      OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
+      OperationHistoryWriter.recordRejected(cib, event);
       if (result.equals(OperationResult.refused())) {
         controller.transition().block(action.id());
         return;
@@ -166,7 +166,7 @@ final class ResultProcessor {
       return;
     }
     if (wasRejected(event.result())) {
-      OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
+      OperationHistoryWriter.recordRejected(cib, event);
     } else {
       OperationHistoryWriter.recordForeign(cib, event, step.nowSeconds());
       recordEvent(event);

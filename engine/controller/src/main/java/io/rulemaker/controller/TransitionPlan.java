@@ -15,6 +15,7 @@ import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import io.rulemaker.scheduler.transition.TransitionGraph;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +38,8 @@ import java.util.Set;
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
  * @param activeResources the ids of the resources that are active before the transition
+ * @param activeInstances the history ids of the primitives that are active or still need a stop, by
+ *     node
  * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
  *     because of their {@code requires} setting; empty if fencing is disabled
  * @param hints the conditions that require an operator, one line each
@@ -55,6 +58,7 @@ public record TransitionPlan(
     Map<String, ObservedNode> nodes,
     Set<String> resourceNames,
     Set<String> activeResources,
+    Map<String, Set<String>> activeInstances,
     Set<String> unfencedResources,
     List<Problem> problems,
     List<String> hints,
@@ -111,10 +115,28 @@ public record TransitionPlan(
         nodes,
         ActionNames.resourceNames(cluster),
         active,
+        activeInstances(cluster),
         unfencedResources(cluster),
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
         PolicyReport.of(cluster));
+  }
+
+  private static Map<String, Set<String>> activeInstances(Cluster cluster) {
+    Map<String, Set<String>> instances = new HashMap<>();
+    for (Primitive primitive : cluster.primitives()) {
+      for (List<Node> nodes : List.of(primitive.seen.activeOn, primitive.seen.danglingSources)) {
+        for (Node node : nodes) {
+          instances.computeIfAbsent(node.name, name -> new HashSet<>()).add(primitive.historyId());
+        }
+      }
+    }
+    return instances;
+  }
+
+  /** Returns whether the scheduler considered an instance active on a node. */
+  public boolean isActive(String instance, String node) {
+    return activeInstances.getOrDefault(node, Set.of()).contains(instance);
   }
 
   private static Set<String> unfencedResources(Cluster cluster) {

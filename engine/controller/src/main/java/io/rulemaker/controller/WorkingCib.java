@@ -95,7 +95,7 @@ final class WorkingCib {
     status.configurationReplaced();
     cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();
-    stopUnprobed(time.getEpochSecond());
+    cleaner.removeEmptyOrphans();
     for (String node : removed) {
       boolean isDown =
           status.nodeStates().stream()
@@ -365,13 +365,5 @@ final class WorkingCib {
 
   boolean isConfigured(String instance) {
     return cleaner.isConfigured(instance);
-  }
-
-  /**
-   * Marks unconfigured resources in an unknown state as running, so that they are stopped; see
-   * {@link HistoryCleaner#stopUnprobed}.
-   */
-  void stopUnprobed(long nowSeconds) {
-    cleaner.stopUnprobed(nowSeconds);
   }
 }

@@ -151,67 +151,6 @@ class CleanUpTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
-  /**
-   * Regression test: a deleted resource is never probed, so clearing its history left it running.
-   */
-  @Test
-  void stopsDeletedResourceDespiteConcurrentRefresh() {
-    cluster(false);
-    answer(open.get(0), expected(open.get(0)));
-    answer(open.get(0), expected(open.get(0)));
-    PerformOperation start = open("start", "db");
-    Element configuration = controller.cib().child("configuration").copy();
-    configuration.child("resources").children("primitive").forEach(Element::detach);
-    step(new Event.ConfigurationChanged(configuration, "db was deleted", "test"));
-    Event started =
-        new Event.OperationFinished(
-            start.key(), start.node(), start.request(), OperationResult.done(0));
-    Event refreshed = new Event.HistoryCleared(null, null, false);
-    List<PerformOperation> actions =
-        controller.step(List.of(started, refreshed), nowMs).of(PerformOperation.class);
-    assertEquals("stop", actions.get(0).request().task());
-  }
-
-  /**
-   * Regression test: the resource was deleted right after a refresh, before any decision could
-   * probe it.
-   */
-  @Test
-  void stopsResourceDeletedBeforeItWasProbed() {
-    cluster(false);
-    run();
-    Element configuration = controller.cib().child("configuration").copy();
-    configuration.child("resources").children("primitive").forEach(Element::detach);
-    List<Event> events =
-        List.of(
-            new Event.HistoryCleared(null, null, false),
-            new Event.ConfigurationChanged(configuration, "db was deleted", "test"));
-    List<PerformOperation> actions = controller.step(events, nowMs).of(PerformOperation.class);
-    assertEquals(
-        List.of("stop db on n1", "stop db on n2"),
-        actions.stream()
-            .map(
-                each ->
-                    each.request().task() + " " + each.request().resource() + " on " + each.node())
-            .sorted()
-            .toList());
-  }
-
-  /** Regression test: the failed stop was retried only by a cleanup that named the resource. */
-  @Test
-  void fullCleanupRetriesStopOfDeletedResource() {
-    cluster(false);
-    run();
-    delete("db");
-    answer(open("stop", "db"), OperationResult.done(1));
-    run();
-    assertTrue(controller.idle(), "a failed stop is not retried automatically");
-    step(new Event.HistoryCleared(null, null, true));
-    answer(open("stop", "db"), OperationResult.done(0));
-    run();
-    assertFalse(status().contains("lrm_resource id=\"db\""), status());
-  }
-
   /** Regression test: a rejected stop was permanently recorded as failed. */
   @Test
   void doesNotRecordRejectedActionAsFailure() {
@@ -235,19 +174,6 @@ class CleanUpTest extends ControllerSteps {
         foreign.of(PerformOperation.class).stream()
             .anyMatch(action -> action.request().key().equals("db_monitor_0")),
         "the resource is probed: " + foreign.of(PerformOperation.class));
-  }
-
-  /** Regression test: a deleted resource is never probed, so it kept running forever. */
-  @Test
-  void stopsDeletedResourceAfterFirstStopIsRejected() {
-    cluster(true);
-    run();
-    delete("db");
-    PerformOperation stop = open("stop", "db");
-    open.clear();
-    step(new Event.OperationFinished(stop.key(), stop.node(), stop.request(), refused()));
-    step(new Event.AttributeChanged("n1", "anything", "else"));
-    assertEquals(stop.request().parameters(), open("stop", "db").request().parameters());
   }
 
   /** Regression test: a cleared failure reappeared and was cleared again in an endless loop. */

@@ -10,11 +10,15 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.AgentFault;
+import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -327,5 +331,97 @@ class MutualExclusionTest {
     cluster.run(10_000);
 
     assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @Test
+  void resourceThatStatusShowsAsStoppedIsFoundAgain() {
+    String unmanaged =
+        "primitive db Dummy params state=%s meta is-managed=%s op monitor interval=10s\n";
+    start(unmanaged.formatted("/run/old", true) + "location home db 100: c\n");
+    // The monitor with the new parameter does not find the running instance.
+    configure(unmanaged.formatted("/run/new", false));
+    configure(
+        unmanaged.formatted("/run/new", true) + "location nowhere db rule -inf: defined #uname\n");
+
+    assertRunsOn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"c", "x"})
+  void deletedResourceIsStoppedAfterItsHistoryWasCleared(String node) {
+    start(preferring(node));
+    configure(MAINTENANCE);
+    submit(new Event.HistoryCleared(null, null, false));
+    assertRunsOn(node);
+
+    configure("");
+    assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void cleanupRetriesFailedStopOfDeletedResource() {
+    start(preferring("c"));
+    cluster.fencingWorks(false);
+    cluster
+        .virtual
+        .actualState()
+        .arm(new AgentFault("db", "c", "stop", ExitCode.ERROR, false, "busy", 1));
+    configure("");
+    assertRunsOn("c");
+
+    submit(new Event.HistoryCleared(null, null, true));
+    assertRunsOn();
+  }
+
+  @Test
+  void targetOfMigrationIsProbedIfOnlyTheLostLeaderKnewOfIt() {
+    String migrating = "primitive db Dummy meta allow-migrate=true\nlocation home db 100: %s\n";
+    start(migrating.formatted("a"));
+    assertEquals("a", cluster.machine("b").state().leader());
+    Element change = parse(migrating.formatted("c")).child("configuration");
+    cluster.machine("a").ask(new Command.ChangeConfiguration(null, change, "t", "test"));
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void called(String node, OperationRequest request) {
+            if (request.is(Task.MIGRATE_TO)) {
+              // The agent moves the service over its own network, before the followers know of it.
+              cluster.virtual.actualState().place("c", "db", ActualState.Service.RUNNING);
+              cluster.after(0, cluster.machine("a")::powerOff);
+            }
+          }
+        });
+    cluster.run(10_000);
+    configure(migrating.formatted("b").replace("allow-migrate=true", "allow-migrate=false"));
+
+    assertRunsOn("b");
+    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+  }
+
+  @Test
+  void uniqueInstancesAreStoppedWhenTheirCloneBecomesAnonymous() {
+    String clone =
+        DB
+            + "primitive app Dummy\ngroup g db app\nclone gs g meta clone-max=2 globally-unique=%s\n";
+    start(clone.formatted(true));
+    configure(clone.formatted(false));
+
+    assertEquals(2, cluster.nodesOf("db").size());
+    for (String node : cluster.nodesOf("db")) {
+      Set<String> running = cluster.virtual.actualState().servicesOn(node);
+      assertTrue(running.containsAll(Set.of("db", "app")), running::toString);
+      assertTrue(running.stream().noneMatch(id -> id.contains(":")), running::toString);
+    }
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void resourceThatIsDeletedDuringRefreshIsStopped() {
+    start(preferring("c"));
+    cluster.machine("b").ask(new Command.SubmitEvent(new Event.HistoryCleared(null, null, false)));
+    configure("");
+
+    assertRunsOn();
   }
 }

@@ -85,13 +85,6 @@ public final class HistoryWriter {
     return "-1".equals(entry.get("op-status"));
   }
 
-  /** Rewrites a history entry as a successful, non-recurring operation with another task. */
-  public static void rewriteAsSuccess(Element entry, String resource, Task task) {
-    entry.set("operation", task.toString()).set("operation_key", resource + "_" + task + "_0");
-    entry.set("rc-code", "0").set("op-status", "0");
-    entry.set("transition-magic", "0:0;" + entry.get("transition-key"));
-  }
-
   /** Marks the entries that precede the last failure of a history as {@link #UNCONFIRMED}. */
   public static void markEntriesBeforeFailure(Element history) {
     Element failure = history.child("lrm_rsc_op", "id", history.id() + "_last_failure_0");

@@ -104,7 +104,15 @@ public final class Holdings {
     }
   }
 
-  private static boolean hasRun(OperationResult result) {
+  /** Returns whether a node's holdings show the state of an instance once it has this result. */
+  public static boolean determinesState(OperationFinished done) {
+    OperationRequest request = done.request();
+    return hasRun(done.result())
+        && (request.type().isActivating() || request.is(Task.STOP) || request.probes());
+  }
+
+  /** Returns whether an operation was attempted, successfully or not. */
+  public static boolean hasRun(OperationResult result) {
     return result.status() != ExecutionStatus.INVALID
         && result.status() != ExecutionStatus.CANCELLED
         && !result.wasOnlyScheduled();

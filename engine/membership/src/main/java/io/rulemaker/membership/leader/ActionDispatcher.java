@@ -74,7 +74,7 @@ final class ActionDispatcher {
   /** Dispatches an action now, or once it has passed all barriers. */
   void submit(PerformOperation action) {
     String node = receiver(action);
-    if (!control.fences() || replication.isRegistered(node)) {
+    if (!control.fences() || isCommitted(action, node)) {
       dispatch(action);
       return;
     }
@@ -83,6 +83,18 @@ final class ActionDispatcher {
       case REJECT -> reject(action, NOT_REGISTERED);
       case DEFERRED -> {}
     }
+  }
+
+  /**
+   * Returns whether the next leader will know the nodes that an action can affect. A partition
+   * without quorum cannot commit the target of a migration, but any other partition must fence it.
+   */
+  private boolean isCommitted(PerformOperation action, String node) {
+    return replication.isRegistered(node)
+        && (!term.quorate()
+            || ExclusionGuard.arrivalOf(action.request())
+                .map(replication::isCommitted)
+                .orElse(true));
   }
 
   /** Returns the member or executor that runs an action. */
@@ -103,7 +115,9 @@ final class ActionDispatcher {
     Invariant.check(
         term.isActive() && !term.guard().isLeaseInDoubt(),
         "only a leader with a valid lease dispatches actions");
-    if (!obstacles(action).isEmpty()) {
+    Set<Holder> obstacles = obstacles(action);
+    if (!obstacles.isEmpty()) {
+      out.note(Holder.describeRefusal(action.request(), obstacles));
       refused.add(action);
       results.add(action.finished(OperationResult.refused()));
       return;
@@ -130,7 +144,7 @@ final class ActionDispatcher {
 
   /** Dispatches the deferred actions for nodes that the CIB now lists as possibly active. */
   void releaseRegistered() {
-    resume(registry.barrier().release(replication::isRegistered), this::dispatch);
+    resume(registry.barrier().release(this::isCommitted), this::dispatch);
   }
 
   /** Resubmits the actions queued for an executor that has just registered. */

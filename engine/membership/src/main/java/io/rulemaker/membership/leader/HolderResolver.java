@@ -1,6 +1,5 @@
 package io.rulemaker.membership.leader;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
@@ -10,10 +9,10 @@ import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
+import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -56,6 +56,9 @@ final class HolderResolver {
   /** The holders that were probed or fenced since the retry timer was set. */
   private final Set<Holder> attempted = new HashSet<>();
 
+  /** The holders that the last decision did not know of, and for which it has had no action. */
+  private final Map<Holder, Hold> overlooked = new TreeMap<>();
+
   private Set<Holder> reported;
   private boolean statusChanged;
   private boolean retrying;
@@ -78,6 +81,9 @@ final class HolderResolver {
   void observe(Effect effect) {
     if (effect instanceof Effect.Decided) {
       dispatcher.refused().clear();
+      findOverlooked(control.controller().decision());
+    } else if (effect instanceof PerformOperation action && !action.request().is(Task.NOTIFY)) {
+      overlooked.remove(Holder.connected(action.request().node(), action.request().resource()));
     } else if (effect instanceof Effect.TransitionEnded) {
       // Until now, an action of the transition could have released the holder.
       dispatcher.refused().forEach(this::resolve);
@@ -102,11 +108,18 @@ final class HolderResolver {
     }
     if (statusChanged && control.controller().idle()) {
       dispatcher.refused().forEach(this::resolve);
-      probeUnrecorded();
+      probeOverlooked();
       statusChanged = false;
       retrying = false;
     }
     Set<Holder> holders = guard.leftRunning();
+    overlooked.keySet().removeIf(holder -> !guard.isHeld(holder));
+    for (Holder holder : overlooked.keySet()) {
+      // During a transition, an action for the instance may still follow.
+      if (control.controller().idle() || reported.contains(holder)) {
+        holders.add(holder);
+      }
+    }
     guard.nodes(Contact.LOST).stream()
         .filter(this::isConsideredDown)
         .forEach(node -> holders.add(Holder.ofAnything(node, Contact.LOST)));
@@ -154,21 +167,33 @@ final class HolderResolver {
   }
 
   /**
-   * Probes the instances that a node holds although its history does not mention them. The
-   * scheduler does not probe deleted resources, or nodes for which probes are disabled.
+   * Finds the instances that connected nodes hold although the scheduler considers them stopped,
+   * for example after a refresh. It does not probe deleted resources, nodes that are shutting down,
+   * or nodes for which probes are disabled.
    */
-  private void probeUnrecorded() {
-    for (Element state : StatusDocument.statesOf(control.cib())) {
-      String node = state.get("uname", "");
-      for (Hold hold : unrecordedHolds(state)) {
-        if (mayAttempt(new Holder(node, Contact.ADMITTED, hold.resource(), false))) {
-          OperationRequest request =
-              new OperationRequest(
-                  hold.resource(), hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
-          probe(probeOf(node, hold.resource(), request).withoutDefinition());
+  private void findOverlooked(TransitionPlan decision) {
+    overlooked.clear();
+    for (String node : guard.nodes(Contact.ADMITTED)) {
+      ObservedNode seen = decision.node(node);
+      for (Hold hold : seen != null && seen.online() ? guard.holds(node) : List.<Hold>of()) {
+        if (hold.action() == null && !decision.isActive(hold.resource(), seen.name())) {
+          overlooked.putIfAbsent(Holder.connected(node, hold.resource()), hold);
         }
       }
     }
+  }
+
+  private void probeOverlooked() {
+    overlooked.forEach(
+        (holder, hold) -> {
+          if (guard.isHeld(holder) && isProbeConclusive(hold) && mayAttempt(holder)) {
+            String node = holder.node();
+            OperationRequest request =
+                new OperationRequest(
+                    hold.resource(), hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
+            probe(probeOf(node, hold.resource(), request).withoutDefinition());
+          }
+        });
   }
 
   /**
@@ -176,34 +201,15 @@ final class HolderResolver {
    * be probed, and the result causes a new decision.
    */
   boolean awaitsProbe(String node) {
-    return StatusDocument.stateOf(control.cib(), node)
-        .filter(state -> !unrecordedHolds(state).isEmpty())
-        .isPresent();
-  }
-
-  private List<Hold> unrecordedHolds(Element state) {
-    String node = state.get("uname", "");
-    List<Hold> holds = guard.contact(node) == Contact.ADMITTED ? guard.holds(node) : List.of();
-    Set<String> recorded = holds.isEmpty() ? Set.of() : recordedResources(state);
-    return holds.stream()
-        .filter(hold -> !recorded.contains(hold.resource()) && isProbeConclusive(hold))
-        .toList();
+    return overlooked.entrySet().stream()
+        .filter(each -> each.getKey().node().equals(node))
+        .anyMatch(each -> guard.isHeld(each.getKey()) && isProbeConclusive(each.getValue()));
   }
 
   /** Without parameters, a node can probe only what it has started or found running. */
   private boolean isProbeConclusive(Hold hold) {
     return hold.agent() != null
         && (hold.confirmed() || !control.controller().isConfigured(hold.resource()));
-  }
-
-  private static Set<String> recordedResources(Element state) {
-    Set<String> ids = new HashSet<>();
-    for (Element history : StatusDocument.historiesOf(state)) {
-      if (history.child("lrm_rsc_op") != null) {
-        ids.add(history.id());
-      }
-    }
-    return ids;
   }
 
   /** Returns a probe that has the agent and parameters of another request. */

@@ -18,10 +18,6 @@ import java.util.function.Predicate;
  * its executor will never run, because the executor has accepted the new leader. The history of the
  * affected resource is dropped, so that the resource is probed. A recurring monitor changes
  * nothing, so only its own entry is dropped, and the scheduler requests it again.
- *
- * <p>A clone instance with a pending demote counts as promoted, whether or not the action was
- * delivered. The pending entry has replaced the record of the promotion, so an older monitor result
- * could otherwise show the instance as unpromoted and allow a second promotion.
  */
 public final class UndeliveredActions {
   private UndeliveredActions() {}
@@ -52,14 +48,10 @@ public final class UndeliveredActions {
     for (Element history : StatusDocument.historiesOf(state)) {
       List<Element> operations = history.children("lrm_rsc_op");
       for (Element operation : operations) {
-        if (HistoryWriter.isPending(operation)) {
-          if (Task.DEMOTE.toString().equals(operation.get("operation"))) {
-            // Record the successful promotion that preceded the demote.
-            HistoryWriter.rewriteAsSuccess(operation, history.id(), Task.PROMOTE);
-          } else if (!known.test(operation.get("transition-key", ""))) {
-            history.removeChildren(
-                isRecurringMonitor(operation) ? operation::equals : operations::contains);
-          }
+        if (HistoryWriter.isPending(operation)
+            && !known.test(operation.get("transition-key", ""))) {
+          history.removeChildren(
+              isRecurringMonitor(operation) ? operation::equals : operations::contains);
         }
       }
     }

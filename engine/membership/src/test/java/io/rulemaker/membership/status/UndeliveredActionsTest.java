@@ -45,14 +45,6 @@ class UndeliveredActionsTest {
     assertEquals(List.of("start"), operationsAfterTakeover());
   }
 
-  @Test
-  void showsPendingDemoteAsPromotedWhetherOrNotItWasDelivered() {
-    add("demote", 0, PENDING);
-
-    assertEquals(List.of("promote"), operationsAfterTakeover());
-    assertEquals(List.of("promote"), operationsAfterTakeover("demote"));
-  }
-
   /** Adds a history entry whose transition key is the name of its task. */
   private void add(String task, long intervalMs, String status) {
     history

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,6 +30,12 @@ public final class ExclusionGuard {
   private final Map<String, NodeRecord> nodes = new TreeMap<>();
 
   /**
+   * The targets of live migrations. A target may run the resource before it receives an action of
+   * its own, so its holdings are incomplete until it reports a result for that resource.
+   */
+  private final Set<Holder> arrivals = new TreeSet<>();
+
+  /**
    * What the leader knows about a node.
    *
    * @param instance the service instance that reported the holdings; null if none has
@@ -40,13 +47,17 @@ public final class ExclusionGuard {
     }
   }
 
-  /** Creates the guard of a new term, given what nodes left running when they shut down. */
-  public ExclusionGuard(Collection<Holder> leftRunning) {
-    for (Holder each : leftRunning) {
-      nodes
-          .computeIfAbsent(each.node(), name -> new NodeRecord(Contact.LEFT, List.of()))
-          .holdings()
-          .add(Hold.possible(each.resource(), null, each.promoted()));
+  /** Creates the guard of a new term, given the {@link #holdersToCommit} of the previous one. */
+  public ExclusionGuard(Collection<Holder> committed) {
+    for (Holder each : committed) {
+      if (each.contact() == Contact.LEFT) {
+        nodes
+            .computeIfAbsent(each.node(), name -> new NodeRecord(Contact.LEFT, List.of()))
+            .holdings()
+            .add(Hold.possible(each.resource(), null, each.promoted()));
+      } else {
+        arrivals.add(each);
+      }
     }
   }
 
@@ -68,8 +79,23 @@ public final class ExclusionGuard {
       setContact(node, Contact.ADMITTED);
     } else {
       nodes.put(node, new NodeRecord(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
-      nodes.values().forEach(each -> each.holdings().all().forEach(this::addMigrationTarget));
+      holds.stream()
+          .filter(hold -> hold.migrationTarget() != null)
+          .forEach(hold -> arrivals.add(Holder.connected(hold.migrationTarget(), hold.resource())));
+      arrivals.removeIf(this::isMigrationOver);
     }
+  }
+
+  /** Returns whether a node reports that it runs the resource and is not migrating it. */
+  private boolean isMigrationOver(Holder arrival) {
+    return nodes.values().stream()
+        .map(known -> known.holdings().of(InstanceIds.stripInstanceNumber(arrival.resource())))
+        .anyMatch(
+            holds ->
+                holds.stream()
+                        .anyMatch(
+                            hold -> hold.confirmed() && hold.resource().equals(arrival.resource()))
+                    && holds.stream().allMatch(hold -> hold.migrationTarget() == null));
   }
 
   /** Records that an admitted or awaited node is unreachable. */
@@ -81,16 +107,17 @@ public final class ExclusionGuard {
 
   /** Records that a node accepts no more actions, and leaves the given resources running. */
   public void recordLeft(String node, List<Hold> holds) {
-    if (holds.isEmpty()) {
-      release(node);
-    } else {
-      nodes.put(node, new NodeRecord(Contact.LEFT, holds));
+    List<Hold> left = withArrivals(node, holds);
+    release(node);
+    if (!left.isEmpty()) {
+      nodes.put(node, new NodeRecord(Contact.LEFT, left));
     }
   }
 
   /** Records that a node is confirmed down. */
   public void release(String node) {
     nodes.remove(node);
+    arrivals.removeIf(arrival -> arrival.node().equals(node));
   }
 
   private void setContact(String node, Contact contact) {
@@ -103,7 +130,7 @@ public final class ExclusionGuard {
   public void recordDispatch(String node, PerformOperation action) {
     if (nodes.containsKey(node)) {
       nodes.get(node).holdings().begin(action);
-      addMigrationTarget(node, action.request());
+      arrivalOf(action.request()).ifPresent(arrivals::add);
     }
   }
 
@@ -115,23 +142,21 @@ public final class ExclusionGuard {
         && report.number() > known.lastReport()
         && report.event() instanceof OperationFinished done) {
       known.holdings().finish(done);
-      addMigrationTarget(node, done.request());
+      if (Holdings.determinesState(done)) {
+        arrivals.remove(Holder.connected(node, done.request().resource()));
+      }
+      // A probe of the target may have run before the resource arrived.
+      if (Holdings.hasRun(done.result())) {
+        arrivalOf(done.request()).ifPresent(arrivals::add);
+      }
     }
   }
 
-  private void addMigrationTarget(String source, OperationRequest request) {
-    if (request.is(Task.MIGRATE_TO)) {
-      nodes.get(source).holdings().of(primitive(request)).forEach(this::addMigrationTarget);
-    }
-  }
-
-  /** The target of a migration may run the resource before it receives an action of its own. */
-  private void addMigrationTarget(Hold source) {
-    NodeRecord target =
-        source.migrationTarget() == null ? null : nodes.get(source.migrationTarget());
-    if (target != null) {
-      target.holdings().add(Hold.possible(source.resource(), source.agent(), source.promoted()));
-    }
+  /** Returns the target of a {@code migrate_to} request; empty for any other request. */
+  public static Optional<Holder> arrivalOf(OperationRequest request) {
+    return Optional.ofNullable(request.meta().get("migrate_target"))
+        .filter(target -> request.is(Task.MIGRATE_TO) && Holdings.concernsService(request))
+        .map(target -> Holder.connected(target, request.resource()));
   }
 
   /**
@@ -176,7 +201,7 @@ public final class ExclusionGuard {
           if (known.contact() == Contact.LOST) {
             return; // Otherwise the node would be an obstacle already.
           }
-          for (Hold hold : known.holdings().of(primitive)) {
+          for (Hold hold : holds(name, primitive)) {
             boolean same = hold.resource().equals(request.resource());
             if (same && targets.contains(name)) {
               continue;
@@ -221,10 +246,40 @@ public final class ExclusionGuard {
 
   /** Returns the known holds of a node. */
   public List<Hold> holds(String node) {
-    return nodes.containsKey(node) ? nodes.get(node).holdings().all() : List.of();
+    return nodes.containsKey(node)
+        ? withArrivals(node, nodes.get(node).holdings().all())
+        : List.of();
   }
 
-  /** Returns what nodes left running when they shut down, which the next leader must know. */
+  private List<Hold> holds(String node, String primitive) {
+    return withArrivals(node, nodes.get(node).holdings().of(primitive)).stream()
+        .filter(hold -> InstanceIds.stripInstanceNumber(hold.resource()).equals(primitive))
+        .toList();
+  }
+
+  private List<Hold> withArrivals(String node, List<Hold> holds) {
+    List<Hold> all = new ArrayList<>(holds);
+    arrivals.stream()
+        .filter(arrival -> arrival.node().equals(node))
+        .forEach(arrival -> all.add(Hold.possible(arrival.resource(), null, false)));
+    return all;
+  }
+
+  /** Returns whether a node still has the given relation to this leader, and holds the instance. */
+  public boolean isHeld(Holder holder) {
+    return contact(holder.node()) == holder.contact()
+        && holds(holder.node(), InstanceIds.stripInstanceNumber(holder.resource())).stream()
+            .anyMatch(hold -> hold.resource().equals(holder.resource()));
+  }
+
+  /** Returns the holders that the next leader could not learn of from the nodes themselves. */
+  public Set<Holder> holdersToCommit() {
+    Set<Holder> holders = leftRunning();
+    arrivals.stream().filter(arrival -> nodes.containsKey(arrival.node())).forEach(holders::add);
+    return holders;
+  }
+
+  /** Returns what nodes left running when they shut down. */
   public Set<Holder> leftRunning() {
     Set<Holder> holders = new TreeSet<>();
     for (String node : nodes(Contact.LEFT)) {

@@ -54,7 +54,7 @@ public final class NodeRegistry {
     this.registered = registered;
     this.barrier = new RegistrationBarrier(view, term, control, registered);
     this.leaveRequests = new LeaveRequestTracker(member.self(), member.out(), term, committed);
-    this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.LEFT_RUNNING));
+    this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.COMMITTED));
     start.unconfirmedMembers().forEach(node -> guard.recordUnknown(node, Contact.LOST));
     start.registeredExecutors().forEach(node -> guard.recordUnknown(node, Contact.AWAITED));
     LocalNode self = member.self();
@@ -100,6 +100,13 @@ public final class NodeRegistry {
       }
     }
     return names;
+  }
+
+  /** Returns the holders that the CIB must currently list in {@link Holder#COMMITTED}. */
+  public Set<Holder> holdersToCommit() {
+    Set<Holder> holders = guard.holdersToCommit();
+    holders.addAll(barrier.migrationTargets());
+    return holders;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
@@ -11,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /**
  * Defers each action until the persisted CIB lists its node ({@link NodeRegistry}). Otherwise the
- * next leader could be unaware that the node may be running resources, and fail to fence it.
+ * next leader could be unaware that the node may be running resources, and fail to fence it. A live
+ * migration also waits until the CIB lists its target as a holder, because only its source would
+ * know of it.
  */
 public final class RegistrationBarrier {
   private final MemberView view;
@@ -58,15 +61,24 @@ public final class RegistrationBarrier {
     return Verdict.DEFERRED;
   }
 
-  /** Removes and returns the deferred actions for nodes that the CIB now lists. */
-  public List<PerformOperation> release(Predicate<String> isListed) {
+  /** Removes and returns the deferred actions of the nodes whose actions may all be dispatched. */
+  public List<PerformOperation> release(BiPredicate<PerformOperation, String> isCommitted) {
     List<PerformOperation> actions = new ArrayList<>();
     for (String node : List.copyOf(deferred.keySet())) {
-      if (isListed.test(node) && !term.guard().isLeaseInDoubt()) {
+      if (deferred.get(node).stream().allMatch(action -> isCommitted.test(action, node))
+          && !term.guard().isLeaseInDoubt()) {
         actions.addAll(deferred.remove(node));
       }
     }
     return actions;
+  }
+
+  /** Returns the targets of the deferred live migrations. */
+  List<Holder> migrationTargets() {
+    return deferred.values().stream()
+        .flatMap(List::stream)
+        .flatMap(action -> ExclusionGuard.arrivalOf(action.request()).stream())
+        .toList();
   }
 
   public List<PerformOperation> drainAll() {

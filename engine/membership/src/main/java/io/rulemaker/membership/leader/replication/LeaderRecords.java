@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
- * running resources, what other nodes left running, the watchdog promises, the policy record, the
- * tickets and the {@link MissedMembers}.
+ * running resources, the {@link Holder#COMMITTED} holders, the watchdog promises, the policy
+ * record, the tickets and the {@link MissedMembers}.
  */
 final class LeaderRecords {
   private final LocalNode self;
@@ -51,7 +51,7 @@ final class LeaderRecords {
   /** Writes all records except the tickets. */
   void writeTo(Element cib) {
     PossiblyActiveNodes.write(cib, registry.nodesToRegister());
-    Holder.write(cib, Holder.LEFT_RUNNING, registry.guard().leftRunning());
+    Holder.write(cib, Holder.COMMITTED, registry.holdersToCommit());
     WatchdogPromise.writeAll(cib, promises.promisesToPersist());
     policies.known().writeTo(cib);
     MissedMembers.update(cib, quorum.membersOf(committed.cib()), upToDate);
@@ -76,7 +76,7 @@ final class LeaderRecords {
   boolean areCommitted() {
     Set<String> nodes = registry.nodesToRegister();
     return nodes.equals(committed.activeNodes())
-        && registry.guard().leftRunning().equals(Holder.read(committed.cib(), Holder.LEFT_RUNNING))
+        && registry.holdersToCommit().equals(Holder.read(committed.cib(), Holder.COMMITTED))
         && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
         && tickets
             .withHolders(term.followers().instances(), nodes)

@@ -5,6 +5,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.ConfigurationChanged;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.Voters;
@@ -233,6 +234,12 @@ public final class Replication {
         && records.keepsStoredPromise(node)
         && committed.activeNodes().contains(node)
         && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib).contains(node));
+  }
+
+  /** Returns whether the committed CIB and any change in progress both list a holder. */
+  public boolean isCommitted(Holder holder) {
+    return Holder.read(committed.cib(), Holder.COMMITTED).contains(holder)
+        && (inProgress == null || Holder.read(inProgress.cib, Holder.COMMITTED).contains(holder));
   }
 
   /** Returns whether no other leader can currently write. */
