@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -335,6 +337,7 @@ final class TryCommand extends HarnessCommand {
   private int simulate(
       Seeds seeds, BiFunction<Long, Consumer<String>, SimulationVerdict> simulation) {
     long failed = 0;
+    Map<String, Integer> refusals = new TreeMap<>();
     long end = seeds.first + seeds.count;
     int batchSize = seeds.trace ? 1 : SEEDS_PER_BATCH;
     for (long first = seeds.first; first < end; first += batchSize) {
@@ -344,9 +347,13 @@ final class TryCommand extends HarnessCommand {
               .mapToObj(seed -> simulation.apply(seed, seeds.trace ? console::line : null))
               .toList();
       verdicts.forEach(verdict -> report(verdict, seeds));
+      for (SimulationVerdict verdict : verdicts) {
+        verdict.refusals().forEach((cause, count) -> refusals.merge(cause, count, Integer::sum));
+      }
       failed += verdicts.stream().filter(verdict -> !verdict.clean()).count();
     }
     if (!seeds.trace) {
+      refusals.forEach((cause, count) -> print(count + " refused: " + cause));
       print(seeds.count + " seeds, " + failed + " failed");
     }
     return exitCode(failed == 0);

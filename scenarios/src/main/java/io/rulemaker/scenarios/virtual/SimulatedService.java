@@ -47,7 +47,9 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private long requests;
   private List<String> viewMembers = List.of();
   private Input lastInput;
-  private boolean handlingPeerMessage;
+
+  /** The message of another node that the current step handles; null for any other input. */
+  private Message peerMessage;
 
   /** The input of a member's last decision. */
   public record Input(Element cib, long atSeconds) {}
@@ -223,9 +225,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else {
       machine.log(() -> "input: " + TraceFormatter.of(input));
     }
-    handlingPeerMessage =
+    peerMessage =
         input instanceof MemberInput.MessageReceived received
-            && !received.sender().equals(machine.name());
+                && !received.sender().equals(machine.name())
+            ? received.message()
+            : null;
     for (MemberOutput output : member.step(input, machine.nowMs())) {
       if (alive()) {
         execute(output);
@@ -316,7 +320,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void perform(Effect.PerformOperation action) {
-    if (!handlingPeerMessage) {
+    if (!action.equals(peerMessage)) {
       notifySent(action);
     }
     String executorInstance = member instanceof ExecutorNode node ? node.instance() : null;
@@ -347,7 +351,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void fence(MemberOutput.Fence fence) {
-    if (!handlingPeerMessage) {
+    if (!fence.action().equals(peerMessage)) {
       notifySent(fence.action());
     }
     cluster.notifyWatchers(watcher -> watcher.fencing(this, fence.action()));

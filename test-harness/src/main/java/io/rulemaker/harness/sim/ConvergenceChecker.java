@@ -6,6 +6,7 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -103,12 +104,20 @@ final class ConvergenceChecker {
                 this::findRestriction,
                 this::findFailedStop,
                 this::findMisplacedResource,
-                this::findRunningOrphan)
+                this::findRunningOrphan,
+                this::findPossibleHolder)
             .map(Supplier::get)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(null);
     return obstacle;
+  }
+
+  private String findPossibleHolder() {
+    return Holder.read(leading().cib(), Holder.REPORTED).stream()
+        .map(holder -> "the status warns: " + holder.describe())
+        .findFirst()
+        .orElse(null);
   }
 
   private void addState(Reply reply) {

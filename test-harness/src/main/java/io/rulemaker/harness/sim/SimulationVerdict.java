@@ -3,6 +3,7 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -13,9 +14,16 @@ import java.util.function.Supplier;
  * @param defect the exception that caused the problem; null if there was none
  * @param summary a description of the run and its faults
  * @param arguments the arguments of {@code try} that reproduce the run
+ * @param refusals the number of actions that the exclusion check refused, by cause
  */
 public record SimulationVerdict(
-    long seed, String problem, long atMs, Throwable defect, String summary, String arguments) {
+    long seed,
+    String problem,
+    long atMs,
+    Throwable defect,
+    String summary,
+    String arguments,
+    Map<String, Integer> refusals) {
   /** Runs a simulation of a cluster, and reports any violation or exception as the problem. */
   static SimulationVerdict of(
       long seed,
@@ -23,6 +31,8 @@ public record SimulationVerdict(
       VirtualCluster cluster,
       Runnable simulation,
       Supplier<String> summary) {
+    RefusalCounter refusals = new RefusalCounter(cluster.actualState());
+    cluster.watch(refusals);
     String problem = null;
     Throwable defect = null;
     try {
@@ -35,7 +45,8 @@ public record SimulationVerdict(
       defect = e;
     }
     long atMs = cluster.trace().sinceStartMs();
-    return new SimulationVerdict(seed, problem, atMs, defect, summary.get(), arguments);
+    return new SimulationVerdict(
+        seed, problem, atMs, defect, summary.get(), arguments, refusals.counts());
   }
 
   public boolean clean() {

@@ -11,7 +11,6 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.https.Health;
 import io.rulemaker.node.https.Metrics;
-import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
@@ -136,9 +135,7 @@ final class StatusChecker {
             node.get("unknown").asBoolean()
                 || mentioned.contains(service + "@" + name)
                 || namesHolder(view, service, name);
-        if (!shown
-            && was(UP, service, name, sinceMs)
-            && !isDeletedAndUnprobed(view.state(), service, name, sinceMs)) {
+        if (!shown && was(UP, service, name, sinceMs)) {
           throw violation(view.state(), "status omits " + service + ", which runs on " + name);
         }
       }
@@ -149,14 +146,6 @@ final class StatusChecker {
   private static boolean namesHolder(StatusView view, String service, String node) {
     return view.uncertainty().holders().stream()
         .anyMatch(holder -> holder.node().equals(node) && holder.mayHold(service));
-  }
-
-  /** After a service restart, only the node's own probe can find a deleted resource. */
-  private boolean isDeletedAndUnprobed(
-      Reply.State state, String resource, String node, long sinceMs) {
-    return truth.wasProbing(resource, node, sinceMs)
-        && state.cib().descendants("primitive").stream()
-            .noneMatch(primitive -> ActualState.isInstanceOfResource(primitive.id(), resource));
   }
 
   private void checkMetrics(StatusView view, Set<String> active, Set<String> mentioned) {

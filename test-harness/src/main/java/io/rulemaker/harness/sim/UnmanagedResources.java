@@ -23,9 +23,18 @@ final class UnmanagedResources {
     Element resource = tree.findResource(InstanceIds.stripInstanceNumber(instance));
     boolean cloned = resource != null && ConfigurationTree.enclosingClone(resource) != null;
     return "true".equals(CibQueries.property(cib, "maintenance-mode"))
+        || lacksFencing(cib)
         || inherits(resource, "is-managed", "false")
         || inherits(resource, "maintenance", "true")
         || (cloned ? Set.of(node) : activeOn).stream().anyMatch(each -> isInMaintenance(cib, each));
+  }
+
+  /** With fencing enabled but no way to fence, all resources are unmanaged. */
+  private static boolean lacksFencing(Element cib) {
+    return CibQueries.fencingEnabled(cib)
+        && !"true".equals(CibQueries.property(cib, "have-watchdog"))
+        && CibQueries.section(cib, "resources").descendants("primitive").stream()
+            .noneMatch(primitive -> "stonith".equals(primitive.get("class")));
   }
 
   private static boolean isInMaintenance(Element cib, String node) {
