@@ -1,12 +1,14 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests that {@code no-quorum-policy=ignore} applies with fencing only to two nodes. */
@@ -42,6 +44,70 @@ class IgnoredQuorumTest {
   void rejectsThirdMemberOnlyWithFencing() {
     assertRejected(ignoring(true, "a", "b").machine("a").answer(ADD_THIRD));
     assertInstanceOf(Reply.Done.class, ignoring(false, "a", "b").machine("a").answer(ADD_THIRD));
+  }
+
+  private static ScriptedCluster twoNodeWithSecondFenced() {
+    ScriptedCluster cluster = TwoNodesTest.two(true);
+    cluster.setProperty("no-quorum-policy", "ignore");
+    cluster.machine("b").powerOff();
+    cluster.settle();
+    return cluster;
+  }
+
+  private static Reply change(ScriptedCluster.Machine machine, Consumer<Element> edit) {
+    Element configuration = machine.state().cib().child("configuration").copy();
+    edit.accept(configuration);
+    return machine.answer(new Command.ChangeConfiguration(null, configuration, "t", "test"));
+  }
+
+  @Test
+  void keepsPolicyUntilAbsentMemberReturns() {
+    ScriptedCluster cluster = twoNodeWithSecondFenced();
+    ScriptedCluster.Machine a = cluster.machine("a");
+    Consumer<Element> stop =
+        configuration ->
+            configuration
+                .child("crm_config")
+                .pair("cluster_property_set", "no-quorum-policy")
+                .set("value", "stop");
+    String text = assertInstanceOf(Reply.Refused.class, change(a, stop)).text();
+    assertTrue(text.contains("reconnect or remove that member"), text);
+    assertRejected(a.answer(ADD_THIRD));
+    assertInstanceOf(Reply.Done.class, a.answer(TwoNodesTest.change(a, "unrelated")));
+
+    cluster.machine("b").start();
+    cluster.settle();
+    assertInstanceOf(Reply.Done.class, change(a, stop));
+    assertInstanceOf(Reply.Done.class, a.answer(ADD_THIRD));
+  }
+
+  @Test
+  void addsExecutorOnlyAfterAbsentMemberReturns() {
+    ScriptedCluster cluster = twoNodeWithSecondFenced();
+    ScriptedCluster.Machine a = cluster.machine("a");
+    cluster.addExecutor("x").start();
+    cluster.run(5_000);
+    assertFalse(ScriptedCluster.text(a.disk().cib()).contains("uname=\"x\""));
+    assertTrue(a.state().toString().contains("Cannot add the executors [x]"));
+
+    cluster.machine("b").start();
+    cluster.settle();
+    assertTrue(ScriptedCluster.text(cluster.machine("b").disk().cib()).contains("uname=\"x\""));
+    assertFalse(a.state().toString().contains("Cannot add the executors"));
+  }
+
+  @Test
+  void rejectsConnectionResourceOfThirdNode() {
+    assertRejected(
+        change(
+            twoNodeWithSecondFenced().machine("a"),
+            configuration ->
+                configuration
+                    .child("resources")
+                    .add("primitive", "x")
+                    .set("class", "ocf")
+                    .set("provider", "pacemaker")
+                    .set("type", "remote")));
   }
 
   @Test

@@ -16,6 +16,9 @@ public final class IgnoredQuorum {
           + " executors and the witness: a fenced node could reboot into another partition and"
           + " start resources a second time";
   public static final String REMEDY = "set no-quorum-policy to stop or freeze";
+  public static final String ABSENT_MEMBER =
+      "a disconnected member still has no-quorum-policy 'ignore', so it could start resources"
+          + " without fencing a node that is added later; reconnect or remove that member first";
 
   private IgnoredQuorum() {}
 
@@ -25,10 +28,15 @@ public final class IgnoredQuorum {
    * @param members the cluster's members, which may not have node entries yet
    */
   public static boolean isUnsafe(Element cib, Collection<String> members) {
+    return isCombinedWithFencing(cib)
+        && hasThirdNode(cib, members, ClusterProperties.of(cib, 0).value("witness") != null);
+  }
+
+  /** Returns whether a CIB has both the policy and fencing, which is safe only for two nodes. */
+  public static boolean isCombinedWithFencing(Element cib) {
     ClusterProperties properties = ClusterProperties.of(cib, 0);
     return "ignore".equalsIgnoreCase(properties.value("no-quorum-policy"))
-        && properties.fencingEnabled()
-        && hasThirdNode(cib, members, properties.value("witness") != null);
+        && properties.fencingEnabled();
   }
 
   static boolean hasThirdNode(Element cib, Collection<String> members, boolean witness) {

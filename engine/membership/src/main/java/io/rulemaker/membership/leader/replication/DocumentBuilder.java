@@ -16,7 +16,9 @@ import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** Builds the next CIB from a change, or rejects the change. */
 record DocumentBuilder(
@@ -103,13 +105,22 @@ record DocumentBuilder(
 
   /** Like {@link #newTimeoutError}, but also counts the members that have not joined yet. */
   private Optional<String> newQuorumError(Element cib, Element active) {
+    if (housekeeping.absentMemberIgnoresQuorum(active) && !quorum.isIgnoredBy(cib)) {
+      // The policy must stay, because it is what keeps a third node from being added.
+      return Optional.of("cannot change no-quorum-policy: " + IgnoredQuorum.ABSENT_MEMBER);
+    }
     return ignoresQuorumUnsafely(cib) && !ignoresQuorumUnsafely(active)
         ? Optional.of(IgnoredQuorum.PROBLEM + "; " + IgnoredQuorum.REMEDY)
         : Optional.empty();
   }
 
   private boolean ignoresQuorumUnsafely(Element cib) {
-    return IgnoredQuorum.isUnsafe(cib, quorum.membersOf(cib).names());
+    Set<String> nodes = new HashSet<>(quorum.membersOf(cib).names());
+    // An executor whose connection resource an operator has created gets no node entry.
+    cib.child("configuration").childrenOf("resources", "primitive").stream()
+        .filter(resource -> "remote".equals(resource.get("type")))
+        .forEach(connection -> nodes.add(connection.id()));
+    return IgnoredQuorum.isUnsafe(cib, nodes);
   }
 
   private static Optional<Reply> refused(Kind kind, String reason) {

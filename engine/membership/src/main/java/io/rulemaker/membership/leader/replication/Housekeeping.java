@@ -14,6 +14,7 @@ import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.LocalTime;
 import java.time.ZoneId;
@@ -164,12 +165,27 @@ public final class Housekeeping {
             .anyMatch(node -> resource.id().equals(node.get("uname")));
   }
 
+  /**
+   * Returns whether a disconnected member may start alone from its copy of a CIB. It would fence
+   * only the nodes in that copy, so the cluster must not grow.
+   */
+  boolean absentMemberIgnoresQuorum(Element cib) {
+    Members members = quorum.membersOf(cib);
+    return !term.followers().names().containsAll(members.names(Members.State.MEMBER))
+        && IgnoredQuorum.isCombinedWithFencing(cib)
+        && !IgnoredQuorum.isUnsafe(cib, members.names());
+  }
+
   /** Adds the registered executors whose names are not in use. */
   private void addExecutors(Element configuration) {
     Set<String> missing = new LinkedHashSet<>(registered.names());
     Element nodes = configuration.getOrCreateChild("nodes");
     nodes.children("node").forEach(node -> missing.remove(node.get("uname")));
-    if (!missing.isEmpty()) {
+    if (!missing.isEmpty() && absentMemberIgnoresQuorum(control.cib())) {
+      control.note(
+          "Cannot add the executors " + missing + ": " + IgnoredQuorum.ABSENT_MEMBER,
+          () -> absentMemberIgnoresQuorum(control.cib()));
+    } else if (!missing.isEmpty()) {
       Element resources = configuration.getOrCreateChild("resources");
       resources.walk(element -> missing.remove(element.id()));
       missing.forEach(name -> addExecutor(nodes, resources, name));
