@@ -36,7 +36,7 @@
 #define ONLY_VOTERS_RECORD 11
 #define VOTE_RESTARTS_WAIT 12
 #define CONFIRM_ON_NEWEST 13
-#define FENCING_OUTLASTS_LEASE 14
+#define VOTER_SURVIVED 14
 #ifndef REMOVED
 #define REMOVED 0
 #endif
@@ -70,6 +70,7 @@ typedef Member {
   byte follower[MEMBERS];
   bool stored[MEMBERS];    /* that follower has stored the uncommitted version */
   byte committed;
+  bool awaits_voter;       /* it has no vote, and no voter has responded since its last fencing */
 
   /* A fencing whose result has not been processed yet. */
   byte target = NOBODY, target_instance
@@ -100,7 +101,8 @@ byte i, j;                 /* loop indexes; 0 between steps */
 #define QUORATE(n) (VOTES(n) == 2 || (VOTES(n) == 1 && (SAW_ALL(n) || !GATE(WAIT_FOR_ALL))))
 
 #define CANNOT_WRITE(n, k) (PRESENT(n, k) || IS_DOWN(n, k) || !GATE(SOLE_WRITER))
-#define MAY_WRITE(n) (QUORATE(n) && CANNOT_WRITE(n, 0) && CANNOT_WRITE(n, 1))
+#define MAY_WRITE(n) \
+  (QUORATE(n) && CANNOT_WRITE(n, 0) && CANNOT_WRITE(n, 1) && !member[n].awaits_voter)
 #define WRITING(n) (member[n].version != member[n].committed)
 #define HAS_STORED(n, k) (k == n || !PRESENT(n, k) || member[n].stored[k] || !GATE(STORED_BY_ALL))
 #define NEWEST MAX(MAX(member[0].version, member[1].version), member[LAST].version)
@@ -117,6 +119,7 @@ inline end_fencing(n) {
 inline end_term(n) {
   member[n].leads = false;
   member[n].committed = 0;
+  member[n].awaits_voter = false;
   if
   :: GATE(NO_INHERITED_FENCING) -> end_fencing(n)
   :: else
@@ -267,6 +270,12 @@ inline heartbeat(n, k) {
   member[k].seen[k] = true
 }
 
+inline heartbeat_response(n, k) {
+  member[n].awaits_voter && PRESENT(n, k) && OBEYS(k, n) ->
+  printf("%d hears from %d after the fencing\n", n, k);
+  member[n].awaits_voter = false
+}
+
 inline send_status(n, k) {
   member[n].follower[k] == INTRODUCED && OBEYS(k, n) ->
   printf("%d receives the status of %d\n", k, n);
@@ -295,11 +304,7 @@ inline confirm_fencing(n, k) {
   (member[k].off || !GATE(FENCING_CONFIRMED)) ->
   printf("the device confirms that %d has fenced %d\n", n, k);
   member[n].target = k;
-  member[n].target_instance = member[k].instance;
-  if
-  :: MEMBERS == 3 && IS_VOTER(n) && GATE(FENCING_OUTLASTS_LEASE) -> drop(LAST, k)
-  :: else
-  fi
+  member[n].target_instance = member[k].instance
 }
 
 inline finish_fencing(n, k) {
@@ -309,6 +314,7 @@ inline finish_fencing(n, k) {
   was_reset = true;
 #endif
   member[n].status[k] = DOWN(member[n].target_instance);
+  member[n].awaits_voter = !IS_VOTER(n) && GATE(VOTER_SURVIVED);
   drop(n, k);
   end_fencing(n)
 }
@@ -392,6 +398,7 @@ inline lead(n, k) {
   :: d_step { member[n].follower[k] == JOINING && OBEYS(k, n) -> introduce(n, k) }
   :: d_step { PRESENT(n, k) -> printf("%d loses %d\n", n, k); drop(n, k) }
   :: d_step { heartbeat(n, k) }
+  :: d_step { heartbeat_response(n, k) }
   :: d_step { send_status(n, k) }
   :: d_step { replicate(n, k) }
   :: d_step { confirm_fencing(n, k) }

@@ -223,16 +223,9 @@ class TwoNodesTest {
   @Test
   void leaderWithoutVoteDoesNotGiveQuorumToRebootedMember() {
     for (int delayMs = 40; delayMs <= 100; delayMs += 15) {
-      ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
+      ScriptedCluster cluster = withLeaderWithoutVote();
       ScriptedCluster.Machine a = cluster.machine("a");
       ScriptedCluster.Machine b = cluster.machine("b");
-      a.kill();
-      cluster.run(3_000);
-      a.start();
-      cluster.run(30_000);
-      a.answer(new Command.ConfirmDown("b"));
-      cluster.run(5_000);
-      assertEquals("c", a.state().leader());
       assertTrue(a.state().quorate());
 
       b.start();
@@ -323,6 +316,54 @@ class TwoNodesTest {
     cluster.partition(List.of("a", "c"), List.of("b"));
 
     assertNoChangeWhilePeerIsQuorate(cluster);
+  }
+
+  /**
+   * The voter a may have been fenced by b, which then committed a change. If c wrote in its later
+   * term, it would replace that change.
+   */
+  @Test
+  void leaderWithoutVoteWritesNothingIfItsVoterDidNotSurviveFencing() {
+    ScriptedCluster cluster = withLeaderWithoutVote();
+    ScriptedCluster.Machine c = cluster.machine("c");
+    long request = changeDuringFencing(cluster, true);
+    cluster.run(5_000);
+    assertFalse(has(c.disk(), "late"));
+    assertInstanceOf(Reply.Refused.class, c.reply(request));
+  }
+
+  @Test
+  void leaderWithoutVoteWritesOnceItsVoterHasSurvivedFencing() {
+    ScriptedCluster cluster = withLeaderWithoutVote();
+    long request = changeDuringFencing(cluster, false);
+    cluster.run(1_000);
+    assertInstanceOf(Reply.Done.class, cluster.machine("c").reply(request));
+  }
+
+  /** Returns a cluster in which c has no vote and leads a, and b is down. */
+  private static ScriptedCluster withLeaderWithoutVote() {
+    ScriptedCluster cluster = withThirdMemberWhileSecondIsDown();
+    ScriptedCluster.Machine a = cluster.machine("a");
+    a.kill();
+    cluster.run(3_000);
+    a.start();
+    cluster.run(30_000);
+    a.answer(new Command.ConfirmDown("b"));
+    cluster.run(5_000);
+    assertEquals("c", a.state().leader());
+    return cluster;
+  }
+
+  /** Confirms the fencing of b to c, and requests a change before c can detect the loss of a. */
+  private static long changeDuringFencing(ScriptedCluster cluster, boolean voterIsLost) {
+    ScriptedCluster.Machine c = cluster.machine("c");
+    if (voterIsLost) {
+      cluster.machine("a").powerOff();
+    }
+    cluster.run(5);
+    assertInstanceOf(Reply.Done.class, c.answer(new Command.ConfirmDown("b")));
+    assertTrue(c.state().quorate());
+    return c.ask(change(c, "late"));
   }
 
   /** Starts b and lets a vote for it. Returns before a has received b's status. */

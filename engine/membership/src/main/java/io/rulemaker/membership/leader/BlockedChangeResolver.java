@@ -6,6 +6,7 @@ import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.BlockedChange;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.CommittedCib;
@@ -32,6 +33,7 @@ final class BlockedChangeResolver {
   private final ControlLoop loop;
   private final Replication replication;
   private final FencingCoordinator fencings;
+  private final NodeRegistry registry;
   private boolean retrying;
 
   BlockedChangeResolver(LeaderContext leader, ControlLoop loop, Replication replication) {
@@ -42,6 +44,7 @@ final class BlockedChangeResolver {
     this.loop = loop;
     this.replication = replication;
     this.fencings = leader.fencings();
+    this.registry = leader.registry();
   }
 
   /**
@@ -49,7 +52,7 @@ final class BlockedChangeResolver {
    * pending or expected.
    */
   void check() {
-    if (retrying || replication.idle() || replication.isSoleWriter()) {
+    if (retrying || replication.idle() || replication.isSoleWriter() || registry.othersAreDown()) {
       return;
     }
     for (String peer : quorum.counter().established()) {

@@ -99,7 +99,11 @@ public final class FollowerMessageHandler {
   }
 
   private void handleHeartbeatResponse(String sender, MemberMessage.HeartbeatResponse response) {
+    boolean wasSoleWriter = replication.isSoleWriter();
     term.followers().recordResponse(sender, response);
+    if (!wasSoleWriter && replication.isSoleWriter()) {
+      term.whenLeaseValid(loop::advanceReplication);
+    }
     readmission.handleResponse(sender, response);
     if (term.resumeIfConfirmed()) {
       loop.catchUp();

@@ -106,7 +106,7 @@ public final class Followers {
   }
 
   /** Returns the leader and the followers that answered a request sent at or after this time. */
-  List<String> respondedSince(long sinceMs) {
+  public List<String> respondedSince(long sinceMs) {
     List<String> names = new ArrayList<>();
     all.forEach(
         (name, follower) -> {

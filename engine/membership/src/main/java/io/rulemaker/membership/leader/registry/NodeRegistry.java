@@ -17,6 +17,7 @@ import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +29,7 @@ import java.util.Set;
  * every copy of the status was lost.
  */
 public final class NodeRegistry {
+  private final LocalNode self;
   private final MemberView view;
   private final Quorum quorum;
   private final Term term;
@@ -39,6 +41,9 @@ public final class NodeRegistry {
   private final Set<String> executorsDown = new HashSet<>();
   private final ExclusionGuard guard;
 
+  /** The monotonic time at which a member was last confirmed down in this term, in ms. */
+  private long memberDownMs = Long.MIN_VALUE;
+
   public NodeRegistry(
       MemberContext member,
       Term term,
@@ -46,6 +51,7 @@ public final class NodeRegistry {
       LeaderController control,
       RegisteredExecutors registered,
       Takeover start) {
+    this.self = member.self();
     this.view = member.view();
     this.quorum = member.quorum();
     this.term = term;
@@ -57,7 +63,6 @@ public final class NodeRegistry {
     this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.COMMITTED));
     start.unconfirmedMembers().forEach(node -> guard.recordUnknown(node, Contact.LOST));
     start.registeredExecutors().forEach(node -> guard.recordUnknown(node, Contact.AWAITED));
-    LocalNode self = member.self();
     List<Hold> own = member.localActions().holdings().all();
     guard.admit(self.name(), self.instance(), member.localReports().last(), own);
     start.votes().forEach(this::admit);
@@ -133,6 +138,19 @@ public final class NodeRegistry {
   }
 
   /**
+   * Returns whether the voters that follow this leader have outlived the members that it has
+   * fenced. With {@code two_node}, the voters may fence each other. A voter that leads has survived
+   * that race. A leader without a vote needs a response from its voter: the peer may have fenced
+   * that voter first, and committed a change.
+   */
+  public boolean votersSurvivedFencing() {
+    List<String> silent = new ArrayList<>(term.followers().names());
+    silent.removeAll(term.followers().respondedSince(memberDownMs));
+    return quorum.counter().canAttest(self.name())
+        || silent.stream().noneMatch(quorum.counter()::canAttest);
+  }
+
+  /**
    * Returns whether a node may be running resources: it is a member, or an executor that has been
    * connected and is not known to be down. A connection resource in the configuration is not
    * sufficient, because the machine that it names may belong to another cluster.
@@ -153,6 +171,9 @@ public final class NodeRegistry {
   public void recordDown(String node) {
     guard.release(node);
     executorsDown.add(node);
+    if (view.isMember(node)) {
+      memberDownMs = self.nowMs();
+    }
     barrier.forget(node);
   }
 

@@ -26,7 +26,8 @@ record WriteQuorum(
    * changes could overwrite changes that the peer acknowledged.
    */
   boolean isSoleWriter() {
-    return !quorum.counter().usesTwoNodeQuorum() || registry.othersAreDown();
+    return !quorum.counter().usesTwoNodeQuorum()
+        || (registry.othersAreDown() && registry.votersSurvivedFencing());
   }
 
   /**
