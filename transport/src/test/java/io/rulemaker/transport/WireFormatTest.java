@@ -209,8 +209,7 @@ class WireFormatTest {
               9,
               List.of(new TimelineEvent(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
               List.of(new ExecutedAction(6, 9, "web1", "", "fence", "")),
-              List.of(new RunPeriod("web", "web2", 9, Timeline.ONGOING, Timeline.ONGOING)),
-              List.of(new Timeline.UnknownPeriod("web", "web2", 7, 9))),
+              List.of(new RunPeriod("web", "web2", 9, 10, 11, 12, Timeline.ONGOING))),
           List.of());
 
   private static final Reply.Findings FINDINGS =

@@ -2,9 +2,6 @@ package io.rulemaker.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.history.TimelineBuilder;
-import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
@@ -12,8 +9,6 @@ import io.rulemaker.scenarios.recording.RecordingException;
 import io.rulemaker.scenarios.recording.RecordingReader;
 import io.rulemaker.scenarios.replay.ResourceLocation;
 import io.rulemaker.scenarios.virtual.Timing;
-import io.rulemaker.scheduler.transition.GraphAction;
-import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,36 +26,11 @@ final class ReplayTimeline extends ReplayJson {
   static Timeline ofRecording(Path file) throws IOException, RecordingException {
     TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
     try (RecordingReader reader = new RecordingReader(file, notice -> {})) {
-      long probes = -1;
       for (var line = reader.next(); line != null; line = reader.next()) {
         builder.take(line);
-        if (line instanceof Recording.StepTaken step) {
-          probes = pendingProbes(probes, step);
-          if (probes == 0) {
-            builder.idle(step.atMs());
-          }
-        } else if (line instanceof Recording.SegmentBegun segment) {
-          probes = -1;
-          if (segment.transitions() > 0 && segment.causes().isEmpty()) {
-            builder.idle(segment.atMs());
-          }
-        }
       }
     }
     return builder.build();
-  }
-
-  /** Counts the probes that remain after a step; -1 if that depends on the next decision. */
-  private static long pendingProbes(long before, Recording.StepTaken step) {
-    if (!step.decisions().isEmpty()) {
-      Element graph = step.decisions().get(step.decisions().size() - 1).graph();
-      return GraphXml.read(graph).actions().stream().filter(GraphAction::isProbe).count();
-    }
-    long finished =
-        step.events().stream()
-            .filter(event -> event instanceof Event.OperationFinished end && end.request().probes())
-            .count();
-    return before > 0 ? Math.max(0, before - finished) : -1;
   }
 
   Timeline timeline() {

@@ -88,16 +88,6 @@ class ReplayCommandTest {
   }
 
   @Test
-  void timelineShowsJoinedNodeAsUnknownOnlyUntilItIsProbed() throws IOException {
-    Path page = directory.resolve("replay.html");
-    assertEquals(ExitCodes.OK, run("n1", "--html", page.toString()));
-    String data = Files.readString(page).split("id=\"timeline\">", 2)[1];
-    JsonNode unknown = new ObjectMapper().readTree(data).at("/timeline/unknownPeriods");
-    assertTrue(unknown.findValuesAsText("service").contains(""), unknown::toString);
-    unknown.forEach(each -> assertTrue(each.get("toMs").asLong() < 60_000, unknown::toString));
-  }
-
-  @Test
   void showsNoDowntimeForServicesOfAResumedCluster() throws IOException {
     String status =
         """
@@ -117,7 +107,6 @@ class ReplayCommandTest {
 
     String data = Files.readString(page).split("id=\"timeline\">", 2)[1];
     JsonNode timeline = new ObjectMapper().readTree(data).get("timeline");
-    assertEquals("[]", timeline.get("unknownPeriods").toString());
     JsonNode periods = timeline.get("runPeriods");
     assertEquals(1, periods.size(), periods.toString());
     assertEquals(0, periods.get(0).get("fromMs").asLong());

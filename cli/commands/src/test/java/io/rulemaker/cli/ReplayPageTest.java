@@ -52,7 +52,32 @@ class ReplayPageTest {
     String[] command = {"replay", "--html", page.toString(), scenario};
     assertEquals(0, Main.run(command, console), output.toString());
     browser.open(page.toUri().toString(), null);
-    browser.await("document.querySelector('.lanes .gap')?.innerText === '≤ 2.0 s'");
+    browser.await("document.querySelector('.lanes .gap')?.innerText === '2.0 s'");
+  }
+
+  @Test
+  void labelsPermanentOutageWithoutDuration() throws Exception {
+    String scenario =
+        """
+        cluster: |
+          node 1: n1
+          node 2: n2
+          node 3: n3
+          primitive ipmi stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
+          primitive web ocf:heartbeat:Dummy
+          location not-n2 web -inf: n2
+          location not-n3 web -inf: n3
+        steps:
+          - node-lost: n1
+            expect: {fenced: [n1]}
+        """;
+    Path file = Files.writeString(directory.resolve("permanent.yaml"), scenario);
+    Path page = directory.resolve("permanent.html");
+    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
+    String[] command = {"replay", "--html", page.toString(), file.toString()};
+    assertEquals(0, Main.run(command, console));
+    browser.open(page.toUri().toString(), null);
+    browser.await("document.querySelector('.lanes .gap')?.innerText === 'still down'");
   }
 
   @Test

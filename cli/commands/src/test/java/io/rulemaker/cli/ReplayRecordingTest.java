@@ -130,16 +130,6 @@ class ReplayRecordingTest {
   }
 
   @Test
-  void timelineShowsNodeStateOnceNodesAreProbed() throws Exception {
-    assertEquals(
-        List.of("n1", "n2"),
-        ReplayTimeline.ofRecording(recording).unknownPeriods().stream()
-            .filter(period -> !period.node().isEmpty() && period.toMs() == NOW_MS + 500)
-            .map(period -> period.node())
-            .toList());
-  }
-
-  @Test
   void printsDifferencesAsJson() throws Exception {
     Path policy = Files.writeString(directory.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.PROBLEM_FOUND, replay("--json", "--policies", policy.toString()));

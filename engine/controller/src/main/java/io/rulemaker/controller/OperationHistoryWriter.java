@@ -16,7 +16,6 @@ import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.OperationRecord.Ending;
 import io.rulemaker.controller.status.ParameterDigest;
-import io.rulemaker.controller.status.RunningSince;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.List;
@@ -292,11 +291,6 @@ final class OperationHistoryWriter {
             ending(event.key(), event.result(), atSeconds));
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
     unlockUnlessStopped(cib, state, event);
-    if (!request.recurring()) {
-      cib.status().operations(state, request.resource()).stream()
-          .filter(entry -> event.key().toString().equals(entry.get("transition-key")))
-          .forEach(entry -> RunningSince.backdate(entry, event.result().endedMs() / 1000));
-    }
     cib.statusChanged();
   }
 

@@ -405,11 +405,6 @@ public final class VirtualCluster {
     return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
   }
 
-  /** Returns whether all nodes were up and connected after the last event. */
-  public boolean isConnected() {
-    return lastPartitionedMs != time.nowMs();
-  }
-
   /** Returns whether all nodes have been up and connected for {@code FAULT_FREE_PERIOD_MS}. */
   public boolean isFullyConnected() {
     return time.nowMs() - lastPartitionedMs > FAULT_FREE_PERIOD_MS;

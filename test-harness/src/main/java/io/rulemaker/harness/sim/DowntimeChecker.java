@@ -5,9 +5,11 @@ import static io.rulemaker.harness.sim.ServiceTruth.State.UP;
 
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Incident;
-import io.rulemaker.controller.report.Incident.Outage;
+import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.harness.sim.ServiceTruth.Period;
@@ -17,7 +19,10 @@ import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -31,8 +36,13 @@ final class DowntimeChecker {
   private final VirtualCluster cluster;
   private final ServiceTruth truth;
   private final SimulatedMachine observer;
+  private final boolean fencing;
   private final TreeSet<Long> segmentsMs = new TreeSet<>();
   private final TreeSet<Long> confirmedMs = new TreeSet<>();
+
+  /** Whether the recorded leader had quorum, over time. */
+  private final TreeMap<Long, Boolean> quorate = new TreeMap<>();
+
   private TimelineBuilder builder;
   private SimulatedService service;
   private Reply.Recorded position;
@@ -42,10 +52,12 @@ final class DowntimeChecker {
   private long skewMs;
   private boolean clockStepped;
 
-  DowntimeChecker(VirtualCluster cluster, ServiceTruth truth, SimulatedMachine observer) {
+  DowntimeChecker(
+      VirtualCluster cluster, ServiceTruth truth, SimulatedMachine observer, boolean fencing) {
     this.cluster = cluster;
     this.truth = truth;
     this.observer = observer;
+    this.fencing = fencing;
     this.builder = new TimelineBuilder(cluster.failureTimeoutMs());
   }
 
@@ -105,6 +117,9 @@ final class DowntimeChecker {
       builder.take(line);
       if (line instanceof Recording.SegmentBegun segment) {
         segmentsMs.add(segment.atMs());
+        quorate.put(segment.atMs(), Booleans.isTrue(segment.cib().get("have-quorum")));
+      } else if (line instanceof Recording.StepTaken step) {
+        step.events().forEach(event -> recordQuorum(step.atMs(), event));
       }
     }
     if (page.completeMs() > 0) {
@@ -112,6 +127,13 @@ final class DowntimeChecker {
       confirmedMs.add(cluster.time().nowMs());
     } else if (!page.lines().isEmpty()) {
       poll();
+    }
+  }
+
+  private void recordQuorum(long atMs, Event event) {
+    if (event instanceof Event.MembershipChanged change
+        && change.quorate() != quorate.lastEntry().getValue()) {
+      quorate.put(atMs, change.quorate());
     }
   }
 
@@ -125,138 +147,77 @@ final class DowntimeChecker {
     if (clockStepped || timeline.fromMs() < 0) {
       return;
     }
-    Stream.of(timeline.runPeriods(), timeline.unknownPeriods(), timeline.events())
+    Stream.of(timeline.runPeriods(), timeline.events())
         .flatMap(List::stream)
         .forEach(entry -> cluster.trace().log("timeline", entry::toString));
-    List<Outage> outages =
+    List<Interruption> outages =
         IncidentFinder.in(timeline).stream().flatMap(each -> each.outages().stream()).toList();
-    timeline.runPeriods().forEach(period -> checkRunPeriod(period, timeline.toMs()));
-    outages.forEach(this::checkBounds);
-    truth.services().forEach(name -> checkCompleteness(name, timeline, outages));
+    outages.forEach(this::checkNotInvented);
+    truth.services().forEach(name -> checkNotMissed(name, timeline, outages));
   }
 
-  /** Checks that no service was down while the timeline shows it as running. */
-  private void checkRunPeriod(RunPeriod period, long endMs) {
-    long fromMs = period.fromMs() + skewMs;
-    long toMs = Math.min(period.toMs(), endMs) - skewMs;
-    long downMs = truth.totalMs(period.service(), period.node(), DOWN, fromMs, toMs);
-    if (truth.services().contains(period.service()) && downMs > detectionMs + skewMs) {
-      throw violation(period, "was down for " + downMs + " ms", period.fromMs(), toMs);
+  /** Checks that the service of a reported outage was down, and still is if that is reported. */
+  private void checkNotInvented(Interruption outage) {
+    long fromMs = (outage.ongoing() ? outage.endMs() : outage.confirmedMs()) - toleranceMs();
+    long toMs = outage.endMs() + skewMs;
+    // Without fencing, the cluster recovers a service that may still be running on a lost node.
+    String node = fencing || outage.ongoing() ? null : outage.to();
+    if (truth.totalMs(outage.service(), node, UP, fromMs, toMs) == toMs - fromMs) {
+      throw violation(outage, "was running", fromMs, toMs);
     }
   }
 
   /**
-   * Checks that the real downtime is within the reported bounds, and that the upper bound is not
-   * inflated.
+   * Checks that each long outage of a service that was running and is still required is reported.
+   * If the member could not observe it, the service must at least not be shown as running.
    */
-  private void checkBounds(Outage outage) {
-    if (!truth.services().contains(outage.service())) {
-      return; // Connections to executors are not simulated as services.
-    }
-    long toMs = outage.fromMs() + outage.durationMs();
-    long upMs = truth.totalMs(outage.service(), null, UP, outage.fromMs(), toMs);
-    if (outage.durationMs() - upMs < outage.minDurationMs() - toleranceMs()) {
-      throw violation(outage, "was up for " + upMs + " ms of that", outage.fromMs(), toMs);
-    }
-    cluster.all().forEach(machine -> checkNotInvented(outage, machine.name()));
-  }
-
-  /**
-   * Checks that no reported outage covers a time at which the cluster could have known that the
-   * service was running.
-   */
-  private void checkNotInvented(Outage outage, String node) {
-    long fromMs = outage.fromMs();
-    long toMs = fromMs + outage.durationMs();
-    long marginMs = toleranceMs() + TimelineBuilder.POLL_INTERVAL_MS;
-    long roleChangedMs = truth.roleChangedMs(outage.service(), node, toMs + marginMs);
-    if (truth.wasDoubted(outage.service(), node, fromMs - marginMs, toMs + marginMs)
-        || (roleChangedMs > toMs - marginMs && wasMissed(roleChangedMs))) {
-      return;
-    }
-    for (Period real : truth.periods(outage.service(), node, fromMs - marginMs, toMs + marginMs)) {
-      long upMs = Math.min(real.toMs(), toMs) - Math.max(real.fromMs(), fromMs);
-      boolean began = real.fromMs() > fromMs - marginMs;
-      boolean ended = real.toMs() < toMs + marginMs;
-      // The operation history has only the last operation, and a lost node reports nothing.
-      boolean missedStart =
-          began
-              && (hasGap(real.fromMs() - marginMs, toMs + marginMs)
-                  || truth.resumedMs(node, toMs + skewMs) > real.fromMs());
-      boolean followed =
-          ended
-              ? wasObserved(fromMs - marginMs, real.toMs())
-              : node.equals(outage.to()) && !lostHistory(node, toMs);
-      if (real.state() == UP && upMs > marginMs && !missedStart && followed) {
-        throw violation(outage, "ran on " + node + " for " + upMs + " ms of that", fromMs, toMs);
-      }
-    }
-  }
-
-  /**
-   * Returns whether a node is an executor whose result arrived during a gap in the recording. An
-   * executor keeps no history, so nothing shows what it ran before that result.
-   */
-  private boolean lostHistory(String node, long resultMs) {
-    return !cluster.machine(node).votes() && wasMissed(resultMs);
-  }
-
-  /**
-   * Returns whether all nodes were connected throughout a period, and the leader was responsive at
-   * its end. A leader that has just resumed needs one failure timeout to notice earlier failures.
-   */
-  private boolean wasObserved(long fromMs, long toMs) {
-    return truth.wasConnected(fromMs, toMs)
-        && wasConfirmedJustBefore(toMs)
-        && wasConfirmedJustBefore(toMs - detectionMs);
-  }
-
-  private boolean wasConfirmedJustBefore(long atMs) {
-    return !confirmedMs.subSet(atMs - TimelineBuilder.POLL_INTERVAL_MS, atMs).isEmpty();
-  }
-
-  /**
-   * Returns whether the recording has a gap at the given time, that is, whether it resumes only
-   * with a new segment.
-   */
-  private boolean wasMissed(long atMs) {
-    Long confirmed = confirmedMs.ceiling(atMs);
-    return confirmed == null || hasGap(atMs - skewMs, confirmed + skewMs + 1);
-  }
-
-  private boolean hasGap(long fromMs, long toMs) {
-    return !segmentsMs.subSet(fromMs, toMs).isEmpty();
-  }
-
-  /**
-   * Checks that an incident covers each long outage of a service that was running and is still
-   * required.
-   */
-  private void checkCompleteness(String name, Timeline timeline, List<Outage> outages) {
+  private void checkNotMissed(String name, Timeline timeline, List<Interruption> outages) {
     for (Period real : truth.periods(name, null, timeline.fromMs(), timeline.toMs())) {
       if (real.state() != DOWN || real.ms() <= Incident.QUIET_MS + toleranceMs()) {
         continue;
       }
-      long middleMs = (real.fromMs() + real.toMs()) / 2;
+      long fromMs = real.fromMs() - toleranceMs();
+      long toMs = real.toMs() + toleranceMs();
       RunPeriod last =
           timeline.runPeriods().stream()
-              .filter(period -> period.service().equals(name) && period.fromMs() < middleMs)
-              .reduce((one, other) -> one.toMs() > other.toMs() ? one : other)
+              .filter(
+                  period ->
+                      period.service().equals(name) && period.fromMs() < real.fromMs() + skewMs)
+              .max(Comparator.comparingLong(RunPeriod::toMs))
               .orElse(null);
-      if (last == null || last.neededMs() < real.toMs() + toleranceMs()) {
+      if (last == null || last.neededMs() < toMs) {
         continue;
       }
-      long reportedMs =
+      if (last.toMs() > toMs) {
+        throw violation(last, "was down", real.fromMs(), real.toMs());
+      }
+      boolean reported =
           outages.stream()
-              .filter(each -> each.service().equals(name) && each.fromMs() < real.toMs())
-              .filter(each -> each.fromMs() + each.durationMs() > real.fromMs())
-              .mapToLong(Outage::durationMs)
-              .sum();
-      if (reportedMs < real.ms() - toleranceMs()) {
-        String what = "an outage of " + name + " of at most " + reportedMs + " ms";
-        throw violation(what, "was down for " + real.ms() + " ms", real.fromMs(), real.toMs());
+              .filter(each -> each.service().equals(name))
+              .anyMatch(each -> each.confirmedMs() < toMs && each.endMs() > fromMs);
+      if (!reported && (wasObserved(fromMs, toMs) || sawRecovery(name, real, timeline.toMs()))) {
+        throw violation("no outage of " + name, "was down", real.fromMs(), real.toMs());
       }
     }
+  }
+
+  /** Returns whether the member observed the operation that ended a real outage. */
+  private boolean sawRecovery(String name, Period outage, long endMs) {
+    List<Period> next = truth.periods(name, null, outage.toMs(), endMs);
+    return next.size() > 1
+        && next.get(1).state() == UP
+        && wasObserved(outage.toMs() - skewMs, next.get(1).fromMs() + toleranceMs());
+  }
+
+  /** Returns whether the member followed one leader with quorum throughout a period. */
+  private boolean wasObserved(long fromMs, long toMs) {
+    Long confirmed = confirmedMs.ceiling(toMs);
+    Map.Entry<Long, Boolean> quorum = quorate.floorEntry(toMs);
+    return confirmed != null
+        && segmentsMs.subSet(fromMs, confirmed + skewMs + 1).isEmpty()
+        && quorum != null
+        && quorum.getValue()
+        && quorum.getKey() <= fromMs;
   }
 
   /** Returns one detection interval, plus the clock error at both ends of a period. */

@@ -47,29 +47,17 @@ final class ServiceTruth implements Watcher {
   private final Map<List<String>, Integer> changing = new HashMap<>();
 
   private final Map<String, Long> lastStepMs = new HashMap<>();
-  private final Map<String, TreeSet<Long>> resumedMs = new HashMap<>();
+  private final Map<String, Long> resumedMs = new HashMap<>();
   private final Map<String, Long> poweredOffMs = new HashMap<>();
 
   /** When the last probe ended, by resource and node; {@code Long.MAX_VALUE} while it runs. */
   private final Map<List<String>, Long> probeEndMs = new HashMap<>();
 
-  /** When a resource was probed or an operation on it failed, by resource and node. */
-  private final Map<List<String>, TreeSet<Long>> doubts = new HashMap<>();
-
-  /** The instances whose last operation was a failed recurring monitor, by resource and node. */
-  private final Set<List<String>> failing = new HashSet<>();
-
   /** The instances with a monitor that was canceled since the last agent call. */
   private final Set<List<String>> canceled = new HashSet<>();
 
-  /** When a resource was promoted or demoted, by resource and node. */
-  private final Map<List<String>, TreeSet<Long>> roleChanges = new HashMap<>();
-
   /** The ID of the instance that was started last, by resource and node. */
   private final Map<List<String>, String> startedInstances = new HashMap<>();
-
-  /** Whether all nodes were up and connected, over time. */
-  private final NavigableMap<Long, Boolean> connected = new TreeMap<>(Map.of(0L, false));
 
   ServiceTruth(VirtualCluster cluster) {
     this.cluster = cluster;
@@ -97,15 +85,9 @@ final class ServiceTruth implements Watcher {
 
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
-    if (request.is(Task.PROMOTE) || request.is(Task.DEMOTE)) {
-      roleChanges
-          .computeIfAbsent(List.of(name(request), node), key -> new TreeSet<>())
-          .add(cluster.time().nowMs());
-    }
     if (request.probes()) {
       probeEndMs.put(List.of(name(request), node), cluster.time().nowMs());
     }
-    recordDoubt(node, request, request.isUnexpectedExitCode(result.exitCode()));
     changedBy(request).forEach(service -> changing.merge(List.of(service, node), -1, Integer::sum));
     // A silent failure is not detected by a notification, by an operation that began before the
     // failure, or by a monitor whose result is ignored because it was canceled.
@@ -127,18 +109,6 @@ final class ServiceTruth implements Watcher {
     }
     if (request.is(Task.MIGRATE_FROM)) {
       sample(name(request), request.meta().get("migrate_source"));
-    }
-  }
-
-  /** Records probes and failures. A monitor's failure lasts until the monitor passes again. */
-  private void recordDoubt(String node, OperationRequest request, boolean failed) {
-    List<String> instance = List.of(name(request), node);
-    boolean wasFailing = !request.is(Task.NOTIFY) && failing.remove(instance);
-    if (request.probes() || failed || (wasFailing && request.recurring())) {
-      doubts.computeIfAbsent(instance, key -> new TreeSet<>()).add(cluster.time().nowMs());
-    }
-    if (failed && request.recurring()) {
-      failing.add(instance);
     }
   }
 
@@ -234,35 +204,9 @@ final class ServiceTruth implements Watcher {
     return poweredOffMs.getOrDefault(node, 0L);
   }
 
-  @Override
-  public void check() {
-    if (connected.lastEntry().getValue() != cluster.isConnected()) {
-      connected.put(cluster.time().nowMs(), cluster.isConnected());
-    }
-  }
-
-  /** Returns whether all nodes were up and connected throughout a period. */
-  boolean wasConnected(long fromMs, long toMs) {
-    Map.Entry<Long, Boolean> change = connected.lowerEntry(toMs);
-    return change.getValue() && change.getKey() <= fromMs;
-  }
-
-  /** Returns whether an instance was probed, or an operation on it failed, within a period. */
-  boolean wasDoubted(String service, String node, long fromMs, long toMs) {
-    Long atMs =
-        doubts.getOrDefault(List.of(service.split(" ")[0], node), new TreeSet<>()).ceiling(fromMs);
-    return atMs != null && atMs <= toMs;
-  }
-
   /** Returns whether a probe of a resource was running on a node at or after a time. */
   boolean wasProbing(String resource, String node, long sinceMs) {
     return probeEndMs.getOrDefault(List.of(resource, node), Long.MIN_VALUE) >= sinceMs;
-  }
-
-  /** Returns when a resource was last promoted or demoted on a node before a time; -1 if never. */
-  long roleChangedMs(String resource, String node, long beforeMs) {
-    Long atMs = roleChanges.getOrDefault(List.of(resource, node), new TreeSet<>()).floor(beforeMs);
-    return atMs == null ? -1 : atMs;
   }
 
   @Override
@@ -275,18 +219,13 @@ final class ServiceTruth implements Watcher {
     long nowMs = cluster.time().nowMs();
     Long beforeMs = lastStepMs.put(node, nowMs);
     if (beforeMs == null || nowMs - beforeMs > PAUSE_MS) {
-      resumedMs.computeIfAbsent(node, key -> new TreeSet<>(Set.of(0L))).add(nowMs);
+      resumedMs.put(node, nowMs);
     }
   }
 
   /** Returns when the service on a node last started or resumed after a pause. */
   long resumedMs(String node) {
-    return resumedMs(node, Long.MAX_VALUE);
-  }
-
-  /** Returns the same as {@link #resumedMs(String)}, as of the given time. */
-  long resumedMs(String node, long atMs) {
-    return resumedMs.containsKey(node) ? resumedMs.get(node).floor(Math.max(0, atMs)) : 0;
+    return resumedMs.getOrDefault(node, 0L);
   }
 
   Set<String> services() {

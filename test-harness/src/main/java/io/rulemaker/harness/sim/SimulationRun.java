@@ -111,7 +111,8 @@ public final class SimulationRun {
     this.operator = new SimulatedOperator(cluster, random.split());
     ServiceTruth truth = new ServiceTruth(cluster);
     RandomChoices observers = new RandomChoices(seed ^ OBSERVER_SALT);
-    this.downtime = new DowntimeChecker(cluster, truth, observers.pick(cluster.machines()));
+    this.downtime =
+        new DowntimeChecker(cluster, truth, observers.pick(cluster.machines()), fencing);
     if (checkReports) {
       cluster.watch(truth);
       downtime.start();

@@ -97,10 +97,8 @@ public final class IncidentCommand extends ClusterQueryCommand {
     incident.failures().stream()
         .filter(failure -> !failure.equals(incident.summary()))
         .forEach(failure -> session.line("  then: " + failure));
-    for (Incident.Outage outage : incident.outages()) {
-      String route = outage.from() + (outage.ongoing() ? ", still down" : " -> " + outage.to());
-      session.line("  downtime: " + outage.service() + " for " + outage.downtime() + ", " + route);
-    }
+    incident.outages().forEach(each -> session.line("  outage: " + each.describe()));
+    incident.unknown().forEach(each -> session.line("  state unknown: " + each.describe()));
     for (var decision : incident.decisions()) {
       String delay = seconds(decision.atMs() - incident.fromMs());
       session.line("  decision after " + delay + " (" + decision.text() + "):");
@@ -122,14 +120,18 @@ public final class IncidentCommand extends ClusterQueryCommand {
             .set("duration-ms", Long.toString(incident.toMs() - incident.fromMs()))
             .set("over", Boolean.toString(!incident.ongoing()))
             .set("remedy", incident.remedy());
-    for (Incident.Outage outage : incident.outages()) {
-      xml.add(new Element("outage"))
-          .set("service", outage.service())
-          .set("from", outage.from())
-          .set("to", outage.to())
-          .set("duration-ms", Long.toString(outage.durationMs()))
-          .set("min-duration-ms", Long.toString(outage.minDurationMs()));
-    }
+    incident.outages().forEach(each -> xml.add(xml("outage", each)));
+    incident.unknown().forEach(each -> xml.add(xml("unknown", each)));
     return xml;
+  }
+
+  private static Element xml(String name, Incident.Interruption interruption) {
+    return new Element(name)
+        .set("service", interruption.service())
+        .set("from", interruption.from())
+        .set("to", interruption.to())
+        .set("confirmed-ms", Long.toString(interruption.confirmedMs()))
+        .set("noticed-ms", Long.toString(interruption.noticedMs()))
+        .set("end-ms", Long.toString(interruption.endMs()));
   }
 }

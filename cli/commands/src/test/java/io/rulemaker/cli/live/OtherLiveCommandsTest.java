@@ -293,6 +293,10 @@ Fencing History:
   @Test
   void distinguishesOngoingFromResolvedIncident() {
     assertTrue(ok("incident", "show").contains("n3 was lost; resolved after "), output.toString());
+    assertTrue(
+        output.contains(
+            "outage: vip last confirmed running on n3 at 11:07:39.0Z, noticed at 11:07:40.0Z, running again on n1 at 11:07:44.2Z"),
+        output);
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long atMs = 1_795_000_000_000L;
     builder.runs(atMs, Map.of("vip", Set.of("n3")));
@@ -304,13 +308,14 @@ Fencing History:
         new Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000, List.of());
     assertEquals(
         """
-        2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip possibly down since 11:06:44Z (no quorum)
-          downtime: vip for an unknown time of at most 5.0 s, n3, still down
+        2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip in an unknown state since 11:06:45.0Z (no quorum)
+          state unknown: vip last confirmed running on n3 at 11:06:44.0Z, noticed at 11:06:45.0Z, not seen running since
         """,
         ok("incident", "show"));
     assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
     ok("incident", "list", "--json");
     assertTrue(errors.contains("This member was down until 2026-11-18T11:07:40Z."), errors);
-    assertTrue(ok("incident", "list").contains("n3 was lost: ONGOING: vip possibly down since "));
+    assertTrue(
+        ok("incident", "list").contains("n3 was lost: ONGOING: vip in an unknown state since "));
   }
 }

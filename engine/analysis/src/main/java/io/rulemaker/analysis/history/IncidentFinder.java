@@ -3,23 +3,20 @@ package io.rulemaker.analysis.history;
 import static io.rulemaker.controller.report.Incident.QUIET_MS;
 
 import io.rulemaker.controller.report.Incident;
-import io.rulemaker.controller.report.Incident.Outage;
+import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
-import io.rulemaker.controller.report.Timeline.UnknownPeriod;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,13 +30,12 @@ public final class IncidentFinder {
   private static final String UNOBSERVED = "this member was down or had no leader";
 
   private final Timeline timeline;
-  private final Map<String, List<UnknownPeriod>> unknown;
 
-  /** For each service, the end of each period of unknown state by its start. None overlap. */
-  private final Map<String, NavigableMap<Long, Long>> mergedUnknown = new HashMap<>();
+  /** The interruptions that belong to no incident yet, longest first. */
+  private final List<Interruption> interruptions = new ArrayList<>();
 
-  /** The outages that belong to no incident yet. */
-  private final List<Outage> outages;
+  /** The interruptions in which the service was observed to be down. The others are unknown. */
+  private final Set<Interruption> outages = new HashSet<>();
 
   private final List<Draft> drafts = new ArrayList<>();
 
@@ -53,9 +49,7 @@ public final class IncidentFinder {
 
   private IncidentFinder(Timeline timeline) {
     this.timeline = timeline;
-    this.unknown =
-        timeline.unknownPeriods().stream().collect(Collectors.groupingBy(UnknownPeriod::service));
-    this.outages = findOutages();
+    findInterruptions();
   }
 
   /** A period of continuous cluster activity. */
@@ -64,15 +58,15 @@ public final class IncidentFinder {
   /** An incident under construction, which later busy periods may extend. */
   private final class Draft {
     final TimelineEvent cause;
-    final List<Outage> outages;
+    final List<Interruption> interruptions;
     final List<TimelineEvent> events = new ArrayList<>();
     long toMs;
 
-    Draft(TimelineEvent cause, List<Outage> outages, BusyPeriod busy) {
+    Draft(TimelineEvent cause, List<Interruption> interruptions, BusyPeriod busy) {
       this.cause = cause;
-      this.outages = outages;
-      this.toMs = outages.stream().mapToLong(IncidentFinder::endMs).max().orElse(0);
-      IncidentFinder.this.outages.removeAll(new HashSet<>(outages));
+      this.interruptions = interruptions;
+      this.toMs = interruptions.stream().mapToLong(Interruption::endMs).max().orElse(0);
+      IncidentFinder.this.interruptions.removeAll(new HashSet<>(interruptions));
       add(busy);
     }
 
@@ -90,7 +84,7 @@ public final class IncidentFinder {
               .filter(each -> each.toMs >= busy.fromMs())
               .reduce((first, second) -> second)
               .orElse(null);
-      if (draft != null && (before == null || !draft.outages.isEmpty())) {
+      if (draft != null && (before == null || !draft.interruptions.isEmpty())) {
         drafts.add(draft);
       } else if (before != null) {
         before.add(busy);
@@ -134,11 +128,13 @@ public final class IncidentFinder {
         eventsIn(busy).filter(each -> each.kind() == Kind.FAILURE).findFirst().orElse(null);
     if (failure != null) {
       return new Draft(
-          failure, outages.stream().filter(each -> explains(failure, busy, each)).toList(), busy);
+          failure,
+          interruptions.stream().filter(each -> explains(failure, busy, each)).toList(),
+          busy);
     }
     // Nothing failed, so a brief outage is just a move.
-    List<Outage> found = longOutages(busy.fromMs(), busy.toMs());
-    long beganMs = found.stream().mapToLong(Outage::fromMs).min().orElse(-1);
+    List<Interruption> found = longOutages(busy.fromMs(), busy.toMs());
+    long beganMs = found.stream().mapToLong(Interruption::confirmedMs).min().orElse(-1);
     return eventsIn(busy)
         .filter(each -> each.kind() == Kind.DECISION && each.atMs() <= beganMs)
         .reduce((first, second) -> second)
@@ -146,100 +142,71 @@ public final class IncidentFinder {
         .orElse(null);
   }
 
-  /** Returns whether an outage belongs to a failure. It may have begun long before detection. */
-  private boolean explains(TimelineEvent failure, BusyPeriod busy, Outage outage) {
-    long earlierMs = busy.fromMs() - outage.fromMs();
-    return outage.fromMs() <= busy.toMs()
-        && endMs(outage) >= (outage.durationMs() > QUIET_MS ? busy.fromMs() : failure.atMs())
-        && earlierMs - unknownMs(outage.service(), outage.fromMs(), busy.fromMs()) <= QUIET_MS;
+  /** Returns whether an interruption belongs to a failure. */
+  private static boolean explains(TimelineEvent failure, BusyPeriod busy, Interruption found) {
+    return found.noticedMs() >= busy.fromMs() - QUIET_MS
+        && found.noticedMs() <= busy.toMs()
+        && found.endMs() >= (found.durationMs() > QUIET_MS ? busy.fromMs() : failure.atMs());
   }
 
-  private List<Outage> longOutages(long fromMs, long toMs) {
-    return outages.stream()
-        .filter(each -> each.durationMs() > QUIET_MS)
-        .filter(each -> each.fromMs() >= fromMs && each.fromMs() <= toMs)
+  /** Returns the long outages that were noticed within a period. */
+  private List<Interruption> longOutages(long fromMs, long toMs) {
+    return interruptions.stream()
+        .filter(each -> outages.contains(each) && each.durationMs() > QUIET_MS)
+        .filter(each -> each.noticedMs() >= fromMs && each.noticedMs() <= toMs)
         .toList();
   }
 
   /** Adds incidents for the long outages whose cause was not recorded. */
   private void addUnexplainedOutages() {
-    List<Outage> remaining = longOutages(Long.MIN_VALUE, Long.MAX_VALUE);
-    for (long fromMs : remaining.stream().map(Outage::fromMs).sorted().toList()) {
-      List<Outage> found = longOutages(fromMs, fromMs + QUIET_MS);
+    List<Interruption> remaining = longOutages(Long.MIN_VALUE, Long.MAX_VALUE);
+    for (long noticedMs : remaining.stream().map(Interruption::noticedMs).sorted().toList()) {
+      List<Interruption> found = longOutages(noticedMs, noticedMs + QUIET_MS);
       if (!found.isEmpty()) {
-        long toMs = found.stream().mapToLong(IncidentFinder::endMs).max().orElseThrow();
-        long beganMs = found.stream().mapToLong(Outage::fromMs).min().orElseThrow();
-        TimelineEvent cause = new TimelineEvent(beganMs, Kind.NEWS, "", UNOBSERVED, List.of());
-        drafts.add(new Draft(cause, found, new BusyPeriod(beganMs, toMs)));
+        long toMs = found.stream().mapToLong(Interruption::endMs).max().orElseThrow();
+        TimelineEvent cause = new TimelineEvent(noticedMs, Kind.NEWS, "", UNOBSERVED, List.of());
+        drafts.add(new Draft(cause, found, new BusyPeriod(noticedMs, toMs)));
       }
     }
   }
 
-  private static long endMs(Outage outage) {
-    return outage.fromMs() + outage.durationMs();
-  }
-
-  private List<Outage> findOutages() {
+  private void findInterruptions() {
     Map<String, List<RunPeriod>> services =
         timeline.runPeriods().stream()
             .collect(Collectors.groupingBy(RunPeriod::service, TreeMap::new, Collectors.toList()));
-    List<Outage> outages = new ArrayList<>();
     for (List<RunPeriod> periods : services.values()) {
       periods.sort(Comparator.comparingLong(RunPeriod::fromMs));
       RunPeriod last = periods.get(0);
       for (RunPeriod next : periods.subList(1, periods.size())) {
-        addOutage(outages, last, next.node(), next.fromMs());
-        last = next.toMs() > last.toMs() ? next : last;
+        addInterruption(last, next.node(), next.fromMs());
+        last = next.toMs() >= last.toMs() ? next : last;
       }
-      if (last.toMs() != Timeline.ONGOING) {
-        addOutage(outages, last, "", timeline.toMs());
-      }
+      addInterruption(last, "", timeline.toMs());
     }
-    outages.sort(Comparator.comparingLong(Outage::durationMs).reversed());
-    return outages;
+    interruptions.sort(Comparator.comparingLong(Interruption::durationMs).reversed());
   }
 
-  private void addOutage(List<Outage> outages, RunPeriod last, String to, long restoredMs) {
-    boolean needed = last.neededMs() >= restoredMs;
-    long endMs = needed ? restoredMs : last.neededMs();
-    if (endMs > last.toMs()) {
-      long maxMs = endMs - last.toMs();
-      long minMs = maxMs - unknownMs(last.service(), last.toMs(), endMs);
-      String target = needed ? to : Incident.ON_REQUEST;
-      outages.add(new Outage(last.service(), last.node(), target, last.toMs(), maxMs, minMs));
+  private void addInterruption(RunPeriod last, String node, long restoredMs) {
+    long endMs = Math.min(restoredMs, last.neededMs());
+    if (endMs <= last.toMs()) {
+      return;
     }
-  }
-
-  /** Returns for how long, within a period, it is unknown whether a service ran, in ms. */
-  private long unknownMs(String service, long fromMs, long toMs) {
-    if (toMs <= fromMs) {
-      return 0;
+    long noticedMs =
+        Math.max(last.toMs(), Math.min(endMs, Math.min(last.noticedMs(), last.downMs())));
+    String to = endMs == restoredMs ? node : Incident.ON_REQUEST;
+    Interruption found =
+        new Interruption(last.service(), last.node(), to, last.toMs(), noticedMs, endMs);
+    interruptions.add(found);
+    if (last.downMs() <= endMs) {
+      outages.add(found);
     }
-    NavigableMap<Long, Long> periods = mergedUnknown.computeIfAbsent(service, this::mergeUnknown);
-    long firstMs = Objects.requireNonNullElse(periods.floorKey(fromMs), fromMs);
-    return periods.subMap(firstMs, toMs).entrySet().stream()
-        .mapToLong(each -> Math.min(each.getValue(), toMs) - Math.max(each.getKey(), fromMs))
-        .filter(overlapMs -> overlapMs > 0)
-        .sum();
-  }
-
-  private NavigableMap<Long, Long> mergeUnknown(String service) {
-    List<UnknownPeriod> periods = new ArrayList<>(unknown.getOrDefault("", List.of()));
-    periods.addAll(unknown.getOrDefault(service, List.of()));
-    periods.sort(Comparator.comparingLong(UnknownPeriod::fromMs));
-    NavigableMap<Long, Long> merged = new TreeMap<>();
-    for (UnknownPeriod period : periods) {
-      Map.Entry<Long, Long> last = merged.lastEntry();
-      boolean overlaps = last != null && period.fromMs() <= last.getValue();
-      merged.merge(overlaps ? last.getKey() : period.fromMs(), period.toMs(), Math::max);
-    }
-    return merged;
   }
 
   private Incident incident(Draft draft) {
     long causeMs = draft.cause.atMs();
-    long fromMs = draft.outages.stream().mapToLong(Outage::fromMs).reduce(causeMs, Math::min);
-    boolean ongoing = draft.outages.stream().anyMatch(Outage::ongoing);
+    List<Interruption> all = draft.interruptions;
+    long fromMs = all.stream().mapToLong(Interruption::confirmedMs).reduce(causeMs, Math::min);
+    boolean ongoing = all.stream().anyMatch(Interruption::ongoing);
     return new Incident(
         Incident.idAt(causeMs),
         fromMs,
@@ -251,7 +218,8 @@ public final class IncidentFinder {
             .map(TimelineEvent::text)
             .distinct()
             .toList(),
-        draft.outages,
+        all.stream().filter(outages::contains).toList(),
+        all.stream().filter(each -> !outages.contains(each)).toList(),
         draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
         ongoing && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",

@@ -10,6 +10,9 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.HistoryWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * The state of a resource on a node, as inferred from an operation result.
@@ -25,7 +28,7 @@ record Observation(State service, State promoted) {
   private static final Observation PROMOTED = new Observation(State.RUNNING, State.RUNNING);
 
   /** A resource whose promotion is in progress. */
-  static final Observation PROMOTING = new Observation(State.RUNNING, State.UNKNOWN);
+  private static final Observation PROMOTING = new Observation(State.RUNNING, State.UNKNOWN);
 
   /** Interprets a result. A resource that has failed may still be serving clients. */
   static Observation of(Task task, ExecutionStatus status, int exitCode) {
@@ -45,12 +48,61 @@ record Observation(State service, State promoted) {
    * Interprets an entry of the operation history. The source of a migration may already have handed
    * the resource over.
    */
-  static Observation of(Element entry) {
+  private static Observation of(Element entry) {
     Task task = Task.of(entry.get("operation", ""));
     ExecutionStatus status = ExecutionStatus.ofCode(Integers.parse(entry.get("op-status"), 0));
     return task == Task.MIGRATE_TO || entry.has(HistoryWriter.UNCONFIRMED)
         ? UNKNOWN
         : of(task, status, Integers.parse(entry.get("rc-code"), ExitCode.ERROR));
+  }
+
+  /**
+   * The state that an operation history shows.
+   *
+   * @param sinceSeconds since when it shows that state, in seconds since the Unix epoch
+   */
+  record Recorded(Observation state, long sinceSeconds) {}
+
+  /** Interprets the operation history of a resource on a node. */
+  static Recorded ofHistory(Element history) {
+    Recorded last = new Recorded(NOTHING, 0);
+    boolean dated = false;
+    for (Element entry : chronological(history)) {
+      // A pending promotion replaces the entry of the start that preceded it.
+      boolean promoting =
+          HistoryWriter.isPending(entry)
+              && Task.of(entry.get("operation", "")) == Task.PROMOTE
+              && (last.state.service == null || last.state.service == State.RUNNING);
+      Observation seen = promoting ? PROMOTING : of(entry);
+      if (seen.service != null && !(isRecurring(entry) && dated && seen.equals(last.state))) {
+        String time = entry.get("last-rc-change", "");
+        last = new Recorded(seen, time.matches("\\d{1,12}") ? Long.parseLong(time) : 0);
+        // An entry without a call ID has the time of the pending operation that replaced it.
+        dated = HistoryWriter.callId(entry) >= 0;
+      }
+    }
+    return last;
+  }
+
+  /** Returns the entries of a history in order, without recurring operations that are pending. */
+  private static List<Element> chronological(Element history) {
+    return history.children("lrm_rsc_op").stream()
+        .filter(entry -> !(isRecurring(entry) && HistoryWriter.isPending(entry)))
+        .sorted(
+            Comparator.comparing(HistoryWriter::isPending).thenComparingLong(HistoryWriter::callId))
+        .toList();
+  }
+
+  private static boolean isRecurring(Element entry) {
+    return !entry.get("interval", "0").equals("0");
+  }
+
+  /** Passes on the state of the service and of its promoted role, if this observation shows one. */
+  void forEach(String resource, String node, BiConsumer<Instance, State> consumer) {
+    if (service != null) {
+      consumer.accept(serviceOf(resource, node), service);
+      consumer.accept(promotedOf(resource, node), promoted);
+    }
   }
 
   private static Observation ofMonitor(int exitCode) {

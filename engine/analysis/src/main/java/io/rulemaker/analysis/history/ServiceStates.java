@@ -1,22 +1,21 @@
 package io.rulemaker.analysis.history;
 
-import io.rulemaker.controller.report.Timeline;
+import static io.rulemaker.controller.report.Timeline.ONGOING;
+
 import io.rulemaker.controller.report.Timeline.RunPeriod;
-import io.rulemaker.controller.report.Timeline.UnknownPeriod;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The state of each service instance over time. This is the only source of downtime figures.
- * Observations often arrive late, so setting a state at a given time replaces all later states.
+ * The observed runs of each service. A run ends when it was last confirmed, and its instance is
+ * then unknown until it is seen again. Missing information never makes a service count as down:
+ * only {@link #stopped}, {@link #starting} and {@link #idle} do.
  */
 final class ServiceStates {
   /** What is known about an instance. */
@@ -29,202 +28,271 @@ final class ServiceStates {
   /**
    * An instance of a service on a node.
    *
-   * @param service empty for whatever runs on the node
    * @param resource the resource ID, which distinguishes the instances of a unique clone
-   * @param node empty for all nodes
    */
-  record Instance(String service, String resource, String node) {
-    static final Instance EVERYTHING = anyOn("");
+  record Instance(String service, String resource, String node) {}
 
-    static Instance anyOn(String node) {
-      return new Instance("", "", node);
+  /** A {@link RunPeriod} that later observations can still change. */
+  private static final class Run {
+    final Instance instance;
+    final long fromMs;
+    long toMs = ONGOING;
+    long noticedMs = ONGOING;
+    long downMs = ONGOING;
+    long neededMs = ONGOING;
+    State state = State.RUNNING;
+
+    /** When an operation last found the instance running. */
+    long seenMs;
+
+    /** When an operation found that the instance was no longer running; 0 if none has. */
+    long missingMs;
+
+    /** Whether a recurring monitor confirms the run. It reports only when its result changes. */
+    boolean monitored = true;
+
+    /** Whether a recurring monitor ended the run, which matters even for an unmanaged service. */
+    boolean failed;
+
+    /** Whether the state is unknown only until the node has been probed. */
+    boolean unprobed;
+
+    Run(Instance instance, long fromMs) {
+      this.instance = instance;
+      this.fromMs = fromMs;
+      this.seenMs = fromMs;
+    }
+
+    RunPeriod toPeriod() {
+      return new RunPeriod(
+          instance.service(), instance.node(), fromMs, toMs, noticedMs, downMs, neededMs);
     }
   }
 
-  private final Map<Instance, NavigableMap<Long, State>> changes = new LinkedHashMap<>();
+  /** The runs of each service, in the order in which they became known. */
+  private final Map<String, List<Run>> runs = new LinkedHashMap<>();
 
-  /**
-   * The set of required services, keyed by the time it takes effect. Before the first entry, all
-   * services are required.
-   */
-  private final NavigableMap<Long, Set<String>> required = new TreeMap<>();
+  private Predicate<Run> required = run -> true;
 
-  /** The {@link RunPeriod#neededMs} of restored periods, by service and end time. */
-  private final Map<List<Object>, Long> savedNeededMs = new HashMap<>();
-
-  ServiceStates copy() {
-    ServiceStates copy = new ServiceStates();
-    changes.forEach((instance, history) -> copy.changes.put(instance, new TreeMap<>(history)));
-    copy.required.putAll(required);
-    copy.savedNeededMs.putAll(savedNeededMs);
-    return copy;
+  private Stream<Run> all() {
+    return runs.values().stream().flatMap(List::stream);
   }
 
-  void set(Instance instance, long fromMs, State state) {
-    if (state == State.STOPPED && !changes.containsKey(instance)) {
-      return;
-    }
-    NavigableMap<Long, State> history = changes.computeIfAbsent(instance, key -> new TreeMap<>());
-    history.tailMap(fromMs, true).clear();
-    if (current(instance) != state) {
-      history.put(fromMs, state);
-    }
+  private Stream<Run> runsOf(String service) {
+    return runs.getOrDefault(service, List.of()).stream();
   }
 
-  /**
-   * Marks the state of a running instance as unknown, but keeps the time at which it was last seen.
-   */
-  void doubt(Instance instance, long fromMs) {
-    if (current(instance) == State.RUNNING) {
-      set(instance, Math.max(fromMs, sinceMs(instance) + 1), State.UNKNOWN);
-    }
+  private Stream<Run> runsOf(Instance instance) {
+    return runsOf(instance.service()).filter(run -> run.instance.equals(instance));
   }
 
-  State current(Instance instance) {
-    return at(instance, Long.MAX_VALUE);
+  /** Returns the run of an instance that is running or unknown; null if there is none. */
+  private Run active(Instance instance) {
+    return runsOf(instance)
+        .filter(run -> run.state != State.STOPPED)
+        .min(Comparator.comparing(run -> run.state))
+        .orElse(null);
   }
 
-  State at(Instance instance, long atMs) {
-    NavigableMap<Long, State> history = changes.get(instance);
-    Map.Entry<Long, State> change = history == null ? null : history.floorEntry(atMs);
-    return change == null ? State.STOPPED : change.getValue();
-  }
-
-  /** Returns when an instance entered its current state; -1 if it has always been stopped. */
-  long sinceMs(Instance instance) {
-    NavigableMap<Long, State> history = changes.get(instance);
-    return history == null || history.isEmpty() ? -1 : history.lastKey();
-  }
-
-  /** Returns the service instances that may be active on a node, or on any node if it is null. */
-  List<Instance> activeOn(String node) {
-    return changes.keySet().stream()
-        .filter(each -> node == null || each.node().equals(node))
-        .filter(each -> !each.service().isEmpty() && current(each) != State.STOPPED)
+  /** Returns the instances that are running or unknown on the selected nodes. */
+  List<Instance> activeOn(Predicate<String> nodes) {
+    return all()
+        .filter(run -> run.state != State.STOPPED && nodes.test(run.instance.node()))
+        .map(run -> run.instance)
         .toList();
   }
 
-  /** Records that exactly the given services are required from now on. */
-  void require(long atMs, Set<String> services) {
-    if (required.isEmpty() || !required.lastEntry().getValue().equals(services)) {
-      required.put(atMs, services);
+  boolean isRunning(Instance instance) {
+    return runsOf(instance).anyMatch(run -> run.state == State.RUNNING);
+  }
+
+  private Run begin(Instance instance, long fromMs) {
+    Run run = new Run(instance, fromMs);
+    runs.computeIfAbsent(instance.service(), key -> new ArrayList<>()).add(run);
+    return run;
+  }
+
+  /** Records that an instance was found running, and whether a recurring monitor now watches it. */
+  void running(Instance instance, long atMs, boolean monitored) {
+    if (!isRunning(instance)) {
+      gone(instance, atMs, ONGOING);
+      begin(instance, atMs);
     }
-  }
-
-  /** Records that the service of an instance has been required ever since the instance last ran. */
-  void requireSinceLastRun(Instance instance) {
-    NavigableMap<Long, State> history = changes.getOrDefault(instance, new TreeMap<>());
-    Long endedMs = null;
-    for (Map.Entry<Long, State> change : history.descendingMap().entrySet()) {
-      if (change.getValue() == State.RUNNING) {
-        endedMs = history.higherKey(change.getKey());
-        break;
-      }
-    }
-    if (endedMs != null) {
-      long fromMs = Objects.requireNonNullElse(required.floorKey(endedMs), endedMs);
-      required
-          .tailMap(fromMs, true)
-          .replaceAll((atMs, services) -> with(services, instance.service()));
-    }
-  }
-
-  private static Set<String> with(Set<String> services, String added) {
-    Set<String> all = new HashSet<>(services);
-    all.add(added);
-    return all;
-  }
-
-  /** Returns the first time, not before the given one, at which a service is not required. */
-  private long neededMs(String service, long fromMs) {
-    long savedMs = savedNeededMs.getOrDefault(List.of(service, fromMs), Timeline.ONGOING);
-    if (savedMs != Timeline.ONGOING) {
-      return savedMs;
-    }
-    long floorMs = Objects.requireNonNullElse(required.floorKey(fromMs), fromMs);
-    return required.tailMap(floorMs, true).entrySet().stream()
-        .filter(change -> !change.getValue().contains(service))
-        .mapToLong(change -> Math.max(fromMs, change.getKey()))
-        .findFirst()
-        .orElse(Timeline.ONGOING);
-  }
-
-  List<RunPeriod> runPeriods() {
-    return periods(
-        State.RUNNING,
-        (each, fromMs, toMs) ->
-            new RunPeriod(
-                each.service(), each.node(), fromMs, toMs, neededMs(each.service(), toMs)));
-  }
-
-  List<UnknownPeriod> unknownPeriods() {
-    return periods(
-        State.UNKNOWN,
-        (each, fromMs, toMs) -> new UnknownPeriod(each.service(), each.node(), fromMs, toMs));
-  }
-
-  private interface PeriodFactory<T> {
-    T create(Instance instance, long fromMs, long toMs);
-  }
-
-  private <T> List<T> periods(State wanted, PeriodFactory<T> factory) {
-    List<T> periods = new ArrayList<>();
-    changes.forEach(
-        (instance, history) ->
-            history.forEach(
-                (fromMs, state) -> {
-                  if (state == wanted) {
-                    long toMs =
-                        Objects.requireNonNullElse(history.higherKey(fromMs), Timeline.ONGOING);
-                    periods.add(factory.create(instance, fromMs, toMs));
-                  }
-                }));
-    return periods;
-  }
-
-  /** Restores the states of a saved timeline. */
-  void restore(Timeline saved) {
-    for (RunPeriod period : saved.runPeriods()) {
-      restore(period.service(), period.node(), period.fromMs(), period.toMs(), State.RUNNING);
-      savedNeededMs.put(List.of(period.service(), period.toMs()), period.neededMs());
-    }
-    for (UnknownPeriod period : saved.unknownPeriods()) {
-      restore(period.service(), period.node(), period.fromMs(), period.toMs(), State.UNKNOWN);
-    }
-  }
-
-  private void restore(String service, String node, long fromMs, long toMs, State state) {
-    NavigableMap<Long, State> history =
-        changes.computeIfAbsent(new Instance(service, service, node), key -> new TreeMap<>());
-    history.put(fromMs, state);
-    if (toMs != Timeline.ONGOING) {
-      history.putIfAbsent(toMs, State.STOPPED);
-    }
-  }
-
-  /** Discards the periods that ended before the given time. */
-  void forget(long beforeMs) {
-    changes.values().forEach(history -> forget(history, beforeMs));
-    forget(required, beforeMs);
-    changes.values().removeIf(history -> history.size() <= 1 && isIdle(history));
+    Run run = active(instance);
+    run.seenMs = Math.max(run.seenMs, atMs);
+    run.monitored = monitored;
   }
 
   /**
-   * Makes the outage of a service begin at a time, after its earlier periods have been discarded.
-   * An outage begins when a run period ends, so this adds a minimal period before that time. The
-   * period belongs to no resource, so that a late result cannot replace it.
+   * Applies an operation history that shows an instance as running. The previous run continues if
+   * the history has nothing newer than that run.
+   *
+   * @param second the time of the history entry, in seconds since the Unix epoch; it is after
+   *     {@code nowMs} if the clock of an earlier leader was ahead
    */
-  void beginOutage(String service, String node, long atMs) {
-    Instance marker = new Instance(service, "", node);
-    set(marker, atMs - 1, State.RUNNING);
-    set(marker, atMs, State.STOPPED);
+  void runningSince(Instance instance, long second, long nowMs) {
+    long sinceMs = second * 1000 + 999;
+    if (runsOf(instance).anyMatch(run -> run.missingMs > sinceMs)) {
+      return; // The history is outdated, or a later failure has been cleared from it.
+    }
+    Run run = active(instance);
+    if (run != null && run.missingMs == 0 && second * 1000 <= run.toMs) {
+      resume(instance);
+    } else {
+      running(instance, Math.min(sinceMs, nowMs), /* monitored= */ true);
+    }
   }
 
-  private static boolean isIdle(NavigableMap<Long, State> history) {
-    return history.isEmpty() || history.containsValue(State.STOPPED);
+  /** Records that an unknown instance has been running all the time. */
+  void resume(Instance instance) {
+    Run run = active(instance);
+    if (run == null) {
+      return; // The run has been discarded.
+    }
+    run.state = State.RUNNING;
+    run.unprobed = false;
+    run.toMs = ONGOING;
+    run.noticedMs = ONGOING;
+    run.downMs = ONGOING;
+    run.neededMs = ONGOING;
   }
 
-  private static void forget(NavigableMap<Long, ?> history, long beforeMs) {
-    history.headMap(Objects.requireNonNullElse(history.floorKey(beforeMs), beforeMs)).clear();
+  /**
+   * Records that the state of an instance is no longer known.
+   *
+   * @param confirmedMs when it was last confirmed running, unless an operation saw it later
+   * @param noticedMs when a failure was noticed; {@code ONGOING} if nothing is known to have failed
+   */
+  void unknown(Instance instance, long confirmedMs, long noticedMs) {
+    runsOf(instance)
+        .filter(run -> run.state != State.STOPPED)
+        .forEach(
+            run -> {
+              if (run.state == State.RUNNING) {
+                run.state = State.UNKNOWN;
+                run.toMs = Math.max(confirmedMs, run.seenMs);
+                run.neededMs = required.test(run) ? ONGOING : run.toMs;
+              }
+              run.noticedMs = Math.min(run.noticedMs, noticedMs);
+              run.unprobed = false;
+            });
+  }
+
+  /** Records that an instance is unknown until a probe reports, or until the cluster is idle. */
+  void unprobed(Instance instance, long confirmedMs) {
+    unknown(instance, confirmedMs, ONGOING);
+    runsOf(instance).forEach(run -> run.unprobed = run.state == State.UNKNOWN);
+  }
+
+  /** Records that an instance is not running, although its service may be running elsewhere. */
+  void gone(Instance instance, long confirmedMs, long noticedMs) {
+    unknown(instance, confirmedMs, noticedMs);
+    runsOf(instance).forEach(run -> run.state = State.STOPPED);
+  }
+
+  /** Records that an instance was seen to stop. Its service is down if no other one may run. */
+  void stopped(Instance instance, long confirmedMs, long atMs) {
+    gone(instance, confirmedMs, atMs);
+    markDownUnless(instance.service(), atMs, state -> state != State.STOPPED);
+  }
+
+  /**
+   * Records that an operation did not leave an instance running.
+   *
+   * @param state the state that the operation showed
+   * @param fromMs when the operation began
+   * @param toMs when it ended
+   */
+  void interrupted(Instance instance, State state, long fromMs, long toMs) {
+    Run run = active(instance);
+    if (run != null) {
+      run.missingMs = toMs;
+      unknown(instance, fromMs, fromMs);
+      if (state == State.STOPPED) {
+        stopped(instance, fromMs, toMs);
+      }
+    }
+  }
+
+  /**
+   * Records that a monitor did not find an instance running.
+   *
+   * @param previousMs when the monitor last ran, if it has run before
+   * @param recurring false for a probe
+   */
+  void monitorFailed(
+      Instance instance, State state, long previousMs, long atMs, boolean recurring) {
+    Run run = active(instance);
+    if (run == null) {
+      return;
+    }
+    boolean wasRunning = run.state == State.RUNNING;
+    run.missingMs = atMs;
+    run.failed |= wasRunning && recurring;
+    unknown(instance, run.monitored ? previousMs : run.seenMs, atMs);
+    if (state == State.STOPPED && wasRunning) {
+      stopped(instance, atMs, atMs);
+    } else if (state == State.STOPPED) {
+      gone(instance, atMs, atMs); // It may have moved to a node that has not been probed yet.
+    }
+  }
+
+  /** Records that the cluster starts an instance. Its service was down unless another one runs. */
+  void starting(Instance instance, long atMs) {
+    unknown(instance, atMs, atMs); // Its stop may have been implied, as on a restarted guest node.
+    markDownUnless(instance.service(), atMs, state -> state == State.RUNNING);
+  }
+
+  /** Records that all nodes have been probed, so that a service without an instance is down. */
+  void idle(long atMs) {
+    all().filter(run -> run.unprobed).forEach(run -> gone(run.instance, atMs, atMs));
+    runs.keySet().forEach(name -> markDownUnless(name, atMs, state -> state != State.STOPPED));
+  }
+
+  private void markDownUnless(String service, long atMs, Predicate<State> alive) {
+    if (runsOf(service).noneMatch(run -> alive.test(run.state))) {
+      runsOf(service)
+          .filter(run -> run.neededMs == ONGOING)
+          .forEach(run -> run.downMs = Math.min(run.downMs, atMs));
+    }
+  }
+
+  /**
+   * Records which services should run from now on, so that a requested stop is not an outage.
+   *
+   * @param managed the services that the cluster keeps running
+   * @param enabled the same services, and the unmanaged ones
+   */
+  void require(long atMs, Set<String> managed, Set<String> enabled) {
+    required = run -> (run.failed ? enabled : managed).contains(run.instance.service());
+    all()
+        .filter(run -> run.state != State.RUNNING && !required.test(run))
+        .forEach(run -> run.neededMs = Math.min(run.neededMs, atMs));
+  }
+
+  List<RunPeriod> runPeriods() {
+    return all().map(Run::toPeriod).toList();
+  }
+
+  /** Adds a saved period. Its instance is unknown unless the service was running or down. */
+  void restore(RunPeriod saved) {
+    Instance instance = new Instance(saved.service(), saved.service(), saved.node());
+    runsOf(instance)
+        .filter(earlier -> earlier.state == State.UNKNOWN)
+        .forEach(earlier -> earlier.state = State.STOPPED);
+    Run run = begin(instance, saved.fromMs());
+    run.toMs = saved.toMs();
+    run.noticedMs = saved.noticedMs();
+    run.downMs = saved.downMs();
+    run.neededMs = saved.neededMs();
+    if (saved.toMs() != ONGOING) {
+      run.state = saved.downMs() == ONGOING ? State.UNKNOWN : State.STOPPED;
+    }
+  }
+
+  /** Discards the runs that ended before the given time. */
+  void forget(long beforeMs) {
+    runs.values().forEach(list -> list.removeIf(run -> run.toMs < beforeMs));
+    runs.values().removeIf(List::isEmpty);
   }
 }

@@ -18,9 +18,11 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.ExecutedAction;
 import io.rulemaker.controller.report.Timeline.Kind;
+import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySet;
@@ -29,19 +31,15 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Builds a timeline from controller messages. The messages may have gaps, for example between two
- * leaders; the state of services during a gap is recorded as unknown. Not thread-safe.
+ * leaders; the state of services during a gap is unknown. Not thread-safe.
  */
 public final class TimelineBuilder {
   private static final int OUTPUT_LINES = 10;
@@ -56,7 +54,6 @@ public final class TimelineBuilder {
   static final String NO_QUORUM = "no quorum";
   private static final String QUORUM_REGAINED = "quorum regained";
 
-  private final RecordingCoverage coverage;
   private final List<TimelineEvent> events = new ArrayList<>();
   private final List<ExecutedAction> actions = new ArrayList<>();
   private final ServiceStates states = new ServiceStates();
@@ -66,28 +63,27 @@ public final class TimelineBuilder {
   private long toMs;
   private long term = -1;
 
-  /** The services that are not disabled, including the unmanaged ones. */
-  private Set<String> enabled = Set.of();
-
-  /** The enabled services that have failed and have not been seen running since. */
-  private final Set<String> failedServices = new HashSet<>();
-
   private boolean quorate = true;
+  private boolean fencingEnabled = true;
+  private volatile long detectionMs;
+
+  /** The time up to which no message has been missed; -1 unless the recording is live. */
+  private long confirmedMs = -1;
 
   /** Creates an empty timeline. {@code detectionMs} is the time needed to detect a node failure. */
   public TimelineBuilder(long detectionMs) {
-    this.coverage = new RecordingCoverage(detectionMs);
+    this.detectionMs = detectionMs;
   }
 
   /** Resumes from a saved timeline, which must be complete until its end. */
   public void resume(Timeline saved) {
     extendTo(saved.fromMs());
     extendTo(saved.toMs());
-    coverage.resume(saved.toMs());
+    confirmedMs = saved.toMs();
     events.addAll(saved.events());
     quorate = hasQuorum(events);
     actions.addAll(saved.actions());
-    states.restore(saved);
+    saved.runPeriods().forEach(states::restore);
   }
 
   /**
@@ -96,7 +92,7 @@ public final class TimelineBuilder {
    * @param idle whether it also has no actions in progress
    */
   public void confirm(long atMs, boolean idle) {
-    coverage.confirm(atMs);
+    confirmedMs = atMs;
     if (idle) {
       idle(atMs);
     }
@@ -104,12 +100,23 @@ public final class TimelineBuilder {
 
   /** Records that the leader has no actions in progress, so that all nodes have been probed. */
   public void idle(long atMs) {
-    services.idle(atMs);
+    if (!quorate) {
+      return; // Another partition may be running any service.
+    }
+    if (!fencingEnabled) {
+      services.assumeLostNodesAreDown(atMs);
+    }
+    states.idle(atMs);
   }
 
   /** Returns the time up to which the timeline is known to be complete. */
   public long completeMs() {
-    return coverage.completeMs(toMs);
+    return confirmedMs < 0 ? toMs : confirmedMs;
+  }
+
+  /** Returns when the leader last heard from a node whose loss or restart it reports now. */
+  private long lastContactMs(long atMs) {
+    return Math.min(atMs - detectionMs, completeMs());
   }
 
   /** Adds the next line of a recording and returns the resulting timeline events. */
@@ -125,7 +132,6 @@ public final class TimelineBuilder {
             .filter(action -> action.is(Task.STONITH))
             .forEach(action -> fencingStartsMs.putIfAbsent(action.node(), step.atMs()));
       }
-      coverage.closeGap();
     }
     return List.copyOf(events.subList(before, events.size()));
   }
@@ -146,23 +152,16 @@ public final class TimelineBuilder {
   /** Starts a recording segment, and fills the gap before it from the operation histories. */
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
-    long gapMs = fromMs < 0 ? atMs : Math.min(atMs, coverage.unobservedSinceMs(toMs));
-    coverage.beginSegment(gapMs, atMs);
+    long gapMs = Math.min(atMs, completeMs());
     extendTo(atMs);
     if (term != beginning.controller().term()) {
       term = beginning.controller().term();
       addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
     }
-    services.unobserved(gapMs, atMs);
+    services.unobserved(gapMs);
     configured(atMs, beginning.cib().child("configuration"));
     StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state, gapMs));
     quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
-    if (isAfterFirstStep(beginning)) {
-      // The leader has not changed, so its CIB shows every loss during the gap.
-      coverage.closeGap();
-    } else {
-      coverage.recordElection(atMs);
-    }
   }
 
   /** Returns whether a checkpoint includes the leader's first step, even if its decision failed. */
@@ -187,14 +186,9 @@ public final class TimelineBuilder {
     }
     boolean executor = services.isExecutor(node);
     if ("down".equals(state.get("expected"))) {
-      services.down(node, gapMs, beginning.atMs());
-    } else if (member || executor) {
+      services.shutDownUnobserved(node, beginning.atMs());
+    } else if (member || (executor && !FailCountAttributes.isMarkedLost(beginning.cib(), node))) {
       services.restore(node, state, gapMs, beginning.atMs());
-      if (executor && FailCountAttributes.isMarkedLost(beginning.cib(), node)) {
-        services.disconnected(node, gapMs);
-      }
-    } else {
-      services.lost(node, gapMs);
     }
   }
 
@@ -206,11 +200,8 @@ public final class TimelineBuilder {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
     cluster.nodes.stream().filter(node -> node.remote).forEach(n -> services.addExecutor(n.name));
-    enabled = ServiceLocations.enabled(cluster);
-    failedServices.retainAll(enabled);
-    Set<String> required = new HashSet<>(ServiceLocations.wanted(cluster));
-    required.addAll(failedServices);
-    states.require(atMs, required);
+    fencingEnabled = cluster.options().fencingEnabled;
+    states.require(atMs, ServiceLocations.wanted(cluster), ServiceLocations.enabled(cluster));
   }
 
   /** Returns whether the cluster has quorum after the given events. */
@@ -224,7 +215,7 @@ public final class TimelineBuilder {
   }
 
   private void quorum(long sinceMs, long atMs, boolean now) {
-    services.quorum(now ? atMs : sinceMs, now);
+    services.quorum(sinceMs, now);
     if (now != quorate) {
       quorate = now;
       addClusterEvent(atMs, now ? QUORUM_REGAINED : NO_QUORUM);
@@ -237,12 +228,14 @@ public final class TimelineBuilder {
    */
   public void runs(long atMs, Map<String, Set<String>> places) {
     extendTo(atMs);
-    states.activeOn(null).forEach(instance -> states.set(instance, atMs, State.STOPPED));
+    states.activeOn(node -> true).forEach(instance -> states.stopped(instance, atMs, atMs));
     places.forEach(
         (resource, nodes) -> {
           String service = resource.replaceFirst(":\\d+(?= |$)", ""); // A role may follow the ID.
           nodes.forEach(
-              node -> states.set(new Instance(service, resource, node), atMs, State.RUNNING));
+              node ->
+                  states.running(
+                      new Instance(service, resource, node), atMs, /* monitored= */ true));
         });
   }
 
@@ -269,22 +262,22 @@ public final class TimelineBuilder {
     change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
     for (String node : change.left()) {
       addEvent(atMs, Kind.NEWS, node, node + " left");
-      services.down(node, coverage.earliestFailureMs(atMs), atMs);
+      services.down(node, lastContactMs(atMs), atMs);
     }
-    quorum(coverage.earliestFailureMs(atMs), atMs, change.quorate());
+    quorum(lastContactMs(atMs), atMs, change.quorate());
   }
 
   private void lost(long atMs, String node) {
     addEvent(atMs, Kind.FAILURE, node, node + " was lost");
-    services.lost(node, coverage.earliestFailureMs(atMs));
+    services.lost(node, lastContactMs(atMs), atMs);
   }
 
   private void joined(long atMs, String node, Element history) {
     addEvent(atMs, Kind.NEWS, node, node + " joined");
     if (history == null) {
-      services.joined(node, coverage.earliestFailureMs(atMs));
+      services.joined(node, lastContactMs(atMs));
     } else {
-      services.restore(node, history, coverage.earliestFailureMs(atMs), atMs);
+      services.restore(node, history, lastContactMs(atMs), atMs);
     }
   }
 
@@ -302,7 +295,7 @@ public final class TimelineBuilder {
       addEvent(atMs, Kind.FAILURE, node, "fencing of " + node + " " + outcome);
     }
     if (end.confirmsTargetDown()) {
-      services.down(node, coverage.earliestFailureMs(atMs), atMs);
+      services.down(node, lastContactMs(atMs), atMs);
     }
   }
 
@@ -319,7 +312,9 @@ public final class TimelineBuilder {
     String failure = failure(request, result);
     boolean failed;
     if (request.is(Task.MONITOR)) {
-      failed = services.isRunning(request) && seen.service() != State.RUNNING;
+      failed =
+          states.isRunning(Observation.serviceOf(request.resource(), request.node()))
+              && seen.service() != State.RUNNING;
     } else if (seen.service() != null || request.is(Task.MIGRATE_TO)) {
       failed = !failure.isEmpty();
       actions.add(
@@ -328,33 +323,13 @@ public final class TimelineBuilder {
     } else {
       return;
     }
-    List<Instance> running = runningInstances(request);
     services.operation(request, seen, beganMs, endedMs);
-    if (failed && request.recurring()) {
-      running.stream().filter(each -> enabled.contains(each.service())).forEach(this::failed);
-    } else if (seen.service() == State.RUNNING) {
-      runningInstances(request).forEach(each -> failedServices.remove(each.service()));
-    }
     if (failed) {
       String service = InstanceIds.stripInstanceNumber(request.resource());
       String text = describeFailure(request, failure);
       extendTo(atMs);
       events.add(new TimelineEvent(atMs, Kind.FAILURE, service, text, lastLines(result.output())));
     }
-  }
-
-  private List<Instance> runningInstances(OperationRequest request) {
-    return Stream.of(
-            Observation.serviceOf(request.resource(), request.node()),
-            Observation.promotedOf(request.resource(), request.node()))
-        .filter(instance -> states.current(instance) == State.RUNNING)
-        .toList();
-  }
-
-  /** Records a failure, which is an outage even if the service is unmanaged. */
-  private void failed(Instance instance) {
-    failedServices.add(instance.service());
-    states.requireSinceLastRun(instance);
   }
 
   /** Returns the end of an agent's output, which usually names the cause of a failure. */
@@ -413,7 +388,6 @@ public final class TimelineBuilder {
       events.removeIf(each -> each.atMs() < beforeMs);
       actions.removeIf(each -> each.toMs() < beforeMs);
       states.forget(beforeMs);
-      services.forget(beforeMs);
     }
   }
 
@@ -432,44 +406,37 @@ public final class TimelineBuilder {
     if (!ongoing.isEmpty()) {
       addEvent(atMs, Kind.FAILURE, "", "continuation of incident " + ongoing.get(0).id());
     }
-    ongoing.stream()
-        .flatMap(incident -> incident.outages().stream())
-        .filter(Incident.Outage::ongoing)
-        .forEach(outage -> states.beginOutage(outage.service(), outage.from(), atMs));
+    for (Incident incident : ongoing) {
+      continueAt(atMs, incident.outages(), atMs);
+      continueAt(atMs, incident.unknown(), Timeline.ONGOING);
+    }
     if (!quorate) {
       addClusterEvent(atMs, NO_QUORUM);
     }
   }
 
-  public Timeline build() {
-    return new Timeline(
-        fromMs, toMs, events, actions, states.runPeriods(), states.unknownPeriods());
+  /** Adds an empty run period for each ongoing interruption, which makes it begin again. */
+  private void continueAt(long atMs, List<Interruption> interruptions, long downMs) {
+    interruptions.stream()
+        .filter(Interruption::ongoing)
+        .map(
+            each ->
+                new RunPeriod(
+                    each.service(), each.from(), atMs, atMs, atMs, downMs, Timeline.ONGOING))
+        .forEach(states::restore);
   }
 
-  /**
-   * Builds the timeline to save for {@link #resume}. A service is saved as unknown if a later
-   * message may still show that it was down: its executor has not reported to the leader yet, or
-   * the leader has just resumed after a pause.
-   *
-   * @param neededMs the time before which entries may be omitted
-   */
+  public Timeline build() {
+    return new Timeline(fromMs, toMs, events, actions, states.runPeriods());
+  }
+
+  /** Builds the timeline to save for {@link #resume}, without the entries before a time. */
   public Timeline checkpoint(long neededMs) {
-    Map<Instance, Long> unconfirmedMs = new HashMap<>(services.presumedSinceMs());
-    OptionalLong pause = coverage.unreportedPauseMs();
-    if (pause.isPresent()) {
-      states
-          .activeOn(null)
-          .forEach(each -> unconfirmedMs.merge(each, pause.getAsLong(), Math::min));
-    }
-    ServiceStates saved = states.copy();
-    unconfirmedMs.forEach(saved::doubt);
-    long earliestMs = unconfirmedMs.values().stream().reduce(pause.orElse(neededMs), Math::min);
-    return new Timeline(fromMs, toMs, events, actions, saved.runPeriods(), saved.unknownPeriods())
-        .within(Math.min(neededMs, earliestMs), completeMs());
+    return build().within(neededMs, completeMs());
   }
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */
   public void setFailureDetectionMs(long ms) {
-    coverage.setDetectionMs(ms);
+    detectionMs = ms;
   }
 }

@@ -18,7 +18,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.report.Incident;
-import io.rulemaker.controller.report.Incident.Outage;
+import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.fixtures.RetainedSize;
 import java.util.List;
@@ -83,6 +83,13 @@ class IncidentTest {
     return IncidentFinder.in(builder.build());
   }
 
+  private static List<Interruption> web(
+      String from, String to, long confirmedMs, long noticedMs, long endMs) {
+    return List.of(
+        new Interruption(
+            "web", from, to, BEGIN_MS + confirmedMs, BEGIN_MS + noticedMs, BEGIN_MS + endMs));
+  }
+
   @Test
   void reportsNodeFailureWithResultingOutage() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
@@ -97,8 +104,7 @@ class IncidentTest {
     assertEquals(1, incidents().size());
     assertEquals("s1 was lost", incident.summary());
     assertEquals("s1", incident.subject());
-    assertEquals(
-        List.of(new Outage("web", "s1", "s2", BEGIN_MS + 59_000, 7_000, 90)), incident.outages());
+    assertEquals(web("s1", "s2", 59_000, 60_000, 66_000), incident.outages());
     assertEquals("fence on s1 took 4.0 s", incident.longestStep());
     assertEquals("s1 was lost", incident.decisions().get(0).text());
     assertEquals(List.of("* Move web ( s1 )"), incident.decisions().get(0).details());
@@ -113,9 +119,7 @@ class IncidentTest {
     operation(43_000, "start", "web", "s1", 0, 1_000);
     Incident incident = incidents().get(0);
     assertEquals("web: monitor on s1 returned 'Not running' (disk full)", incident.summary());
-    assertEquals(
-        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 29_995, 13_005, 2_000)),
-        incident.outages());
+    assertEquals(web("s1", "s1", 30_000, 40_000, 43_000), incident.outages());
   }
 
   @Test
@@ -126,17 +130,19 @@ class IncidentTest {
     loss(16_000, "s2");
     operation(18_000, "start", "web", "s3", 0, 500);
     assertEquals(
-        "s1 was lost: 1 service was down for an unknown time of at most 5.0 s",
+        "s1 was lost: 1 service was down (2.0 s until noticed, then 3.0 s)",
         incidents().get(0).account());
   }
 
   @Test
-  void marksOutageAsOngoingWhileServiceIsDown() {
+  void reportsServiceOnUnfencedNodeAsUnknown() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     decision(62_000, "fencing of s1 failed");
     assertEquals(
-        "s1 was lost: ONGOING: web possibly down since 11:07:39Z", incidents().get(0).account());
+        "s1 was lost: ONGOING: web in an unknown state since 11:07:40.0Z",
+        incidents().get(0).account());
+    assertEquals(List.of(), incidents().get(0).outages());
   }
 
   /** A requested move is not an incident, and losing one of several instances is not an outage. */
@@ -172,7 +178,7 @@ class IncidentTest {
     operation(61_000, "stop", "web", "s3", 0, 1_000);
     Timeline later = builder.build().until(BEGIN_MS + 90_000);
     assertEquals(
-        "s1 was lost: ONGOING: web possibly down since 11:07:40Z (no quorum)",
+        "s1 was lost: ONGOING: web possibly down since 11:07:40.0Z (no quorum)",
         IncidentFinder.in(later).get(0).account());
 
     // s1 returns and becomes leader; s2 is fenced.
@@ -184,7 +190,7 @@ class IncidentTest {
     operation(99_000, "start", "web", "s1", 0, 1_000);
     assertEquals(1, incidents().size(), incidents().toString());
     assertEquals(
-        "s1 was lost: 1 service was down for an unknown time of at most 39.0 s",
+        "s1 was lost: 1 service was down (0.0 s until noticed, then 39.0 s)",
         incidents().get(0).account());
     assertEquals(39_000, incidents().get(0).toMs() - incidents().get(0).fromMs());
   }
@@ -201,7 +207,7 @@ class IncidentTest {
     restarted.runs(BEGIN_MS + 80_000, Map.of());
     restarted.runs(BEGIN_MS + 90_000, Map.of("web", Set.of("s2")));
     assertEquals(
-        List.of(new Outage("web", "s1", "s2", BEGIN_MS + 59_000, 31_000, 0)),
+        web("s1", "s2", 59_000, 60_000, 90_000),
         IncidentFinder.in(restarted.build()).get(0).outages());
   }
 
@@ -228,12 +234,11 @@ class IncidentTest {
     operation(11_000, "stop", "web", "s1", 0, 900);
     builder.addClusterEvent(BEGIN_MS + 60_000, "later");
     Incident incident = incidents().get(0);
-    assertEquals("s1 is on standby: ONGOING: web down since 11:06:50Z", incident.account());
+    assertEquals("s1 is on standby: ONGOING: web down since 11:06:50.1Z", incident.account());
     configured(70_000, STOPPED);
     builder.addClusterEvent(BEGIN_MS + 90_000, "later");
     assertEquals(
-        List.of(new Outage("web", "s1", Incident.ON_REQUEST, BEGIN_MS + 10_100, 59_900, 59_000)),
-        incidents().get(0).outages());
+        web("s1", Incident.ON_REQUEST, 10_100, 10_100, 70_000), incidents().get(0).outages());
   }
 
   @Test
@@ -245,9 +250,7 @@ class IncidentTest {
     configured(45_000, unmanaged);
     configured(50_000, "");
     operation(52_000, "start", "web", "s1", 0, 1_000);
-    assertEquals(
-        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 30_000, 22_000, 11_000)),
-        incidents().get(0).outages());
+    assertEquals(web("s1", "s1", 30_000, 40_000, 52_000), incidents().get(0).outages());
   }
 
   @Test
@@ -324,19 +327,18 @@ class IncidentTest {
     operation(12_000, "stop", "web", "s1", 0, 1_000);
     joinWithHistory(builder, 60_000, 15_000);
 
-    assertEquals(
-        List.of(new Outage("web", "s1", "s2", BEGIN_MS + 11_000, 4_999, 0)),
-        incidents().get(0).outages());
+    assertEquals(web("s1", "s2", 11_000, 11_000, 15_999), incidents().get(0).outages());
   }
 
   @Test
-  void reportsNoDowntimeIfOnlyTheRoleChangedOnNodeThatWasOutOfContact() throws CibException {
+  void reportsNoOutageIfOnlyTheRoleChangedOnNodeThatWasOutOfContact() throws CibException {
     operation(1_000, "start", "web", "s2", 0, 10);
     loss(10_000, "s2");
-    String promote = "operation='promote' last-rc-change='%d' running-since='%d'";
-    joinWithEntry(builder, 60_000, promote.formatted(seconds(30_000), seconds(1_000)));
+    String promote = "operation='promote' last-rc-change='%d'";
+    joinWithEntry(builder, 60_000, promote.formatted(seconds(30_000)));
 
-    assertEquals("s2 was lost: no downtime", incidents().get(0).account());
+    assertEquals(
+        "s2 was lost: 1 service was in an unknown state for 21.9 s", incidents().get(0).account());
   }
 
   @Test
@@ -348,16 +350,6 @@ class IncidentTest {
     assertEquals(
         List.of(Timeline.ONGOING),
         builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
-  }
-
-  @Test
-  void failureFoundByFirstMonitorMayDateBackToStartThatWasRecordedLate() throws CibException {
-    loss(10_000, "s2");
-    String start = "operation='start' last-rc-change='%d' running-since='%d'";
-    joinWithEntry(builder, 60_000, start.formatted(seconds(60_000), seconds(11_000)));
-    operation(61_000, "monitor", "web", "s2", 7, 10);
-
-    assertEquals(BEGIN_MS + 12_000, builder.build().runPeriods().get(0).toMs());
   }
 
   @Test
@@ -374,20 +366,7 @@ class IncidentTest {
     operation(60_000, "monitor", "web", "s1", 7, 5);
     operation(62_000, "start", "web", "s1", 0, 1_000);
 
-    assertEquals(
-        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 1_001, 60_999, 1_000)),
-        incidents().get(0).outages());
-  }
-
-  @Test
-  void backdatesOutageWhenPausedLeaderReportsNodeLossLate() {
-    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
-    builder.confirm(BEGIN_MS + 1_000, true);
-    builder.confirm(BEGIN_MS + 2_000, true);
-    builder.confirm(BEGIN_MS + 30_000, true);
-    loss(30_500, "s1");
-
-    assertEquals(BEGIN_MS + 2_000, incidents().get(0).outages().get(0).fromMs());
+    assertEquals(web("s1", "s1", 1_000, 60_000, 62_000), incidents().get(0).outages());
   }
 
   @Test
@@ -398,7 +377,7 @@ class IncidentTest {
         BEGIN_MS + 60_000,
         new Event.MembershipChanged("s3", List.of(), List.of("s1", "s2"), List.of(), false));
     assertEquals(
-        "s1 was lost: ONGOING: web possibly down since 11:07:39Z (no quorum)",
+        "s1 was lost: ONGOING: web in an unknown state since 11:07:40.0Z (no quorum)",
         incidents().get(0).account());
 
     builder.take(
@@ -420,23 +399,7 @@ class IncidentTest {
   }
 
   @Test
-  void reportsUpperBoundOfDowntimeAfterFullClusterOutage() throws CibException {
-    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
-    TimelineBuilder restarted = new TimelineBuilder(1_000);
-    restarted.resume(builder.build().until(BEGIN_MS + 60_000));
-    newLeader(restarted, 300_000);
-    joinWithHistory(restarted, 300_000, 299_000);
-
-    Incident incident = IncidentFinder.in(restarted.build()).get(0);
-    assertEquals(
-        "this member was down or had no leader: 1 service was down for an unknown time of at most"
-            + " 239.9 s",
-        incident.account());
-    assertEquals(239_999, incident.toMs() - incident.fromMs());
-  }
-
-  @Test
-  void reportsNoDowntimeIfProbeFindsServiceOnLostNodeStillRunning() {
+  void reportsNoOutageIfProbeFindsServiceOnLostNodeStillRunning() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     builder.take(
@@ -444,7 +407,8 @@ class IncidentTest {
         new Event.MembershipChanged("s2", List.of("s1"), List.of(), List.of(), true));
     operation(66_000, "probe", "web", "s1", 0, 10);
 
-    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+    assertEquals(List.of(), incidents().get(0).outages());
+    assertEquals(web("s1", "s1", 59_000, 60_000, 66_000), incidents().get(0).unknown());
   }
 
   @Test
@@ -473,12 +437,10 @@ class IncidentTest {
 
     assertEquals(1, incidents().size());
     assertEquals("continuation of incident " + first.id(), incidents().get(0).summary());
+    assertEquals(web("s1", "s1", 45_000, 45_000, 48_000), incidents().get(0).outages());
     assertEquals(
-        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 45_000, 3_000, 0)),
-        incidents().get(0).outages());
-    assertEquals(
-        "web: monitor on s1 returned 'Not running' (disk full): 1 service was down for"
-            + " 5.0 s to 15.0 s; continued in the next incident",
+        "web: monitor on s1 returned 'Not running' (disk full): 1 service was down"
+            + " (10.0 s until noticed, then 5.0 s); continued in the next incident",
         first.asContinued().account());
   }
 
@@ -495,49 +457,9 @@ class IncidentTest {
     assertEquals("no quorum", incidents().get(0).blocker());
   }
 
-  @Test
-  void savesServicesAsUnknownUntilPausedLeaderHasCaughtUp() {
-    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
-    builder.confirm(BEGIN_MS + 5_000, true);
-    builder.confirm(BEGIN_MS + 20_000, true);
-    assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
-
-    builder.confirm(BEGIN_MS + 21_500, true);
-    assertEquals(Timeline.ONGOING, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
-  }
-
-  /** Another leader may have stopped the service, and the executor has not reported yet. */
-  @Test
-  void savesServiceOnExecutorAsUnknownUntilLeaderIsIdle() throws CibException {
-    builder.take(BEGIN_MS, new Event.RemoteJoined("s2"));
-    operation(1_000, "start", "web", "s2", 0, 10);
-    for (long atMs = 1_000; atMs <= 5_000; atMs += 1_000) {
-      builder.confirm(BEGIN_MS + atMs, true);
-    }
-    newLeader(builder, 30_000);
-    joinWithHistory(builder, 30_000, 1_000);
-
-    assertEquals(Timeline.ONGOING, builder.build().runPeriods().get(0).toMs());
-    assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
-
-    operation(30_200, "start", "s2", "s1", 0, 10); // The connection to the executor.
-    assertEquals(BEGIN_MS + 5_000, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
-    builder.idle(BEGIN_MS + 30_500);
-    assertEquals(Timeline.ONGOING, builder.checkpoint(BEGIN_MS).runPeriods().get(0).toMs());
-  }
-
   private void migrate(long atMs, String task, String node) {
     operation(
         atMs, task, "web", node, 0, 100, Map.of("migrate_source", "s1", "migrate_target", "s2"));
-  }
-
-  @Test
-  void sourceOfMigrationIsUnknownIfTargetIsLost() {
-    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
-    migrate(10_000, "migrate_to", "s1");
-    loss(20_000, "s2");
-
-    assertEquals(BEGIN_MS + 10_000, builder.build().runPeriods().get(0).toMs());
   }
 
   @Test
@@ -551,16 +473,109 @@ class IncidentTest {
     assertEquals("s2 was lost: no downtime", incidents().get(0).account());
   }
 
-  /** An administrator may have started the service at any time before the probe. */
   @Test
-  void endsMinimumDowntimeAtLastStopIfProbeFindsServiceRunning() {
+  void endsOutageWhenProbeFindsServiceRunning() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     operation(40_000, "monitor", "web", "s1", 7, 0);
     operation(41_000, "stop", "web", "s1", 0, 100);
     operation(600_000, "probe", "web", "s1", 0, 10);
 
+    assertEquals(web("s1", "s1", 30_000, 40_000, 600_000), incidents().get(0).outages());
+  }
+
+  @Test
+  void reportsFullClusterOutageFromLastSavedConfirmation() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s2")));
+    TimelineBuilder restarted = new TimelineBuilder(1_000);
+    restarted.resume(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(restarted, 300_000);
+    restarted.take(
+        BEGIN_MS + 300_000,
+        new Event.MembershipChanged("s2", List.of("s2"), List.of(), List.of(), true));
+    restarted.idle(BEGIN_MS + 301_000);
+    joinWithHistory(restarted, 305_000, 303_000);
+
     assertEquals(
-        List.of(new Outage("web", "s1", "s1", BEGIN_MS + 30_000, 570_000, 1_000)),
-        incidents().get(0).outages());
+        "this member was down or had no leader: 1 service was down (241.0 s until noticed, then 2.9 s)",
+        IncidentFinder.in(restarted.build()).get(0).account());
+  }
+
+  /** Failed decisions interrupt the recording, and a refresh replaces the start with a probe. */
+  @Test
+  void reportsNoOutageIfRefreshErasesStartDuringGapInRecording() throws CibException {
+    operation(28_400, "start", "web", "s2", 0, 10);
+    builder.confirm(BEGIN_MS + 29_000, false);
+    newLeader(builder, 58_000);
+    joinWithEntry(
+        builder, 58_000, "operation='monitor' last-rc-change='%d'".formatted(seconds(45_000)));
+    builder.confirm(BEGIN_MS + 60_000, true);
+
+    assertEquals(List.of(), incidents());
+    assertEquals(
+        List.of(BEGIN_MS + 29_000, Timeline.ONGOING),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
+  }
+
+  @Test
+  void reportsNoOutageIfProbesFindThatServiceMovedDuringGapInRecording() throws CibException {
+    operation(1_000, "start", "web", "s1", 0, 10);
+    newLeader(builder, 58_000);
+    operation(59_000, "probe", "web", "s1", 7, 10);
+    operation(60_000, "probe", "web", "s2", 0, 10);
+    builder.confirm(BEGIN_MS + 61_000, true);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsNoOutageWhileAnotherInstanceMayBeRunning() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1", "s2")));
+    loss(60_000, "s2");
+    operation(62_000, "stop", "web", "s1", 0, 1_000);
+    builder.confirm(BEGIN_MS + 63_000, true);
+
+    assertEquals(List.of(), incidents().get(0).outages());
+    assertEquals(web("s1", "", 61_000, 61_000, 62_000), incidents().get(0).unknown());
+  }
+
+  @Test
+  void reportsServiceOnLostNodeAsDownIfFencingIsDisabled() throws CibException {
+    Element configuration =
+        CibReader.parse(
+            """
+            <configuration><crm_config><cluster_property_set id="p">
+              <nvpair id="s" name="stonith-enabled" value="false"/>
+            </cluster_property_set></crm_config><nodes/><resources>
+              <primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>
+            </resources><constraints/></configuration>
+            """,
+            "test",
+            "configuration");
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    builder.take(BEGIN_MS, new Event.ConfigurationChanged(configuration, "a change", "test"));
+    loss(60_000, "s1");
+    builder.idle(BEGIN_MS + 60_000);
+
+    assertEquals("s1 was lost: ONGOING: web down since 11:07:40.0Z", incidents().get(0).account());
+  }
+
+  @Test
+  void reportsOutageIfServiceIsStartedAgainAfterImpliedStop() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("guest")));
+    loss(9_000, "s3");
+    operation(12_000, "start", "web", "guest", 0, 1_000);
+
+    assertEquals(web("guest", "guest", 11_000, 11_000, 12_000), incidents().get(0).outages());
+  }
+
+  @Test
+  void liveMigrationDoesNotInterruptService() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(9_000, "s3");
+    migrate(10_000, "migrate_to", "s1");
+    migrate(11_000, "migrate_from", "s2");
+    operation(12_000, "stop", "web", "s1", 0, 100);
+
+    assertEquals("s3 was lost: no downtime", incidents().get(0).account());
   }
 }

@@ -3,10 +3,12 @@ package io.rulemaker.controller.report;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A failure and its consequences, or an operator change that unintentionally took services down. An
@@ -17,7 +19,8 @@ import java.util.stream.Collectors;
  * @param subject the node or resource that failed first; empty if nothing failed
  * @param summary a one-line description of the first failure or of the change
  * @param failures all failures, in chronological order
- * @param outages the service outages during the incident
+ * @param outages the interruptions in which a service was observed to be down
+ * @param unknown the interruptions in which a service may have kept running
  * @param decisions the cluster's decisions, each with its causes
  * @param longestStep the longest step of the recovery; empty if there is none
  * @param blocker why services are still down, such as {@code no quorum}; empty if the incident is
@@ -31,7 +34,8 @@ public record Incident(
     String subject,
     String summary,
     List<String> failures,
-    List<Outage> outages,
+    List<Interruption> outages,
+    List<Interruption> unknown,
     List<TimelineEvent> decisions,
     String longestStep,
     String blocker,
@@ -50,42 +54,51 @@ public record Incident(
     Require.present(id, "id");
     failures = Require.all(failures, "failures");
     outages = Require.all(outages, "outages");
+    unknown = Require.all(unknown, "unknown");
     decisions = Require.all(decisions, "decisions");
     blocker = blocker == null ? "" : blocker; // Incidents saved by older versions have no blocker.
   }
 
   /**
-   * A period during which a service was not known to be running on any node. The real downtime is
-   * between {@code minDurationMs} and {@code durationMs}.
+   * A period during which a service was not confirmed running on any node. Times are in ms since
+   * the Unix epoch.
    *
    * @param from the node where it last ran
-   * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
-   *     no longer supposed to run; {@link #CONTINUED} if a later incident covers the rest
+   * @param to the node where it ran again; empty if it has not yet; {@link #ON_REQUEST} if it is no
+   *     longer supposed to run; {@link #CONTINUED} if a later incident covers the rest
+   * @param confirmedMs when it was last confirmed running
+   * @param noticedMs when its failure was noticed, or its stop began
+   * @param endMs when it was confirmed running again, or else the end of the period
    */
-  public record Outage(
-      String service, String from, String to, long fromMs, long durationMs, long minDurationMs) {
-    /** Describes the downtime, such as {@code 1.0 s to 4.2 s}. */
-    public String downtime() {
-      return range(minDurationMs, durationMs);
+  public record Interruption(
+      String service, String from, String to, long confirmedMs, long noticedMs, long endMs) {
+    /** Returns the time from the last confirmation to the end, in ms. */
+    public long durationMs() {
+      return endMs - confirmedMs;
     }
 
-    /** Returns whether the service is still down. */
+    /** Returns whether the service is still required and has not been seen running again. */
     public boolean ongoing() {
       return to.isEmpty();
     }
 
-    private Outage asContinued() {
+    /** Describes what was observed and when (UTC). */
+    public String describe() {
+      String end =
+          switch (to) {
+            case "" -> "not seen running since";
+            case ON_REQUEST, CONTINUED -> to + " at " + time(endMs);
+            default -> "running again on " + to + " at " + time(endMs);
+          };
+      return "%s last confirmed running on %s at %s, noticed at %s, %s"
+          .formatted(service, from, time(confirmedMs), time(noticedMs), end);
+    }
+
+    private Interruption asContinued() {
       return ongoing()
-          ? new Outage(service, from, CONTINUED, fromMs, durationMs, minDurationMs)
+          ? new Interruption(service, from, CONTINUED, confirmedMs, noticedMs, endMs)
           : this;
     }
-  }
-
-  private static String range(long minMs, long maxMs) {
-    if (minMs == 0) {
-      return "an unknown time of at most " + seconds(maxMs);
-    }
-    return minMs / 100 == maxMs / 100 ? seconds(maxMs) : seconds(minMs) + " to " + seconds(maxMs);
   }
 
   public Incident withRemedy(String command) {
@@ -97,6 +110,7 @@ public record Incident(
         summary,
         failures,
         outages,
+        unknown,
         decisions,
         longestStep,
         blocker,
@@ -105,9 +119,19 @@ public record Incident(
 
   /** Returns this incident as a final report, with its ongoing outages marked as continued. */
   public Incident asContinued() {
-    List<Outage> marked = outages.stream().map(Outage::asContinued).toList();
     return new Incident(
-        id, fromMs, toMs, subject, summary, failures, marked, decisions, longestStep, "", remedy);
+        id,
+        fromMs,
+        toMs,
+        subject,
+        summary,
+        failures,
+        outages.stream().map(Interruption::asContinued).toList(),
+        unknown.stream().map(Interruption::asContinued).toList(),
+        decisions,
+        longestStep,
+        "",
+        remedy);
   }
 
   /** Returns the ID of an incident whose cause occurred at a time, in ms since the Unix epoch. */
@@ -115,14 +139,18 @@ public record Incident(
     return Instant.ofEpochSecond(Math.floorDiv(causeMs, 1000L)).toString();
   }
 
-  /** Returns whether a service that should be running is still down. */
-  public boolean ongoing() {
-    return outages.stream().anyMatch(Outage::ongoing);
+  private Stream<Interruption> interruptions() {
+    return Stream.concat(outages.stream(), unknown.stream());
   }
 
-  /** Returns whether a later incident covers the rest of an outage. */
+  /** Returns whether a service that should be running is still down or unknown. */
+  public boolean ongoing() {
+    return interruptions().anyMatch(Interruption::ongoing);
+  }
+
+  /** Returns whether a later incident covers the rest of an interruption. */
   public boolean continued() {
-    return outages.stream().anyMatch(outage -> outage.to().equals(CONTINUED));
+    return interruptions().anyMatch(each -> each.to().equals(CONTINUED));
   }
 
   /** Returns a one-line summary of the cause and the resulting outages. */
@@ -130,38 +158,65 @@ public record Incident(
     if (ongoing()) {
       return summary + ": " + describeOngoingOutages();
     }
-    long maxMs = longestTotalMs(Outage::durationMs);
-    if (maxMs == 0) {
-      return summary + ": no downtime";
+    List<String> parts = new ArrayList<>();
+    if (!outages.isEmpty()) {
+      parts.add(
+          "%s down (%s until noticed, then %s)"
+              .formatted(
+                  countServices(outages),
+                  longestTotal(outages, each -> each.noticedMs() - each.confirmedMs()),
+                  longestTotal(outages, each -> each.endMs() - each.noticedMs())));
     }
-    long count = outages.stream().map(Outage::service).distinct().count();
-    String services = count + (count == 1 ? " service was" : " services were");
-    return summary
-        + ": "
-        + services
-        + " down for "
-        + range(longestTotalMs(Outage::minDurationMs), maxMs)
-        + (continued() ? "; " + CONTINUED : "");
+    if (!unknown.isEmpty()) {
+      String duration = longestTotal(unknown, Interruption::durationMs);
+      parts.add(countServices(unknown) + " in an unknown state for " + duration);
+    }
+    if (continued()) {
+      parts.add(CONTINUED);
+    }
+    return summary + ": " + (parts.isEmpty() ? "no downtime" : String.join("; ", parts));
   }
 
-  /** Adds up the outages of each service, and returns the largest sum. */
-  private long longestTotalMs(ToLongFunction<Outage> durationMs) {
+  private static String countServices(List<Interruption> interruptions) {
+    long count = interruptions.stream().map(Interruption::service).distinct().count();
+    return count + (count == 1 ? " service was" : " services were");
+  }
+
+  /** Adds up a duration for each service, and formats the largest sum. */
+  private static String longestTotal(List<Interruption> all, ToLongFunction<Interruption> ms) {
     Map<String, Long> totals =
-        outages.stream()
-            .collect(Collectors.groupingBy(Outage::service, Collectors.summingLong(durationMs)));
-    return totals.values().stream().reduce(0L, Math::max);
+        all.stream()
+            .collect(Collectors.groupingBy(Interruption::service, Collectors.summingLong(ms)));
+    return seconds(totals.values().stream().reduce(0L, Math::max));
   }
 
-  /** Describes which services are still down, since when (UTC) and, if known, why. */
+  /** Describes which services are still down or unknown, since when (UTC) and, if known, why. */
   public String describeOngoingOutages() {
-    List<Outage> ongoing = outages.stream().filter(Outage::ongoing).toList();
-    long longestMs = ongoing.stream().mapToLong(Outage::durationMs).max().orElse(0);
+    // Without quorum, this member cannot see whether another partition has recovered a service.
+    String down = blocker.isEmpty() ? "down" : "possibly down";
     return "ONGOING: "
-        + ongoing.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))
-        + (ongoing.stream().allMatch(each -> each.minDurationMs() > 0) ? "" : " possibly")
-        + " down since "
-        + Instant.ofEpochSecond((toMs - longestMs) / 1000).toString().substring(11)
+        + Stream.of(describeOngoing(outages, down), describeOngoing(unknown, "in an unknown state"))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("; "))
         + (blocker.isEmpty() ? "" : " (" + blocker + ")");
+  }
+
+  private static String describeOngoing(List<Interruption> all, String state) {
+    List<Interruption> ongoing = all.stream().filter(Interruption::ongoing).toList();
+    if (ongoing.isEmpty()) {
+      return "";
+    }
+    long sinceMs = ongoing.stream().mapToLong(Interruption::noticedMs).min().orElseThrow();
+    return ongoing.stream().map(Interruption::service).sorted().collect(Collectors.joining(", "))
+        + " "
+        + state
+        + " since "
+        + time(sinceMs);
+  }
+
+  /** Formats a time of day in UTC, such as {@code 02:15:07.3Z}. */
+  private static String time(long atMs) {
+    return idAt(atMs).substring(11, 19) + "." + Math.floorMod(atMs, 1000) / 100 + "Z";
   }
 
   /** Formats a duration for operators, such as {@code 2.3 s}. */

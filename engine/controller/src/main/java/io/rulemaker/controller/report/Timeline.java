@@ -9,24 +9,21 @@ import java.util.List;
  * @param events the events, in chronological order
  * @param actions the actions executed on nodes, in order of completion
  * @param runPeriods the periods during which services are known to have run on each node
- * @param unknownPeriods the periods during which services may or may not have run
  */
 public record Timeline(
     long fromMs,
     long toMs,
     List<TimelineEvent> events,
     List<ExecutedAction> actions,
-    List<RunPeriod> runPeriods,
-    List<UnknownPeriod> unknownPeriods) {
+    List<RunPeriod> runPeriods) {
 
-  /** The end time of a {@code RunPeriod} that is still ongoing. */
+  /** The time of something in a {@code RunPeriod} that has not happened yet. */
   public static final long ONGOING = Long.MAX_VALUE;
 
   public Timeline {
     events = Require.all(events, "events");
     actions = Require.all(actions, "actions");
     runPeriods = Require.all(runPeriods, "runPeriods");
-    unknownPeriods = Require.copyOrEmpty(unknownPeriods, "unknownPeriods");
   }
 
   /** Returns the part of the timeline within a period. */
@@ -38,15 +35,12 @@ public record Timeline(
         actions.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList(),
         runPeriods.stream()
             .filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs)
-            .toList(),
-        unknownPeriods.stream()
-            .filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs)
             .toList());
   }
 
   /** Returns a copy extended to a later end time, with no additional events. */
   public Timeline until(long nowMs) {
-    return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods, unknownPeriods);
+    return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods);
   }
 
   /** The category of a {@link TimelineEvent}. */
@@ -88,19 +82,20 @@ public record Timeline(
    * A period during which a service ran on a node.
    *
    * @param service the service name, or {@code NAME (promoted)} for its promoted role
-   * @param toMs the end time; {@link #ONGOING} if it is still running
+   * @param toMs when it was last confirmed running; {@link #ONGOING} if it is still running
+   * @param noticedMs when its failure was noticed or its stop began; {@link #ONGOING} if neither
+   *     was observed
+   * @param downMs when the service was next observed to run on no node; {@link #ONGOING} if it was
+   *     not. The time until the next period is an outage only if it includes this observation.
    * @param neededMs the time at which the service stopped being required; {@link #ONGOING} unless
    *     the service was stopped on request, deleted or made unmanaged
    */
-  public record RunPeriod(String service, String node, long fromMs, long toMs, long neededMs) {}
-
-  /**
-   * A period during which a service may or may not have run: it was starting, stopping or failing,
-   * its node was unreachable, or the recording member had no leader with quorum.
-   *
-   * @param service the service; empty for all services
-   * @param node the node; empty for all nodes
-   * @param toMs the end time; {@link #ONGOING} if the state is still unknown
-   */
-  public record UnknownPeriod(String service, String node, long fromMs, long toMs) {}
+  public record RunPeriod(
+      String service,
+      String node,
+      long fromMs,
+      long toMs,
+      long noticedMs,
+      long downMs,
+      long neededMs) {}
 }

@@ -146,7 +146,6 @@ public final class HistoryWriter {
     String exitCode = Integer.toString(ending.exitCode());
     String status = Integer.toString(ending.status());
     String at = Long.toString(ending.atSeconds());
-    String runningSince = RunningSince.after(entry, operation);
     entry
         .set("operation_key", operation.agent().resource() + "_" + task + "_" + interval)
         .set("operation", task)
@@ -161,7 +160,6 @@ public final class HistoryWriter {
         .set("last-rc-change", at)
         .set("exec-time", Long.toString(ending.execTimeMs()))
         .set("queue-time", "0")
-        .set(RunningSince.ATTRIBUTE, runningSince)
         .set(UNCONFIRMED, null)
         .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, null);
     if (operation.migrationSource() != null) {

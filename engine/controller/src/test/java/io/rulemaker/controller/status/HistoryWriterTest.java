@@ -58,31 +58,6 @@ class HistoryWriterTest {
   }
 
   @Test
-  void keepsStartTimeAcrossRoleChangesUntilResourceStops() {
-    execute("start", 100);
-    assertEquals("100", execute("promote", 200).get("running-since"));
-    assertEquals("100", execute("demote", 300).get("running-since"));
-    assertNull(execute("stop", 400).get("running-since"));
-  }
-
-  @Test
-  void discardsStartTimeAfterFailure() {
-    execute("start", 100);
-    execute("promote", 200);
-    assertEquals("100", execute("reload", 210).get("running-since"));
-    writer.record(state, "db", operation(DUMMY, "monitor", 10_000, Ending.simulated(1, "", 250)));
-    assertNull(execute("demote", 300).get("running-since"));
-  }
-
-  /** Records an operation as pending and then as successful, and returns its entry. */
-  private Element execute(String task, long atSeconds) {
-    writer.record(state, "db", operation(DUMMY, task, 0, Ending.pending("key", atSeconds)));
-    Ending done = new Ending(0, "", 0, 0, "key", atSeconds, null);
-    writer.record(state, "db", operation(DUMMY, task, 0, done));
-    return histories().get(0).child("lrm_rsc_op");
-  }
-
-  @Test
   void writesToFirstOfTwoHistoriesWithSameResourceId() {
     Element resources = state.getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (int i = 0; i < 2; i++) {

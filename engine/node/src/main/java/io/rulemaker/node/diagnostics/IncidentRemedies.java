@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Computes the suggested fix for an incident in the background. Starting a worker process can take
  * many seconds on a busy host, and the recorder must keep polling: if the leader fails, all time
- * since the last poll counts as possible downtime. Not thread-safe.
+ * since the last poll is unobserved. Not thread-safe.
  */
 final class IncidentRemedies {
   private static final Logger LOG = LoggerFactory.getLogger(IncidentRemedies.class);

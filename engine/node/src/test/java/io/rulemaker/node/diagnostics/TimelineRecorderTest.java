@@ -13,7 +13,7 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.report.Incident;
-import io.rulemaker.controller.report.Incident.Outage;
+import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Incidents;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
@@ -91,7 +91,7 @@ class TimelineRecorderTest {
     List<Incident> incidents = recorded(1);
     assertEquals("n1 was lost", incidents.get(0).summary());
     assertTrue(
-        incidents.get(0).outages().stream().anyMatch(each -> each.service().equals("apache")),
+        incidents.get(0).unknown().stream().anyMatch(each -> each.service().equals("apache")),
         incidents.toString());
     Path file = directory.resolve("incidents").resolve(incidents.get(0).id() + ".json");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -110,13 +110,11 @@ class TimelineRecorderTest {
     lines.add(segmentStart(BEGIN_MS + 80_000));
     Incident resolved = recorded(2).get(0);
     assertEquals(incidents.get(0).id(), resolved.id());
-    assertEquals(
-        "n1 was lost: 3 services were down for an unknown time of at most 30.9 s",
-        resolved.account());
+    assertEquals("n1 was lost: 3 services were in an unknown state for 30.9 s", resolved.account());
     assertEquals(List.of(resolved), incidents(timelineRecorder(), null).incidents());
   }
 
-  /** Time that the recorder does not observe would count as possible downtime. */
+  /** The state of services is unknown for any time that the recorder does not observe. */
   @Test
   @Tag("system")
   void keepsRecordingWhileSuggestedFixIsComputed() throws Exception {
@@ -235,7 +233,7 @@ class TimelineRecorderTest {
       assertEquals("n1 was lost", first.summary());
       assertEquals(
           List.of(Incident.CONTINUED),
-          first.outages().stream().map(Outage::to).distinct().toList());
+          first.outages().stream().map(Interruption::to).distinct().toList());
       assertEquals(
           2 + TimelineRetention.MAX_INCIDENT_ENTRIES,
           incidents(recorder, first.id()).timeline().events().size());
@@ -271,7 +269,7 @@ class TimelineRecorderTest {
   }
 
   private static List<String> servicesOf(Incident incident) {
-    return incident.outages().stream().map(Outage::service).sorted().toList();
+    return incident.outages().stream().map(Interruption::service).sorted().toList();
   }
 
   @Test

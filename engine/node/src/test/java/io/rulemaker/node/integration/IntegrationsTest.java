@@ -257,8 +257,8 @@ class IntegrationsTest {
   @Test
   void sendsIncidentWithSummary() throws Exception {
     Integrations member = member("n1");
-    List<Incident.Outage> outages =
-        List.of(new Incident.Outage("web", "n1", "n2", 0, 2_300, 2_300));
+    List<Incident.Interruption> outages =
+        List.of(new Incident.Interruption("web", "n1", "n2", 0, 1_000, 3_300));
     member.onIncident(
         new Incident(
             "2026-12-24T02:15:07Z",
@@ -269,11 +269,14 @@ class IntegrationsTest {
             List.of(),
             outages,
             List.of(),
+            List.of(),
             "",
             "",
             "node online n2"));
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
-    assertEquals("n1 was lost: 1 service was down for 2.3 s", json.path("text").asText());
+    assertEquals(
+        "n1 was lost: 1 service was down (1.0 s until noticed, then 2.3 s)",
+        json.path("text").asText());
     assertEquals("node online n2", json.at("/incident/remedy").asText());
   }
 

@@ -25,11 +25,17 @@ class DowntimeLabTest {
   }
 
   private record Result(
-      Fault fault, boolean affectsService, long clientMs, long minMs, long maxMs) {
+      Fault fault,
+      boolean affectsService,
+      long clientMs,
+      long sinceNoticedMs,
+      long sinceConfirmedMs) {
     boolean isTrue() {
       return affectsService
-          ? maxMs > 0 && clientMs >= minMs - TOLERANCE_MS && clientMs <= maxMs + TOLERANCE_MS
-          : maxMs == 0;
+          ? sinceConfirmedMs > 0
+              && clientMs >= sinceNoticedMs - TOLERANCE_MS
+              && clientMs <= sinceConfirmedMs + TOLERANCE_MS
+          : sinceConfirmedMs == 0;
     }
   }
 
@@ -87,15 +93,18 @@ class DowntimeLabTest {
         client.failureCount(sinceMs) == 0
             ? 0
             : client.longestOutage(sinceMs).orElseThrow().milliseconds();
-    long minMs = 0;
-    long maxMs = 0;
-    for (JsonNode outage : incidents(cluster, observer).findParents("minDurationMs")) {
-      if (outage.get("fromMs").asLong() + outage.get("durationMs").asLong() > sinceMs) {
-        minMs = Math.max(minMs, outage.get("minDurationMs").asLong());
-        maxMs = Math.max(maxMs, outage.get("durationMs").asLong());
+    long sinceNoticedMs = 0;
+    long sinceConfirmedMs = 0;
+    for (JsonNode outages : incidents(cluster, observer).findValues("outages")) {
+      for (JsonNode outage : outages) {
+        long endMs = outage.get("endMs").asLong();
+        if (endMs > sinceMs) {
+          sinceNoticedMs = Math.max(sinceNoticedMs, endMs - outage.get("noticedMs").asLong());
+          sinceConfirmedMs = Math.max(sinceConfirmedMs, endMs - outage.get("confirmedMs").asLong());
+        }
       }
     }
-    return new Result(fault, victim.equals(active), clientMs, minMs, maxMs);
+    return new Result(fault, victim.equals(active), clientMs, sinceNoticedMs, sinceConfirmedMs);
   }
 
   /** Waits until a new request succeeds, and returns a time before that request. */

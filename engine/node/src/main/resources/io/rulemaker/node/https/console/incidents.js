@@ -55,24 +55,34 @@ export function incidents({state}) {
 
 const seconds = ms => (ms / 1000).toFixed(1);
 
-/** Counts the services that were down, and adds up the outages of each. */
-function outageSummary({outages}) {
-  if (outages.length === 0) return t('noDowntime');
-  const totalMs = new Map();
-  outages.forEach(({service, durationMs}) => totalMs.set(service, (totalMs.get(service) ?? 0) + durationMs));
-  return (outages.some(each => !each.to) ? t('ongoing') + ': ' : '')
-    + t('outageSummary', totalMs.size, seconds(Math.max(...totalMs.values())));
+const time = ms => new Date(ms).toLocaleTimeString(undefined, {hour12: false});
+
+/** Counts the services that were down, and those whose state was unknown. */
+function outageSummary({outages, unknown}) {
+  const count = (message, list) => list.length > 0 && t(message, new Set(list.map(each => each.service)).size);
+  return ([...outages, ...unknown].some(each => !each.to) ? t('ongoing') + ': ' : '')
+    + ([count('servicesDown', outages), count('servicesUnknown', unknown)].filter(Boolean).join('; ') || t('noDowntime'));
+}
+
+/** Shows when a service was last confirmed running, when that was noticed to end, and when it ran again. */
+function interruption({service, from, to, confirmedMs, noticedMs, endMs}, down, longestMs) {
+  const ms = endMs - confirmedMs;
+  return h('li', {},
+    h('b', {}, service),
+    h('span', {class: 'bar'}, h('i', {class: down ? 'minus' : '', style: {flexGrow: ms / longestMs}}),
+      h('i', {class: 'rest', style: {flexGrow: 1 - ms / longestMs}})),
+    h('span', {}, !down ? t('unknown') : to ? `${seconds(ms)} s` : t('stillDown')),
+    h('small', {}, `${from} → ${to || '–'}`),
+    h('small', {class: 'times'}, t('observed', time(confirmedMs), time(noticedMs), to ? time(endMs) : '–')));
 }
 
 /** Describes an incident, its outages and a suggested remedy. */
 function incidentReport(incident, user) {
-  const longest = Math.max(1, ...incident.outages.map(each => each.durationMs));
+  const longestMs = Math.max(1, ...[...incident.outages, ...incident.unknown].map(each => each.endMs - each.confirmedMs));
   return h('section', {class: 'report'},
     h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
-    h('ul', {class: 'outages'}, incident.outages.map(({service, from, to, minDurationMs, durationMs: ms}) => h('li', {},
-      h('b', {}, service), h('span', {class: 'bar'}, h('i', {class: 'minus', style: {flexGrow: ms / longest}}),
-        h('i', {class: 'rest', style: {flexGrow: 1 - ms / longest}})),
-      h('span', {}, `${seconds(minDurationMs)}–${seconds(ms)} s`), h('small', {}, `${from} → ${to || '–'}`)))),
+    h('ul', {class: 'outages'}, incident.outages.map(each => interruption(each, true, longestMs)),
+      incident.unknown.map(each => interruption(each, false, longestMs))),
     incident.longestStep && h('p', {}, h('small', {}, t('longest')), ' ', incident.longestStep),
     incident.remedy && h('p', {}, h('small', {}, t('reduceImpact')), ' ', h('code', {}, incident.remedy), ' ',
       user.role === 'operator' &&

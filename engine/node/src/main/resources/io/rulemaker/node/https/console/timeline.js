@@ -77,9 +77,9 @@ export class Timeline extends Component {
           ...runPeriods.filter(period => period.service === service && visible(period.fromMs, period.toMs)).map(period =>
             h('i', {class: 'stay', style: place(period.fromMs, period.toMs), title: period.node}, period.node)),
           ...gaps(runPeriods.filter(period => period.service === service), timeline.toMs)
-            .filter(gap => visible(...gap)).map(gap =>
-              h('i', {class: 'gap', style: place(...gap), title: t('downtime', seconds(gap[1] - gap[0]))},
-                `≤ ${seconds(gap[1] - gap[0])} s`)),
+            .filter(gap => visible(gap.fromMs, gap.toMs)).map(gap =>
+              h('i', {class: gap.down ? 'gap' : 'unknown', style: place(gap.fromMs, gap.toMs), title: gapLabel(gap)},
+                gapLabel(gap))),
         ]))),
       h('ol', {class: 'events'}, events.toReversed().slice(0, 200).map(each =>
         h('li', {class: `${each.kind.toLowerCase()}${each.atMs > at ? ' later' : ''}`},
@@ -103,17 +103,29 @@ const lane = (name, bars) =>
 
 const seconds = ms => (ms / 1000).toFixed(1);
 
-/** Returns the periods in which a service was down. */
+/** Returns the periods in which a required service was not confirmed running. */
 function gaps(runPeriods, end) {
   const found = [];
-  let until = null;
-  for (const period of runPeriods.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    if (until !== null && period.fromMs > until) {
-      found.push([until, period.fromMs]);
+  let last = null;
+  const add = (untilMs, open) => {
+    const toMs = Math.min(untilMs, last.neededMs);
+    const ongoing = open && last.neededMs > end;
+    if (toMs > last.toMs || (ongoing && toMs === last.toMs)) {
+      found.push({fromMs: last.toMs, toMs, down: last.downMs <= toMs, ongoing});
     }
-    until = Math.max(until, period.toMs);
+  };
+  for (const period of runPeriods.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    if (last) add(period.fromMs, false);
+    if (!last || period.toMs >= last.toMs) last = period;
   }
-  return until < end ? [...found, [until, end]] : found;
+  add(end, true);
+  return found;
+}
+
+/** An outage that has not ended has no duration, because the timeline merely stops. */
+function gapLabel({fromMs, toMs, down, ongoing}) {
+  if (!down) return t('unknown');
+  return ongoing ? t('stillDown') : `${seconds(toMs - fromMs)} s`;
 }
 
 /** Returns a time formatter. The times of a simulation start at 0. */
