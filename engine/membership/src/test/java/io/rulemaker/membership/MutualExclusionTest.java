@@ -11,14 +11,16 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.OperationRequest;
-import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -375,31 +377,6 @@ class MutualExclusionTest {
   }
 
   @Test
-  void targetOfMigrationIsProbedIfOnlyTheLostLeaderKnewOfIt() {
-    String migrating = "primitive db Dummy meta allow-migrate=true\nlocation home db 100: %s\n";
-    start(migrating.formatted("a"));
-    assertEquals("a", cluster.machine("b").state().leader());
-    Element change = parse(migrating.formatted("c")).child("configuration");
-    cluster.machine("a").ask(new Command.ChangeConfiguration(null, change, "t", "test"));
-    cluster.virtual.watch(
-        new Watcher() {
-          @Override
-          public void called(String node, OperationRequest request) {
-            if (request.is(Task.MIGRATE_TO)) {
-              // The agent moves the service over its own network, before the followers know of it.
-              cluster.virtual.actualState().place("c", "db", ActualState.Service.RUNNING);
-              cluster.after(0, cluster.machine("a")::powerOff);
-            }
-          }
-        });
-    cluster.run(10_000);
-    configure(migrating.formatted("b").replace("allow-migrate=true", "allow-migrate=false"));
-
-    assertRunsOn("b");
-    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
-  }
-
-  @Test
   void uniqueInstancesAreStoppedWhenTheirCloneBecomesAnonymous() {
     String clone =
         DB
@@ -423,5 +400,116 @@ class MutualExclusionTest {
     configure("");
 
     assertRunsOn();
+  }
+
+  private static String migratableOn(String node) {
+    return "primitive db Dummy meta allow-migrate=true\nlocation home db 100: " + node + "\n";
+  }
+
+  /** Migrates db from the leader a, and injects a fault when the given task reaches its node. */
+  private void interruptMigration(String configuration, Task task, Runnable fault) {
+    assertEquals("a", cluster.machine("b").state().leader());
+    cluster.virtual.watch(
+        new Watcher() {
+          private boolean injected;
+
+          @Override
+          public void ordered(String instance, PerformOperation action) {
+            if (action.request().is(task) && !injected) {
+              injected = true;
+              fault.run();
+            }
+          }
+        });
+    Element change = parse(configuration).child("configuration");
+    cluster.machine("a").ask(new Command.ChangeConfiguration(null, change, "t", "test"));
+    cluster.run(5_000);
+  }
+
+  @Test
+  void nextLeaderKnowsTargetOfMigrationWithoutItsSource() {
+    start(migratableOn("a"));
+    List<Holder> committed = new ArrayList<>();
+    interruptMigration(
+        migratableOn("c"),
+        Task.MIGRATE_TO,
+        () -> committed.addAll(Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED)));
+    ExclusionGuard next = new ExclusionGuard(committed);
+    next.admit("b", "b-1", 0, List.of());
+    next.admit("c", "c-1", 0, List.of());
+    OperationRequest start =
+        cluster.performed.stream()
+            .map(PerformOperation::request)
+            .filter(request -> request.is(Task.START) && request.resource().equals("db"))
+            .findFirst()
+            .orElseThrow();
+
+    assertEquals(Set.of(Holder.connected("c", "db")), next.obstacles("b", start, true));
+    assertRunsOn("c");
+    assertEquals(Set.of(), Holder.read(cluster.machine("b").disk().cib(), Holder.COMMITTED));
+  }
+
+  @Test
+  void resourceThatMigratedToLostExecutorIsNotRestarted() {
+    start(migratableOn("a"));
+    cluster.fencingWorks(false);
+    interruptMigration(
+        migratableOn("x"),
+        Task.MIGRATE_FROM,
+        () -> cluster.partition(List.of("x"), List.of("a", "b", "c")));
+    configure(migratableOn("b"));
+    submit(new Event.HistoryCleared(null, null, true));
+
+    assertRunsOn("x");
+  }
+
+  @Test
+  void frozenPartitionDoesNotRestartResourceThatMigratedAway() {
+    String freeze = "property no-quorum-policy=freeze\nlocation members db -inf: x\n";
+    start(migratableOn("a") + freeze);
+    cluster.fencingWorks(false);
+    interruptMigration(
+        migratableOn("c") + freeze,
+        Task.MIGRATE_FROM,
+        () -> cluster.partition(List.of("a"), List.of("b", "c", "x")));
+
+    assertRunsOn("c");
+  }
+
+  @Test
+  void refreshOfPromotedInstanceCausesNoSecondPromotion() {
+    start(
+        """
+        primitive db ocf:pacemaker:Stateful
+        clone dbs db meta promotable=true clone-max=3
+        location members dbs -inf: x
+        location first dbs rule $role=Promoted 1000: #uname eq c
+        location second dbs rule $role=Promoted 500: #uname eq b
+        """);
+    // The first event starts a probe, so that one decision follows the other two.
+    for (Event event :
+        List.of(
+            new Event.HistoryCleared("power", "a", false),
+            new Event.HistoryCleared("db", "c", false),
+            new Event.ShutdownRequested("c"))) {
+      cluster.machine("a").ask(new Command.SubmitEvent(event));
+    }
+    cluster.run(10_000);
+
+    assertEquals(Set.of("b"), cluster.virtual.actualState().promotedNodesOf("db"));
+  }
+
+  @Test
+  void deletingLostExecutorDoesNotReplaceFencing() {
+    start(preferring("x"));
+    cluster.fencingWorks(false);
+    cluster.machine("x").kill();
+    cluster.run(5_000);
+    Element configuration = parse(DB).child("configuration");
+    configuration.findAll(each -> "x".equals(each.id())).forEach(Element::detach);
+    cluster.machine("b").answer(new Command.ChangeConfiguration(null, configuration, "t", "test"));
+    cluster.run(10_000);
+
+    assertRunsOn("x");
   }
 }
