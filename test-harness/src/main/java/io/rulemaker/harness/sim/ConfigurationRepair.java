@@ -25,7 +25,12 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
   private static final List<String> RESOURCE_RESTRICTIONS =
       List.of("target-role", "is-managed", "maintenance");
   private static final List<String> PROPERTIES =
-      List.of("maintenance-mode", "enable-startup-probes", "stonith-max-attempts", "witness");
+      List.of(
+          "maintenance-mode",
+          "enable-startup-probes",
+          "stonith-max-attempts",
+          "stonith-enabled",
+          "witness");
 
   /** Returns whether a CIB, including its status, has nothing left to undo. */
   boolean isComplete(Element cib) {
