@@ -69,7 +69,7 @@ final class SurviveCommand implements Callable<Integer> {
       }
     }
     input.output.show(forecasts, lines);
-    return verdict.negative() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+    return verdict.negative() || !report.down().isEmpty() ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 
   private static void describe(FailureForecast forecast, List<String> lines) {

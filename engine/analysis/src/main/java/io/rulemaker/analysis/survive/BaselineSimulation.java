@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.value.InstanceIds;
@@ -36,7 +37,11 @@ record BaselineSimulation(
     }
     Cluster observed = observe();
     simulate(observed, hasHistory ? FailureCase.NOTHING : initialState(observed));
-    if (!hasHistory && setAgentAttributes(observe())) {
+    // A promotable clone may need the connectivity attributes in order to start.
+    if (!hasHistory && setConnectivity(observe())) {
+      simulate(observe(), FailureCase.NOTHING);
+    }
+    if (!hasHistory && setPromotionScores(observe())) {
       simulate(observe(), FailureCase.NOTHING);
     }
     return observe();
@@ -52,7 +57,8 @@ record BaselineSimulation(
         : List.of();
   }
 
-  private boolean hasHistory() {
+  /** Returns whether agents have run. Call before {@link #converge}. */
+  boolean hasHistory() {
     return !cib.getOrCreateChild("status").descendants("lrm_rsc_op").isEmpty();
   }
 
@@ -84,16 +90,20 @@ record BaselineSimulation(
   }
 
   /**
-   * Sets the attributes that agents would set in a new cluster: every node reaches all ping
-   * targets, and promotable instances are eligible for promotion. Returns whether any attribute was
-   * set.
+   * Sets the attributes of connectivity agents as in a healthy network. Returns whether there is
+   * such an agent.
    */
-  private boolean setAgentAttributes(Cluster observed) {
-    List<PingTargets> pings = PingTargets.of(observed);
+  private boolean setConnectivity(Cluster observed) {
+    List<ConnectivityAgent> agents = ConnectivityAgent.of(observed);
     List<String> nodes =
         observed.nodes.stream().filter(node -> node.online()).map(node -> node.name).toList();
-    pings.forEach(targets -> targets.reached(cib, nodes, targets.hosts().size()));
-    boolean any = !pings.isEmpty();
+    agents.forEach(agent -> new ConnectivityFailures(agent).reached(cib, nodes, agent.targets()));
+    return !agents.isEmpty();
+  }
+
+  /** Makes promotable instances eligible for promotion. Returns whether any of them runs. */
+  private boolean setPromotionScores(Cluster observed) {
+    boolean any = false;
     StatusDocument status = new StatusDocument(cib);
     for (Resource resource : observed.resources) {
       if (resource instanceof Clone clone && clone.config.promotable()) {

@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
@@ -58,6 +59,9 @@ public final class FailureReport {
   /** The nodes that are already lost and not yet fenced. */
   private final List<String> unfenced;
 
+  /** Whether the CIB comes from a cluster whose agents have run and set their attributes. */
+  private final boolean hasHistory;
+
   /**
    * Creates a report by simulating a copy of the cluster until it converges.
    *
@@ -77,6 +81,7 @@ public final class FailureReport {
     this.basis = ResilienceSummary.basisOf(cib);
     BaselineSimulation baseline = new BaselineSimulation(scheduler, this.cib, now, durations);
     this.unfenced = baseline.unfencedNodes();
+    this.hasHistory = baseline.hasHistory();
     this.cluster = baseline.converge();
     this.services = ServiceLocations.of(cluster);
     this.votes = new SurvivingVotes(cluster, runtimeFacts.quorum());
@@ -96,6 +101,13 @@ public final class FailureReport {
         .filter(name -> !services.containsKey(name))
         .distinct()
         .sorted()
+        .toList();
+  }
+
+  /** Returns the enabled services that are not running even before any failure. */
+  public List<String> down() {
+    return ServiceLocations.wanted(cluster).stream()
+        .filter(name -> !services.containsKey(name))
         .toList();
   }
 
@@ -326,7 +338,7 @@ public final class FailureReport {
 
   /**
    * Returns whether the cluster survives all of the given failures. The answer is no if the cluster
-   * already has an outage.
+   * already has an outage, and unknown if that may be due to an agent that is not simulated.
    *
    * @param kind the name of such a failure, such as {@code single failure}
    */
@@ -337,10 +349,13 @@ public final class FailureReport {
     if (!unfenced.isEmpty()) {
       return SurvivalVerdict.no(listed(unfenced) + " waiting to be fenced");
     }
-    List<String> down = new ArrayList<>(ServiceLocations.wanted(cluster));
-    down.removeAll(services.keySet());
+    List<String> down = down();
     if (!down.isEmpty()) {
-      return SurvivalVerdict.no(listed(down) + " not running");
+      List<String> unset = hasHistory ? List.of() : UnsetAttribute.affecting(cluster, down);
+      return unset.isEmpty()
+          ? SurvivalVerdict.no(listed(down) + " not running")
+          : SurvivalVerdict.unknown(
+              listed(down) + " not running: " + UnsetAttribute.describe(unset));
     }
     if (services.isEmpty()) {
       return SurvivalVerdict.unknown("no service is running");

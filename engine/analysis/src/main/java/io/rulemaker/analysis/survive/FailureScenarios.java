@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.analysis.verify.FenceRace;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
@@ -52,7 +53,8 @@ record FailureScenarios(
     }
     FailureDomains.of(cluster.cib.getOrCreateChild("configuration"), nodes)
         .forEach((domain, all) -> failures.add(powerFailure(domain, all)));
-    PingTargets.of(cluster).forEach(targets -> failures.addAll(targets.failures(nodes)));
+    ConnectivityAgent.of(cluster)
+        .forEach(agent -> failures.addAll(new ConnectivityFailures(agent).on(nodes)));
     fenceDevices().forEach(device -> failures.add(withoutDevice(device)));
     failures.addAll(serviceFailures.all());
     for (Ticket ticket : cluster.tickets.values()) {

@@ -1,44 +1,60 @@
 package io.rulemaker.analysis.verify;
 
+import io.rulemaker.analysis.simulate.ConnectivityAgent;
+import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
-import io.rulemaker.scheduler.config.ConfiguredParameter;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/**
- * Checks the node attributes used in location rules. Warns if a built-in attribute is misspelled,
- * or if the ping resource that should set an attribute is missing or not cloned.
- */
+/** Compares the node attributes that rules read with those that nodes have and agents set. */
 final class AttributeCheck {
-  private static final String DEFAULT_PING_ATTRIBUTE = "pingd";
   private static final List<String> BUILT_IN =
       List.of("#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name", "#role");
 
   private final Cluster cluster;
-  private final Map<String, Primitive> writers = new TreeMap<>();
 
-  /** Whether the CIB sets the {@code pingd} attribute; null until computed. */
-  private Boolean isDefaultAttributeSet;
+  /** The resources of connectivity agents, by the attribute that they set. */
+  private final Map<String, Primitive> writers = new TreeMap<>();
 
   AttributeCheck(Cluster cluster) {
     this.cluster = cluster;
+    for (ConnectivityAgent agent : ConnectivityAgent.of(cluster)) {
+      cluster.primitives().stream()
+          .filter(each -> InstanceIds.stripInstanceNumber(each.id).equals(agent.resource()))
+          .forEach(each -> writers.putIfAbsent(agent.attribute(), each));
+    }
   }
 
+  /**
+   * Warns if a built-in attribute is misspelled, or if the connectivity agent that should set an
+   * attribute is missing or not cloned.
+   */
   void check(Element constraints) {
-    for (Primitive primitive : cluster.primitives()) {
-      String type = primitive.config.agent().type();
-      if ("ping".equals(type) || "pingd".equals(type)) {
-        String name = ConfiguredParameter.of(cluster, primitive, "name");
-        writers.putIfAbsent(name.isEmpty() ? DEFAULT_PING_ATTRIBUTE : name, primitive);
-      }
-    }
     for (Element location : constraints.children("rsc_location")) {
       for (Element expression : location.descendants("expression")) {
         checkAttribute(location, expression.get("attribute", ""));
+      }
+    }
+    for (UnsetAttribute unset : UnsetAttribute.of(cluster)) {
+      if (hasDefaultName(unset)) {
+        String agent =
+            unset.name().equals(ConnectivityAgent.PING_ATTRIBUTE)
+                ? "ocf:pacemaker:ping"
+                : "ocf:heartbeat:ethmonitor";
+        cluster.warn(
+            unset.location(),
+            "no resource sets node attribute '" + unset.name() + "'",
+            remedy(unreadAttributes(), "add a cloned resource " + agent));
       }
     }
   }
@@ -56,24 +72,77 @@ final class AttributeCheck {
           "node attribute '%s' is set on only one node, the one that runs '%s'"
               .formatted(attribute, writer.id),
           "clone " + writer.id);
-    } else if (writer == null
-        && attribute.equals(DEFAULT_PING_ATTRIBUTE)
-        && !isDefaultAttributeSet()) {
-      cluster.warn(
-          location,
-          "no resource sets node attribute '" + attribute + "'",
-          writers.isEmpty()
-              ? "add a cloned resource ocf:pacemaker:ping"
-              : "use the existing attribute '" + writers.keySet().iterator().next() + "'");
     }
   }
 
-  private boolean isDefaultAttributeSet() {
-    if (isDefaultAttributeSet == null) {
-      isDefaultAttributeSet =
-          cluster.cib.descendants("nvpair").stream()
-              .anyMatch(pair -> DEFAULT_PING_ATTRIBUTE.equals(pair.get("name")));
+  /**
+   * Warns about connectivity attributes that no rule reads, and about other attributes that nothing
+   * appears to set. These warnings are advisory, because scripts can set and read attributes too.
+   */
+  void review() {
+    List<String> unread = unreadAttributes();
+    for (UnsetAttribute unset : UnsetAttribute.of(cluster)) {
+      boolean suspect = !unread.isEmpty() || bansWhileUnset(unset.reader());
+      if (suspect && !hasDefaultName(unset) && !mayBeSetByOtherAgent(unset.name())) {
+        cluster.warn(
+            unset.location(),
+            "no node has, and no known agent sets, node attribute '" + unset.name() + "'",
+            remedy(unread, "check its name, and that an agent or a script sets it"));
+      }
     }
-    return isDefaultAttributeSet;
+    for (String attribute : unread) {
+      cluster.warn(
+          writers.get(attribute).config.definition(),
+          "the resource sets node attribute '" + attribute + "', but no rule reads it",
+          "add a location rule such as '-inf: not_defined %1$s or %1$s lte 0'"
+              .formatted(attribute));
+    }
+  }
+
+  private static String remedy(List<String> unread, String otherwise) {
+    return unread.isEmpty() ? otherwise : "use the existing attribute '" + unread.get(0) + "'";
+  }
+
+  /** Returns the attributes of connectivity agents that no rule or configured policy reads. */
+  private List<String> unreadAttributes() {
+    List<String> unread = new ArrayList<>(writers.keySet());
+    if (!unread.isEmpty()) {
+      cluster.cib.walk(element -> unread.remove(UnsetAttribute.attributeReadBy(element)));
+      ConfiguredPolicies.of(cluster.cib)
+          .forEach(policy -> unread.removeIf(policy.text()::contains));
+    }
+    return unread;
+  }
+
+  private static boolean hasDefaultName(UnsetAttribute unset) {
+    return unset.name().equals(ConnectivityAgent.PING_ATTRIBUTE)
+        || unset.name().startsWith(ConnectivityAgent.LINK_ATTRIBUTE_PREFIX);
+  }
+
+  /** Returns whether an expression is true without its attribute, and belongs to a ban. */
+  private static boolean bansWhileUnset(Element expression) {
+    return List.of("not_defined", "ne", "lt", "lte").contains(expression.get("operation", ""))
+        && Score.parse(expression.parent().get("score", "0")).orElse(0) <= -Score.INFINITY;
+  }
+
+  /**
+   * Returns whether an attribute is named after a resource or its agent, like {@code pgsql-status},
+   * or is the value of a resource's parameter.
+   */
+  private boolean mayBeSetByOtherAgent(String attribute) {
+    String words = words(attribute);
+    return cluster.primitives().stream()
+        .filter(each -> !ConnectivityAgent.isKnown(each.config.agent().type()))
+        .anyMatch(
+            each ->
+                Stream.of(InstanceIds.stripInstanceNumber(each.id), each.config.agent().type())
+                        .anyMatch(name -> name != null && words.contains(words(name)))
+                    || each.config.definition().descendants("nvpair").stream()
+                        .anyMatch(pair -> attribute.equals(pair.get("value"))));
+  }
+
+  /** Returns a name in lower case, with a hyphen before and after each of its words. */
+  private static String words(String name) {
+    return "-" + name.toLowerCase(Locale.ROOT).replace('_', '-') + "-";
   }
 }

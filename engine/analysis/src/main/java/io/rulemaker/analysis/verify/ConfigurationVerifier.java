@@ -72,14 +72,15 @@ public final class ConfigurationVerifier {
 
   /**
    * Returns the problems found by {@link #verify}, plus errors for {@link UnsupportedResources},
-   * and advisory warnings about ignored options and monitors, fence races, watchdog fencing, and
-   * leftover constraints from commands such as move or ban.
+   * and advisory warnings about ignored options and monitors, node attributes, fence races,
+   * watchdog fencing, and leftover constraints from commands such as move or ban.
    */
   public static List<Problem> review(Element cib) {
     Cluster cluster = check(cib, true);
     cluster.primitives().stream()
         .filter(primitive -> !primitive.config.internal())
         .forEach(primitive -> new RoleCheck(cluster, primitive).review());
+    new AttributeCheck(cluster).review();
     List<Problem> problems = new ArrayList<>(cluster.problems);
     new FenceRace(cluster).warning().ifPresent(problems::add);
     Element configuration = cib.child("configuration");
