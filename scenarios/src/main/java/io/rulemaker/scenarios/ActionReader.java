@@ -36,6 +36,7 @@ import io.rulemaker.scenarios.StepAction.RebootNodes;
 import io.rulemaker.scenarios.StepAction.Recover;
 import io.rulemaker.scenarios.StepAction.Repair;
 import io.rulemaker.scenarios.StepAction.ReplaceDisks;
+import io.rulemaker.scenarios.StepAction.SetConnectivity;
 import io.rulemaker.scenarios.StepAction.SetMeta;
 import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
@@ -69,6 +70,8 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
   }
 
   private record Link(List<String> from, List<String> to, boolean oneWay) {}
+
+  private record Uplink(List<String> node, String resource) {}
 
   private record Delay(List<String> node, Duration by) {}
 
@@ -149,6 +152,8 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("heal", nodes(n -> new Heal(n.equals(List.of("all")) ? List.of() : n)));
     words.put("slow", as(Delay.class, ActionReader::slowDown));
     words.put("link-flaps", as(Flap.class, ActionReader::flap));
+    words.put("connectivity-lost", connectivity(true));
+    words.put("connectivity-restored", connectivity(false));
     words.put("clock-step", as(ClockStep.class, ActionReader::stepClocks));
     words.put("host-frozen", nodes(n -> new Freeze(n, true, true)));
     words.put("service-frozen", nodes(n -> new Freeze(n, false, true)));
@@ -227,6 +232,13 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static StepAction cut(Link link) {
     return new Cut(required("from", link.from), required("to", link.to), link.oneWay);
+  }
+
+  private static Keyword connectivity(boolean lost) {
+    return either(
+        nodes(n -> new SetConnectivity(n, null, lost)),
+        Uplink.class,
+        v -> new SetConnectivity(required("node", v.node), v.resource, lost));
   }
 
   private static StepAction slowDown(Delay v) {

@@ -9,11 +9,34 @@ public sealed interface Expectation {
   /** Returns the line of the expectation in the scenario file. */
   int line();
 
-  /** An expectation about the nodes of a resource. It applies to each of its primitives. */
-  sealed interface Placement extends Expectation {
-    String resource();
-
+  /** An expectation about a set of nodes. */
+  sealed interface OnNodes extends Expectation {
     Set<String> nodes();
+  }
+
+  /** An expectation about the nodes of a resource. It applies to each of its primitives. */
+  sealed interface Placement extends OnNodes {
+    String resource();
+  }
+
+  /**
+   * Expects a number of instances, or of fenced nodes, instead of an exact set of nodes.
+   *
+   * @param among what is counted, and the nodes that are allowed; no nodes means any node
+   */
+  record Counted(OnNodes among, int count) implements Expectation {
+    @Override
+    public int line() {
+      return among.line();
+    }
+  }
+
+  /** Expects a policy file to be disabled. */
+  record Disabled(int line, String file) implements Expectation {
+    /** Returns whether a path has the expected file name, in any directory. */
+    public boolean matches(String path) {
+      return ("/" + path).endsWith("/" + file.substring(file.lastIndexOf('/') + 1));
+    }
   }
 
   /** Expects a resource to be actually running on exactly these nodes. */
@@ -32,7 +55,7 @@ public sealed interface Expectation {
   record NodeState(int line, String node, String state) implements Expectation {}
 
   /** Expects exactly these nodes to have been fenced in this step. */
-  record Fenced(int line, Set<String> nodes) implements Expectation {}
+  record Fenced(int line, Set<String> nodes) implements OnNodes {}
 
   /** Expects an action matching the pattern to have run in this step. */
   record Done(int line, ActionPattern pattern) implements Expectation {}

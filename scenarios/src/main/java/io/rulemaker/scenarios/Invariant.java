@@ -32,7 +32,7 @@ public sealed interface Invariant {
     }
   }
 
-  /** No service moves repeatedly in an otherwise idle cluster, and no policy gets disabled. */
+  /** No service moves repeatedly in an otherwise idle cluster. */
   record NoOscillation(Source source) implements Invariant {}
 
   /**
@@ -58,7 +58,8 @@ public sealed interface Invariant {
   }
 
   /**
-   * At most {@code max} of the resources run on one node, or in one failure domain.
+   * At most {@code max} of the resources run on one node, or in one failure domain. If there is
+   * only one resource, it is a clone, and its instances are counted.
    *
    * @param attribute the node attribute that defines the domain, such as a rack; null for nodes
    */

@@ -20,6 +20,13 @@ public sealed interface StepAction {
   /** Restores the connectivity and normal latency of nodes; an empty list means all nodes. */
   record Heal(List<String> nodes) implements StepAction {}
 
+  /**
+   * Makes nodes lose or regain the link or the ping targets of a connectivity agent.
+   *
+   * @param resource the agent's resource, or null for all connectivity agents
+   */
+  record SetConnectivity(List<String> nodes, String resource, boolean lost) implements StepAction {}
+
   /** Adds latency, in ms, to messages from and to nodes. */
   record SlowDown(List<String> nodes, long byMs) implements StepAction {}
 

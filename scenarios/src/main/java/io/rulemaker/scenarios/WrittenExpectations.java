@@ -4,6 +4,7 @@ import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.scenarios.Expectation.Because;
 import io.rulemaker.scenarios.Expectation.Believed;
+import io.rulemaker.scenarios.Expectation.Disabled;
 import io.rulemaker.scenarios.Expectation.Done;
 import io.rulemaker.scenarios.Expectation.FailCount;
 import io.rulemaker.scenarios.Expectation.Fenced;
@@ -13,6 +14,7 @@ import io.rulemaker.scenarios.Expectation.NotBefore;
 import io.rulemaker.scenarios.Expectation.NotDone;
 import io.rulemaker.scenarios.Expectation.NothingMoved;
 import io.rulemaker.scenarios.Expectation.Order;
+import io.rulemaker.scenarios.Expectation.Placement;
 import io.rulemaker.scenarios.Expectation.Promoted;
 import io.rulemaker.scenarios.Expectation.Quorum;
 import io.rulemaker.scenarios.Expectation.Running;
@@ -25,14 +27,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The {@code expect} section of a scenario step, as written in the YAML file. */
 record WrittenExpectations(
-    Map<String, List<String>> running,
-    Map<String, List<String>> promoted,
-    Map<String, List<String>> unpromoted,
-    Map<String, List<String>> believed,
+    Map<String, WrittenNodes> running,
+    Map<String, WrittenNodes> promoted,
+    Map<String, WrittenNodes> unpromoted,
+    Map<String, WrittenNodes> believed,
     List<String> stopped,
     List<String> done,
     List<String> notDone,
@@ -40,13 +41,14 @@ record WrittenExpectations(
     boolean nothingMoved,
     Duration within,
     Duration notBefore,
-    List<String> fenced,
+    WrittenNodes fenced,
     Map<String, String> nodes,
     Map<String, String> because,
     Map<String, Map<String, String>> failCount,
     List<String> blocked,
     List<String> unmanaged,
     List<String> failed,
+    List<String> disabledPolicies,
     boolean quorum) {
   private static final Set<String> STATES =
       Set.of("online", "offline", "standby", "maintenance", "unclean", "pending");
@@ -58,22 +60,15 @@ record WrittenExpectations(
   List<Expectation> toExpectations(YamlFile yaml, String at) throws YamlException {
     rejectEmptyValues(yaml, at);
     List<Expectation> all = new ArrayList<>();
-    running.forEach(
-        (id, on) -> all.add(new Running(yaml.line(at + "/running/" + id), id, new TreeSet<>(on))));
-    promoted.forEach(
-        (id, on) ->
-            all.add(new Promoted(yaml.line(at + "/promoted/" + id), id, new TreeSet<>(on))));
-    unpromoted.forEach(
-        (id, on) ->
-            all.add(new Unpromoted(yaml.line(at + "/unpromoted/" + id), id, new TreeSet<>(on))));
-    believed.forEach(
-        (id, on) ->
-            all.add(new Believed(yaml.line(at + "/believed/" + id), id, new TreeSet<>(on))));
+    all.addAll(placements(running, yaml, at + "/running/", Running::new));
+    all.addAll(placements(promoted, yaml, at + "/promoted/", Promoted::new));
+    all.addAll(placements(unpromoted, yaml, at + "/unpromoted/", Unpromoted::new));
+    all.addAll(placements(believed, yaml, at + "/believed/", Believed::new));
     stopped.forEach(id -> all.add(new Running(yaml.line(at + "/stopped"), id, Set.of())));
 
     addActions(yaml, at, all);
     if (yaml.has(at + "/fenced")) {
-      all.add(new Fenced(yaml.line(at + "/fenced"), new TreeSet<>(fenced)));
+      all.add(fenced.toExpectation(on -> new Fenced(yaml.line(at + "/fenced"), on)));
     }
 
     for (Map.Entry<String, String> node : nodes.entrySet()) {
@@ -97,12 +92,27 @@ record WrittenExpectations(
     blocked.forEach(id -> all.add(new Flagged(yaml.line(at + "/blocked"), id, "blocked")));
     unmanaged.forEach(id -> all.add(new Flagged(yaml.line(at + "/unmanaged"), id, "unmanaged")));
     failed.forEach(id -> all.add(new Flagged(yaml.line(at + "/failed"), id, "failed")));
+    disabledPolicies.forEach(
+        file -> all.add(new Disabled(yaml.line(at + "/disabled-policies"), file)));
     if (yaml.has(at + "/quorum")) {
       all.add(new Quorum(yaml.line(at + "/quorum"), quorum));
     }
     if (all.isEmpty()) {
       throw yaml.invalid(at, "checks nothing; add an expectation or remove it");
     }
+    return all;
+  }
+
+  private interface PlacementFactory {
+    Placement create(int line, String resource, Set<String> nodes);
+  }
+
+  private static List<Expectation> placements(
+      Map<String, WrittenNodes> written, YamlFile yaml, String at, PlacementFactory factory) {
+    List<Expectation> all = new ArrayList<>();
+    written.forEach(
+        (id, nodes) ->
+            all.add(nodes.toExpectation(on -> factory.create(yaml.line(at + id), id, on))));
     return all;
   }
 
@@ -123,6 +133,7 @@ record WrittenExpectations(
     values.put("blocked", blocked);
     values.put("unmanaged", unmanaged);
     values.put("failed", failed);
+    values.put("disabled-policies", disabledPolicies);
     for (String key : values.keySet()) {
       if (values.get(key).isEmpty() && yaml.has(at + "/" + key)) {
         throw yaml.invalid(at + "/" + key, "is empty, so it cannot fail; add a value or remove it");

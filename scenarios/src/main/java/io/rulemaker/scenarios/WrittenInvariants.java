@@ -27,7 +27,7 @@ record WrittenInvariants(
       int limit = requireNonNullElse(max, 1);
       at.require(limit >= 1, "'max' must be at least 1");
       at.require(
-          resources.stream().distinct().count() > limit,
+          resources.size() == 1 || resources.stream().distinct().count() > limit,
           "'resources' must list more than " + limit + ", or the invariant cannot fail");
       return new Invariant.Apart(at.source(), resources, by, limit);
     }

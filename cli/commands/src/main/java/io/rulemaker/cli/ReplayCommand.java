@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:all expectations are met",
-      "1:an expectation is not met",
+      "1:an expectation is not met, or a policy is disabled or rejected",
       "65:a scenario or recording is invalid",
       "78:a policy is invalid"
     })

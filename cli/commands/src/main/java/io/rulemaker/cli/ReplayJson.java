@@ -23,6 +23,9 @@ class ReplayJson implements ReplayListener {
   @Override
   public void begins(Scenario scenario) {
     replay.put("file", scenario.file()).put("title", scenario.title());
+    if (scenario.start() != null) {
+      replay.put("startMs", scenario.start().toEpochMilli());
+    }
   }
 
   @Override
@@ -41,8 +44,17 @@ class ReplayJson implements ReplayListener {
   }
 
   @Override
-  public void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {
+  public void isolated(long timeMs, List<String> nodes) {
+    entry(timeMs, "isolation").putPOJO("nodes", nodes);
+  }
+
+  @Override
+  public void decided(
+      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {
     ObjectNode entry = entry(timeMs, "decision").put("transition", decided.transition());
+    if (!partition.isEmpty()) {
+      entry.put("partition", partition);
+    }
     decided.causes().forEach(cause -> entry.withArray("causes").add(cause));
     entry.put("actions", decided.actions());
     entry.putPOJO("does", why);

@@ -1,7 +1,9 @@
 package io.rulemaker.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
@@ -50,7 +52,21 @@ final class ReplayTimeline extends ReplayJson {
 
   @Override
   public void onMessage(long timeMs, Message message) {
-    builder.take(timeMs, message);
+    if (!(message instanceof Effect.Decided)) {
+      builder.take(timeMs, message);
+    }
+  }
+
+  @Override
+  public void decided(
+      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {
+    super.decided(timeMs, partition, decided, why);
+    String causes =
+        (partition.isEmpty() ? "" : partition + ": ") + String.join("; ", decided.causes());
+    builder.take(
+        timeMs,
+        new Effect.Decided(
+            decided.transition(), List.of(causes), decided.summary(), decided.actions()));
   }
 
   @Override

@@ -165,4 +165,28 @@ class ReplayCommandTest {
     assertEquals(1, err.toString().lines().count(), err.toString());
     assertTrue(err.toString().contains("bad.yaml:2: a step must be a mapping"));
   }
+
+  private int replayPolicy(String rule) throws IOException {
+    Files.writeString(
+        directory.resolve("p.drl"),
+        "import io.rulemaker.rules.demand.*;\nimport io.rulemaker.rules.fact.*;\n" + rule);
+    Path file = directory.resolve("s.yaml");
+    Files.writeString(file, SCENARIO.replace("NODE", "n1") + "policies: [p.drl]\n");
+    String[] args = {"replay", "-q", file.toString()};
+    return Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
+  }
+
+  @Test
+  void exitsWithDocumentedCodeIfPolicyIsInvalid() throws IOException {
+    assertEquals(ExitCodes.BAD_CONFIGURATION, replayPolicy("rule \"r\" when Qourum() then end"));
+    assertTrue(err.toString().contains("p.drl:3"), err.toString());
+  }
+
+  @Test
+  void failsIfAClusterWouldRejectThePolicy() throws IOException {
+    String rule =
+        "rule \"r\" when Quorum() then insertLogical( new QuorumDemand( \"ignore\" ) ); end";
+    assertEquals(ExitCodes.PROBLEM_FOUND, replayPolicy(rule));
+    assertTrue(out.toString().matches("(?s)FAILED.*@EndangersData.*"), out.toString());
+  }
 }

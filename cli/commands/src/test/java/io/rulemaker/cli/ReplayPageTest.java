@@ -107,4 +107,39 @@ class ReplayPageTest {
     browser.await("document.querySelector('details[open]').innerText.includes(\"'home'\")");
     browser.await("document.querySelectorAll('.node:not(.away)').length === 2");
   }
+
+  @Test
+  void marksIsolatedNodeAndLabelsPartitionsAndDates() throws Exception {
+    String scenario =
+        """
+        cluster: |
+          node 1: n1
+          node 2: n2
+          node 3: n3
+          primitive ipmi stonith:fence_dummy params pcmk_host_list="n1 n2 n3"
+          primitive web ocf:heartbeat:Dummy
+          location home web 50: n1
+        start: 2026-03-02T07:55Z
+        steps:
+          - node-lost: n3
+          - node-joined: n3
+          - fencing-fails: n1
+            cut: n1
+        """;
+    Path file = Files.writeString(directory.resolve("cut.yaml"), scenario);
+    Path page = directory.resolve("cut.html");
+    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
+    String[] command = {"replay", "--html", page.toString(), file.toString()};
+    assertEquals(0, Main.run(command, console));
+    browser.open(page.toUri().toString(), null);
+    browser.await(
+        "document.querySelector('.moment output')?.innerText.startsWith('2026-03-02 07:5')");
+    browser.await("document.querySelectorAll('.node small.warn').length === 1");
+    browser.await(
+        "document.querySelector('.node small.warn').parentNode.innerText.startsWith('n1')");
+    browser.await(
+        "document.querySelector('.events').innerText.includes('partition n1 (leader n1): ')");
+    browser.await(
+        "[...document.querySelectorAll('.events .news')].some(e => e.innerText.includes('n3 succeeded'))");
+  }
 }

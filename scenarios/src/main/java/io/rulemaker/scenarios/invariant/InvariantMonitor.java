@@ -57,10 +57,7 @@ public final class InvariantMonitor {
   /** Returns the violations since the previous call, causes before their consequences. */
   public List<Violation> check(ConvergedState state) {
     List<Violation> violations = new ArrayList<>(drainOscillations());
-    if (violations.isEmpty()) {
-      // The outage check evaluates the policies, which is impossible if one of them fails.
-      outages.forEach(check -> check.check(state).ifPresent(violations::add));
-    }
+    outages.forEach(check -> check.check(state).ifPresent(violations::add));
     PlacementChecks placement = new PlacementChecks(state);
     invariants.forEach(invariant -> placement.check(invariant).ifPresent(violations::add));
     meters.forEach(meter -> meter.check(state).ifPresent(violations::add));

@@ -43,12 +43,27 @@ public final class InvariantNames {
         Set<String> known = attributes(scenario, cib, policies);
         require(invariant, "node attribute", List.of(invariant.attribute()), known);
       }
+      if (invariant instanceof Invariant.Apart apart
+          && apart.resources().size() == 1
+          && !isCloned(resources.get(ids.indexOf(apart.resources().get(0))))) {
+        throw new ScenarioException(
+            invariant.source()
+                + ": 'resources' must list a clone or several resources,"
+                + " or the invariant cannot fail",
+            null);
+      }
       if (invariant instanceof Invariant.OnlyOn rule && rule.promoted()) {
         List<String> promotable =
             resources.stream().filter(InvariantNames::isPromotable).map(Element::id).toList();
         require(invariant, "promotable resource", rule.resources(), promotable);
       }
     }
+  }
+
+  private static boolean isCloned(Element resource) {
+    return resource.is("primitive") || resource.is("group")
+        ? isCloned(resource.parent())
+        : RESOURCE_TAGS.contains(resource.name());
   }
 
   private static boolean isPromotable(Element resource) {

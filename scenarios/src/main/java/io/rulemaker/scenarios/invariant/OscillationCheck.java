@@ -3,20 +3,16 @@ package io.rulemaker.scenarios.invariant;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.membership.MemberInput;
 import io.rulemaker.scenarios.Invariant.NoOscillation;
 import io.rulemaker.scenarios.virtual.VirtualTime;
 import io.rulemaker.scenarios.virtual.Watcher;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Detects policies that the cluster disables, and services that keep moving while nothing happens.
- * The scheduler's own oscillation detector simulates decisions at a fixed time, so it misses moves
- * that are driven by time.
+ * Detects services that keep moving while nothing happens. The scheduler's own oscillation detector
+ * simulates decisions at a fixed time, so it misses moves that are driven by time.
  */
 final class OscillationCheck implements Watcher {
   /** Restarts on a node that are at least this far apart count as scheduled, not as oscillation. */
@@ -25,7 +21,7 @@ final class OscillationCheck implements Watcher {
   private final NoOscillation invariant;
   private final VirtualTime time;
   private final Map<String, Long> lastStartMs = new HashMap<>();
-  private final Map<String, Violation> violations = new LinkedHashMap<>();
+  private Violation violation;
   private boolean onlyWaiting;
 
   OscillationCheck(NoOscillation invariant, VirtualTime time) {
@@ -43,20 +39,14 @@ final class OscillationCheck implements Watcher {
   }
 
   @Override
-  public void stepped(String node, MemberInput input) {
-    if (input instanceof MemberInput.DecisionFailed failed) {
-      violated("no policy oscillates or is disabled", failed.reason());
-    }
-  }
-
-  @Override
   public void called(String node, OperationRequest request) {
     if (onlyWaiting && isArrival(request)) {
       String action = request.task() + subject(node, request);
       Long previousMs = lastStartMs.put(action, time.nowMs());
-      if (previousMs != null && time.nowMs() - previousMs < PERIOD_MS) {
+      if (violation == null && previousMs != null && time.nowMs() - previousMs < PERIOD_MS) {
         long seconds = (time.nowMs() - previousMs) / 1000;
-        violated("no oscillation", action + " was repeated after " + seconds + " s of waiting");
+        String actual = action + " was repeated after " + seconds + " s of waiting";
+        violation = new Violation(invariant.source().line(), "no oscillation", actual);
       }
     }
   }
@@ -80,14 +70,10 @@ final class OscillationCheck implements Watcher {
     return " " + request.resource() + " on " + node;
   }
 
-  private void violated(String expected, String actual) {
-    violations.putIfAbsent(expected, new Violation(invariant.source().line(), expected, actual));
-  }
-
-  /** Returns and clears the violations since the previous call. */
-  List<Violation> drain() {
-    List<Violation> found = new ArrayList<>(violations.values());
-    violations.clear();
+  /** Returns and clears the first violation since the previous call. */
+  Optional<Violation> drain() {
+    Optional<Violation> found = Optional.ofNullable(violation);
+    violation = null;
     return found;
   }
 }

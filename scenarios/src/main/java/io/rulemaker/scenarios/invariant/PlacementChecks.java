@@ -7,6 +7,7 @@ import io.rulemaker.scenarios.Invariant.Together;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,9 @@ record PlacementChecks(ConvergedState state) {
   }
 
   private Optional<Violation> check(Apart apart) {
+    if (apart.resources().size() == 1) {
+      return checkInstances(apart, apart.resources().get(0));
+    }
     Map<String, List<String>> byPlace = new TreeMap<>();
     for (String resource : apart.resources()) {
       for (String place : places(resource, apart.attribute())) {
@@ -49,6 +53,30 @@ record PlacementChecks(ConvergedState state) {
         .map(place -> String.join(", ", place.getValue()) + " run " + place.getKey())
         .map(actual -> new Violation(apart.source().line(), expected, actual))
         .findFirst();
+  }
+
+  /** Counts the instances of a clone. The members of a cloned group are counted separately. */
+  private Optional<Violation> checkInstances(Apart apart, String clone) {
+    for (String primitive : CibQueries.primitives(state.observed().cib, clone)) {
+      List<String> places =
+          state.actual().instancesOf(primitive, service -> true).stream()
+              .filter(state::isOnline)
+              .map(node -> place(node, apart.attribute()))
+              .filter(Objects::nonNull)
+              .toList();
+      for (String place : places) {
+        int count = Collections.frequency(places, place);
+        if (count > apart.max()) {
+          return Optional.of(
+              new Violation(
+                  apart.source().line(),
+                  "at most %s of the instances of %s per %s"
+                      .formatted(apart.max(), clone, kind(apart)),
+                  "%s instances of %s run %s".formatted(count, primitive, place)));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Violation> check(Together together) {

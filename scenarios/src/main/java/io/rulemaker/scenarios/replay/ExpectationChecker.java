@@ -5,6 +5,8 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Expectation.Because;
 import io.rulemaker.scenarios.Expectation.Believed;
+import io.rulemaker.scenarios.Expectation.Counted;
+import io.rulemaker.scenarios.Expectation.Disabled;
 import io.rulemaker.scenarios.Expectation.Done;
 import io.rulemaker.scenarios.Expectation.FailCount;
 import io.rulemaker.scenarios.Expectation.Fenced;
@@ -14,19 +16,21 @@ import io.rulemaker.scenarios.Expectation.NotBefore;
 import io.rulemaker.scenarios.Expectation.NotDone;
 import io.rulemaker.scenarios.Expectation.NothingMoved;
 import io.rulemaker.scenarios.Expectation.Order;
+import io.rulemaker.scenarios.Expectation.Placement;
 import io.rulemaker.scenarios.Expectation.Promoted;
 import io.rulemaker.scenarios.Expectation.Quorum;
 import io.rulemaker.scenarios.Expectation.Running;
-import io.rulemaker.scenarios.Expectation.Unpromoted;
 import io.rulemaker.scenarios.Expectation.Within;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Compares the expectations of a step with the state of the cluster. */
@@ -41,18 +45,17 @@ record ExpectationChecker(
   record Outcome(int line, String expected, String actual, boolean met) {}
 
   Outcome check(Expectation expectation) {
-    if (expectation instanceof Running e) {
-      return places(e.line(), e.resource(), "runs on", e.nodes(), actualState::nodesOf);
+    if (expectation instanceof Placement e) {
+      return places(e, nodes(e.nodes()), found -> e.nodes().equals(new TreeSet<>(found)));
     }
-    if (expectation instanceof Promoted e) {
-      return places(
-          e.line(), e.resource(), "is promoted on", e.nodes(), actualState::promotedNodesOf);
+    if (expectation instanceof Counted e) {
+      return counted(e);
     }
-    if (expectation instanceof Unpromoted e) {
-      return places(e.line(), e.resource(), "runs unpromoted on", e.nodes(), this::unpromotedNodes);
-    }
-    if (expectation instanceof Believed e) {
-      return places(e.line(), e.resource(), "is reported on", e.nodes(), view::nodesOf);
+    if (expectation instanceof Disabled e) {
+      boolean disabled =
+          PolicyRecord.of(cib).disabled().stream().anyMatch(p -> e.matches(p.file()));
+      String actual = e.file() + (disabled ? " is disabled" : " is not disabled");
+      return outcome(e.line(), e.file() + " is disabled", actual);
     }
     if (expectation instanceof NodeState e) {
       String actual = String.valueOf(view.nodeState(e.node()));
@@ -151,39 +154,60 @@ record ExpectationChecker(
     return ms / 1000.0 + " s";
   }
 
-  private Outcome places(
-      int line,
-      String resource,
-      String verb,
-      Set<String> expected,
-      Function<String, Set<String>> where) {
-    List<String> primitives = primitives(resource);
-    List<Set<String>> places = primitives.stream().map(where).distinct().toList();
-    String actual =
-        places.size() == 1
-            ? resource + " " + verb + " " + nodes(new TreeSet<>(places.get(0)))
-            : primitives.stream()
-                .map(primitive -> primitive + " " + verb + " " + nodes(where.apply(primitive)))
-                .collect(Collectors.joining("; ", "the members of " + resource + " differ: ", ""));
-    return new Outcome(
-        line,
-        resource + " " + verb + " " + nodes(expected),
-        actual,
-        places.equals(List.of(expected)));
+  private Outcome counted(Counted e) {
+    Set<String> allowed = e.among().nodes();
+    Predicate<List<String>> condition =
+        found -> found.size() == e.count() && (allowed.isEmpty() || allowed.containsAll(found));
+    String among = allowed.isEmpty() ? "the nodes" : nodes(allowed);
+    if (e.among() instanceof Placement placement) {
+      String instances = e.count() == 1 ? "1 instance" : e.count() + " instances";
+      return places(placement, "any of " + among + " with " + instances, condition);
+    }
+    List<String> found = fenced.stream().sorted().toList();
+    String expected = "fenced: " + e.count() + " of " + among;
+    return new Outcome(e.line(), expected, "fenced: " + found, condition.test(found));
   }
 
-  private static String nodes(Set<String> nodes) {
+  /** Checks that all primitives of a resource are on the same nodes, which meet a condition. */
+  private Outcome places(Placement e, String expected, Predicate<List<String>> condition) {
+    String verb = " " + verb(e) + " ";
+    List<String> primitives = primitives(e.resource());
+    List<List<String>> places = primitives.stream().map(id -> instances(e, id)).distinct().toList();
+    String actual =
+        places.size() == 1
+            ? e.resource() + verb + nodes(places.get(0))
+            : primitives.stream()
+                .map(primitive -> primitive + verb + nodes(instances(e, primitive)))
+                .collect(
+                    Collectors.joining("; ", "the members of " + e.resource() + " differ: ", ""));
+    boolean met = places.size() == 1 && condition.test(places.get(0));
+    return new Outcome(e.line(), e.resource() + verb + expected, actual, met);
+  }
+
+  private static String verb(Placement e) {
+    if (e instanceof Believed) {
+      return "is reported on";
+    }
+    if (e instanceof Running) {
+      return "runs on";
+    }
+    return e instanceof Promoted ? "is promoted on" : "runs unpromoted on";
+  }
+
+  /** Returns the node of each instance of a primitive that an expectation concerns, sorted. */
+  private List<String> instances(Placement e, String primitive) {
+    return e instanceof Believed
+        ? view.instancesOf(primitive)
+        : actualState.instancesOf(
+            primitive, each -> e instanceof Running || each.promoted() == (e instanceof Promoted));
+  }
+
+  private static String nodes(Collection<String> nodes) {
     return nodes.isEmpty() ? "no node" : String.join(", ", nodes);
   }
 
   private List<String> primitives(String resource) {
     return CibQueries.primitives(cib, resource);
-  }
-
-  private Set<String> unpromotedNodes(String primitive) {
-    Set<String> nodes = new TreeSet<>(actualState.nodesOf(primitive));
-    nodes.removeAll(actualState.promotedNodesOf(primitive));
-    return nodes;
   }
 
   private Outcome because(Because e) {

@@ -39,7 +39,9 @@ final class KnownNames {
   }
 
   void check(Expectation expectation) throws InapplicableStepException {
-    if (expectation instanceof Expectation.Placement e) {
+    if (expectation instanceof Expectation.Counted e) {
+      check(e.among());
+    } else if (expectation instanceof Expectation.Placement e) {
       requireResource(e.resource());
       requireNodes(e.nodes());
       if (e instanceof Expectation.Promoted || e instanceof Expectation.Unpromoted) {

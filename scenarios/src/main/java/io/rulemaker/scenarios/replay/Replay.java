@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.analysis.simulate.UnsetAttribute;
+import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.QuorumCounter;
@@ -22,6 +24,8 @@ import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.DisabledPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +51,7 @@ public final class Replay {
   private final Element cib;
   private final ReplayedCluster cluster;
   private final InvariantMonitor invariants;
+  private final SimulatedConnectivity connectivity;
   private final StepRunner runner;
   private final Interruptions interruptions;
   private final ReplayWatcher watcher;
@@ -60,12 +65,19 @@ public final class Replay {
     this.startMs = scenario.start() == null ? defaultStartMs(cib) : scenario.start().toEpochMilli();
     this.cluster =
         new ReplayedCluster(cib, policies, quorum(), scenario.timing(), startMs, this::note);
+    this.connectivity = new SimulatedConnectivity(cluster.virtual());
     this.runner =
         new StepRunner(
-            cluster, scenario, names, what -> listener.happened(timeMs(), what), this::note);
+            cluster,
+            scenario,
+            names,
+            connectivity,
+            what -> listener.happened(timeMs(), what),
+            this::note);
     this.interruptions = new Interruptions(cluster, runner);
     this.watcher = new ReplayWatcher(cluster, log, interruptions, listener, this::timeMs);
     cluster.virtual().watch(watcher);
+    cluster.virtual().watch(connectivity);
     InvariantNames.check(
         scenario, cib, policies.user().map(UserPolicies::sources).orElse(List.of()));
     this.invariants =
@@ -103,7 +115,10 @@ public final class Replay {
     listener.begins(scenario);
     cluster.virtual().policies().user().stream()
         .flatMap(user -> user.missingAnnotations().stream())
-        .forEach(problem -> note("'rulemaker policy load' would reject " + problem));
+        .map(
+            problem ->
+                new Outcome(1, "'rulemaker policy load' accepts the policies", problem, false))
+        .forEach(outcome -> report(0, outcome));
     runSteps(steps);
     ReplayResult result =
         new ReplayResult(
@@ -145,6 +160,8 @@ public final class Replay {
       start();
       View view = view();
       listener.converged(timeMs(), placements(view));
+      noteUnsetAttributes(view.cluster());
+      checkPolicies(number, line);
       Optional<Step> next = steps.next(checkInvariants(view, number));
       while (next.isPresent()) {
         Step step = next.get();
@@ -161,8 +178,38 @@ public final class Replay {
         next = steps.next(checkInvariants(view, number));
       }
     } catch (NotConvergedException e) {
+      checkPolicies(number, line);
       report(number, invariants.drainOscillations());
       report(number, new Outcome(line, "the cluster converges", e.getMessage() + causes(), false));
+    }
+  }
+
+  private void noteUnsetAttributes(Cluster observed) {
+    Set<String> down = ServiceLocations.wanted(observed);
+    down.removeAll(ServiceLocations.of(observed).keySet());
+    List<String> unset = UnsetAttribute.affecting(observed, down);
+    if (!unset.isEmpty()) {
+      note(UnsetAttribute.describe(unset) + "; set it with an 'attribute' step");
+    }
+  }
+
+  /**
+   * Fails a step in which a policy was disabled, unless the step expects that. The first step can
+   * also expect the failures during startup.
+   */
+  private void checkPolicies(int number, int line) {
+    List<Expectation> expected =
+        scenario.steps().stream()
+            .skip(Math.max(0, number - 1))
+            .findFirst()
+            .map(Step::expected)
+            .orElse(List.of());
+    for (DisabledPolicy policy : watcher.drainDisabledPolicies()) {
+      if (expected.stream()
+          .noneMatch(each -> each instanceof Expectation.Disabled e && e.matches(policy.file()))) {
+        String actual = policy.file() + " was disabled: " + policy.reason();
+        report(number, new Outcome(line, "no policy oscillates or is disabled", actual, false));
+      }
     }
   }
 
@@ -176,6 +223,7 @@ public final class Replay {
   private void start() throws ScenarioException {
     View recorded = new View(cluster.virtual().scheduler(cib), cib, startMs / 1000);
     names.addAll(recorded.cluster());
+    connectivity.configure(recorded.cluster());
     List<String> nodes = recorded.onlineNodes();
     checkNodeSettings(nodes);
     listener.step(0, 0, "the cluster starts");
@@ -235,8 +283,24 @@ public final class Replay {
           .finish()
           .map(missed -> new Outcome(step.line(), missed.action() + " begins", "it did not", false))
           .ifPresent(outcome -> report(number, outcome));
+      awaitDelayedEffects(step);
     } catch (InapplicableStepException e) {
       throw invalid(step.line(), e);
+    }
+  }
+
+  /** Continues a step until its faults have been handled, unless it specifies its own duration. */
+  private void awaitDelayedEffects(Step step) {
+    if (step.actions().stream().anyMatch(StepAction.Wait.class::isInstance)) {
+      return;
+    }
+    for (StepAction action : step.actions()) {
+      if (action instanceof StepAction.FailOperation fault && fault.task().equals("monitor")) {
+        runner.awaitRemainingFailures(fault);
+      }
+    }
+    if (connectivity.pendingRemovalMs() > 0) {
+      cluster.pass(connectivity.pendingRemovalMs());
     }
   }
 
@@ -246,7 +310,9 @@ public final class Replay {
 
   private void checkStep(Step step, int number, View view) throws ScenarioException {
     names.addAll(view.cluster());
+    connectivity.configure(view.cluster());
     listener.converged(timeMs(), placements(view));
+    checkPolicies(number, step.line());
     for (String violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
         boolean splitBrain = ActualState.isSplitBrain(violation);

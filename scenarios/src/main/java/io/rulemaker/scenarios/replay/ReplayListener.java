@@ -4,6 +4,7 @@ import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,8 +35,24 @@ public interface ReplayListener {
    */
   default void resumes(Map<String, Set<String>> places) {}
 
-  /** Called when the cluster has made a decision. */
-  default void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {}
+  /**
+   * Called with the input of a decision, which is valid only during the call.
+   *
+   * @param number the 1-based number of the decision in the replay. If the leader discards the
+   *     decision, the next one has the same number.
+   */
+  default void deciding(int number, ClusterSnapshot input) {}
+
+  /**
+   * Called when the cluster has made a decision.
+   *
+   * @param partition names the deciding leader and its members; empty if the network is intact
+   */
+  default void decided(
+      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {}
+
+  /** Called with the nodes that cannot reach a majority of the running nodes, when those change. */
+  default void isolated(long timeMs, List<String> nodes) {}
 
   /** Called when an action has completed. */
   default void acted(long timeMs, CompletedAction action) {}

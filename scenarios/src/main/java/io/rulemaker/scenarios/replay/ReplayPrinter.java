@@ -4,6 +4,9 @@ import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,13 +20,21 @@ import java.util.function.Consumer;
  */
 public final class ReplayPrinter implements ReplayListener {
   private static final int WIDTH = 14;
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SX", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final Consumer<String> lines;
   private final Map<String, String> shown = new HashMap<>();
   private int decisions;
 
+  /** The date and time at which the scenario starts; null if it does not specify one. */
+  private Instant start;
+
+  /** The indentation of the lines without a time. */
+  private String indent = "";
+
   /** The causes of the last printed line if it was a decision without actions; otherwise null. */
-  private List<String> idleCauses;
+  private String idleCauses;
 
   private int repeats;
 
@@ -35,6 +46,8 @@ public final class ReplayPrinter implements ReplayListener {
   public void begins(Scenario scenario) {
     shown.clear();
     decisions = 0;
+    start = scenario.start();
+    indent = " ".repeat(time(0).length() + 2);
     lines.accept(scenario.title());
     lines.accept("(" + scenario.file() + ")");
   }
@@ -52,16 +65,18 @@ public final class ReplayPrinter implements ReplayListener {
   }
 
   @Override
-  public void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {
+  public void decided(
+      long timeMs, String partition, Effect.Decided decided, List<ExplainedEffect> why) {
     decisions++;
     boolean idle = why.isEmpty() && decided.actions() == 0;
-    if (idle && decided.causes().equals(idleCauses)) {
+    String where = partition.isEmpty() ? "" : "in " + partition + ", ";
+    String causes = where + "triggered by: " + String.join("; ", decided.causes());
+    if (idle && causes.equals(idleCauses)) {
       repeats++;
       return;
     }
-    String causes = "triggered by: " + String.join("; ", decided.causes());
     line(timeMs, "decision " + decisions, idle ? causes + " (no actions)" : causes);
-    idleCauses = idle ? decided.causes() : null;
+    idleCauses = idle ? causes : null;
     int subjects = why.stream().mapToInt(w -> w.subject().length()).max().orElse(0);
     int whats = why.stream().mapToInt(w -> w.what().length()).max().orElse(0);
     for (ExplainedEffect reason : why) {
@@ -118,9 +133,10 @@ public final class ReplayPrinter implements ReplayListener {
   @Override
   public void checked(int line, String expected, String actual, boolean met) {
     if (met) {
-      lines.accept("          " + pad("as expected", WIDTH) + "  " + expected);
+      lines.accept(indent + pad("as expected", WIDTH) + "  " + expected);
     } else {
-      lines.accept("   " + pad("NOT AS EXPECTED", WIDTH + 7) + "  line " + line + ":");
+      lines.accept(
+          indent.substring(7) + pad("NOT AS EXPECTED", WIDTH + 7) + "  line " + line + ":");
       continuation("expected: " + expected);
       continuation("actual:   " + actual);
     }
@@ -159,16 +175,24 @@ public final class ReplayPrinter implements ReplayListener {
     }
     repeats = 0;
     idleCauses = null;
-    lines.accept(time(timeMs) + "  " + pad(kind, WIDTH) + "  " + text);
+    String time = time(timeMs) + "  ";
+    indent = " ".repeat(time.length());
+    lines.accept(time + pad(kind, WIDTH) + "  " + text);
   }
 
   private void continuation(String text) {
-    lines.accept("          " + pad("", WIDTH) + "  " + text);
+    lines.accept(indent + pad("", WIDTH) + "  " + text);
   }
 
-  private static String time(long ms) {
-    long minutes = ms / 60_000;
-    return String.format(Locale.ROOT, "%02d:%02d.%d ", minutes, ms / 1000 % 60, ms / 100 % 10);
+  /** Formats a time as a date in UTC or, without a start date, as {@code [HOURS:]MM:SS.S}. */
+  private String time(long ms) {
+    if (start != null) {
+      return DATE.format(start.plusMillis(ms));
+    }
+    long hours = ms / 3_600_000;
+    return (hours == 0 ? "" : hours + ":")
+        + String.format(
+            Locale.ROOT, "%02d:%02d.%d ", ms / 60_000 % 60, ms / 1000 % 60, ms / 100 % 10);
   }
 
   private static String pad(String text, int width) {

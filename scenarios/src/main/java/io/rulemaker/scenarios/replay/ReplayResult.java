@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param actions the number of actions, excluding monitors
  * @param checks the number of checks of expectations and invariants
  * @param failures unmet expectations and invariant violations
- * @param disabledPolicies the policy files that failed; they do not fail the scenario
+ * @param disabledPolicies the policy files that failed, whether or not that was expected
  * @param policyProblems the conclusions of policies that conflict or are invalid, one line each
  * @param virtualMs the elapsed virtual time, in ms
  */
@@ -40,7 +40,7 @@ public record ReplayResult(
     return failures.isEmpty();
   }
 
-  /** Returns the problems that do not fail the scenario, one line each. */
+  /** Returns the disabled policies and the problems of conclusions, one line each. */
   public List<String> warnings() {
     return Stream.concat(
             disabledPolicies.stream().map(DisabledPolicy::summary), policyProblems.stream())

@@ -10,12 +10,15 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Watcher;
+import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.policy.DisabledPolicy;
 import io.rulemaker.scheduler.policy.PolicyRecord;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
@@ -28,7 +31,16 @@ final class ReplayWatcher implements Watcher {
   private final LongSupplier timeMs;
   private final Set<String> connected = new TreeSet<>();
   private final Set<DisabledPolicy> disabledPolicies = new LinkedHashSet<>();
+  private int drainedPolicies;
   private final Set<String> policyProblems = new LinkedHashSet<>();
+
+  /** The members that each running node last saw. */
+  private final Map<String, List<String>> views = new TreeMap<>();
+
+  /** The input of each leader's latest decision. */
+  private final Map<String, ClusterSnapshot> inputs = new HashMap<>();
+
+  private List<String> isolated = List.of();
   private List<ExplainedEffect> reasons = List.of();
   private int decisions;
   private int actions;
@@ -68,6 +80,13 @@ final class ReplayWatcher implements Watcher {
     return List.copyOf(disabledPolicies);
   }
 
+  /** Returns the policies that were disabled since the previous call. */
+  List<DisabledPolicy> drainDisabledPolicies() {
+    List<DisabledPolicy> added = disabledPolicies.stream().skip(drainedPolicies).toList();
+    drainedPolicies = disabledPolicies.size();
+    return added;
+  }
+
   List<String> policyProblems() {
     return List.copyOf(policyProblems);
   }
@@ -75,10 +94,13 @@ final class ReplayWatcher implements Watcher {
   @Override
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.Decided answer) {
+      listener.deciding(decisions + 1, inputs.get(node));
       reasons = cluster.reasonsOf(answer.decision());
       policyProblems.addAll(ReplayResult.policyProblemsOf(answer.decision()));
     } else if (input instanceof MemberInput.ViewChanged viewed) {
       viewed(node, viewed.view().members());
+      views.put(node, viewed.view().members());
+      reportIsolation();
     } else if (input instanceof MemberInput.LocalEvent happened) {
       listener.onMessage(timeMs.getAsLong(), happened.event());
       if (happened.event() instanceof Event.OperationFinished end
@@ -114,8 +136,34 @@ final class ReplayWatcher implements Watcher {
   }
 
   @Override
+  public void poweredOff(String node) {
+    views.remove(node);
+    reportIsolation();
+  }
+
+  private void reportIsolation() {
+    List<String> now =
+        views.keySet().stream()
+            .filter(node -> cluster.virtual().network().isCut())
+            .filter(node -> 2 * views.get(node).size() <= views.size())
+            .toList();
+    if (!now.equals(isolated)) {
+      isolated = now;
+      listener.isolated(timeMs.getAsLong(), now);
+    }
+  }
+
+  @Override
+  public void ordered(String instance, Effect.PerformOperation action) {
+    if (action.request().recurring() && action.request().startDelayMs() > 0) {
+      cluster.virtual().actualState().scheduled(action.request());
+    }
+  }
+
+  @Override
   public void wanted(String node, MemberOutput output) {
     if (output instanceof MemberOutput.Decide request) {
+      inputs.put(node, request.snapshot());
       disabledPolicies.addAll(PolicyRecord.of(request.snapshot().cib()).disabled());
     }
   }
@@ -141,10 +189,8 @@ final class ReplayWatcher implements Watcher {
     listener.onMessage(timeMs.getAsLong(), effect);
     if (effect instanceof Effect.Decided decided) {
       decisions++;
-      Effect.Decided shown =
-          cluster.virtual().network().isCut() ? withLeader(decided, service) : decided;
-      log.decided(shown, reasons);
-      listener.decided(timeMs.getAsLong(), shown, reasons);
+      log.decided(decided, reasons);
+      listener.decided(timeMs.getAsLong(), partition(service.node()), decided, reasons);
     } else if (effect instanceof Effect.TransitionEnded end) {
       listener.ended(timeMs.getAsLong(), end);
     } else if (effect instanceof Effect.Note note) {
@@ -153,12 +199,13 @@ final class ReplayWatcher implements Watcher {
   }
 
   /**
-   * Adds the name of the leader to a decision, because each partition can make its own decisions.
+   * Names the partition of a leader while the network is cut, because each makes its own decisions.
    */
-  private static Effect.Decided withLeader(Effect.Decided decided, SimulatedService by) {
-    List<String> causes = new ArrayList<>(decided.causes());
-    causes.add("decided by " + by.node());
-    return new Effect.Decided(decided.transition(), causes, decided.summary(), decided.actions());
+  private String partition(String leader) {
+    List<String> members = views.getOrDefault(leader, List.of(leader));
+    return cluster.virtual().network().isCut()
+        ? "partition %s (leader %s)".formatted(String.join(", ", new TreeSet<>(members)), leader)
+        : "";
   }
 
   @Override

@@ -27,6 +27,7 @@ import io.rulemaker.scenarios.StepAction.RebootNodes;
 import io.rulemaker.scenarios.StepAction.Recover;
 import io.rulemaker.scenarios.StepAction.Repair;
 import io.rulemaker.scenarios.StepAction.ReplaceDisks;
+import io.rulemaker.scenarios.StepAction.SetConnectivity;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
 import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
@@ -37,6 +38,7 @@ import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedNetwork;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,6 +48,7 @@ record StepRunner(
     ReplayedCluster cluster,
     Scenario scenario,
     KnownNames names,
+    SimulatedConnectivity connectivity,
     Consumer<String> happened,
     Consumer<String> notes) {
   private static final long MARGIN_MS = 1_000;
@@ -70,6 +73,9 @@ record StepRunner(
       }
       if (action instanceof FailOperation a) {
         return failOperation(a);
+      }
+      if (action instanceof SetConnectivity a) {
+        return setConnectivity(a);
       }
       if (action instanceof FlapLinks a) {
         return flapLinks(a);
@@ -329,6 +335,44 @@ record StepRunner(
           .arm(new AgentFault(id, a.node(), a.task(), a.exitCode(), a.hangs(), a.reason(), times));
       if (monitor) {
         waitMs = Math.max(waitMs, detectionDelayMs(id, a.node()));
+      }
+    }
+    return waitMs;
+  }
+
+  /** Runs the cluster until a monitor has failed as often as requested, or no longer runs. */
+  void awaitRemainingFailures(FailOperation a) {
+    for (String id : CibQueries.primitives(cluster.cib(), a.resource())) {
+      int before = a.times();
+      int left = actualState().pendingMonitorFaults(id);
+      while (left > 0 && left < before) {
+        cluster.pass(detectionDelayMs(id, a.node()));
+        before = left;
+        left = actualState().pendingMonitorFaults(id);
+      }
+    }
+  }
+
+  private long setConnectivity(SetConnectivity a) throws InapplicableStepException {
+    String nodes = named(a.nodes());
+    List<String> resources = new ArrayList<>(connectivity.resources());
+    if (a.resource() != null) {
+      requireConfigured(a.resource());
+      resources.retainAll(CibQueries.primitives(cluster.cib(), a.resource()));
+    }
+    if (resources.isEmpty()) {
+      throw new InapplicableStepException(
+          "%s has no ping or ethmonitor agent; use 'attribute' to simulate another agent"
+              .formatted(a.resource() == null ? "the cluster" : "resource '" + a.resource() + "'"));
+    }
+    happened.accept(
+        "connectivity %s on %s (%s)"
+            .formatted(a.lost() ? "lost" : "restored", nodes, String.join(", ", resources)));
+    long waitMs = 0;
+    for (String resource : resources) {
+      for (String node : a.nodes()) {
+        connectivity.set(node, resource, a.lost());
+        waitMs = Math.max(waitMs, detectionDelayMs(resource, node));
       }
     }
     return waitMs;

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster's own view of its state, read from the status and configuration in its CIB. */
@@ -64,11 +63,17 @@ final class View {
 
   /** Returns the nodes on which a primitive or its instances run according to the status. */
   Set<String> nodesOf(String primitive) {
+    return new TreeSet<>(instancesOf(primitive));
+  }
+
+  /** Like {@link #nodesOf}, but lists a node once for each instance on it. */
+  List<String> instancesOf(String primitive) {
     return instances(primitive)
         .flatMap(instance -> instance.seen.activeOn.stream())
         .filter(node -> node.online() || node.unclean())
         .map(node -> node.name)
-        .collect(Collectors.toCollection(TreeSet::new));
+        .sorted()
+        .toList();
   }
 
   /**

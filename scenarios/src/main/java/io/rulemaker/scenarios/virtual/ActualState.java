@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The actual state of the simulated services, independent of the cluster status: where they run,
@@ -55,6 +56,10 @@ public final class ActualState {
   private final Map<Key, Service> services = new HashMap<>();
   private final Map<Key, OperationRequest> starts = new HashMap<>();
   private final Map<Key, Long> longestMonitorIntervalsMs = new HashMap<>();
+
+  /** The start delays of the monitors that have not run yet. */
+  private final Map<Key, Long> monitorDelaysMs = new HashMap<>();
+
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
@@ -127,6 +132,7 @@ public final class ActualState {
   public OperationResult fault(OperationRequest request) {
     if (request.recurring()) {
       longestMonitorIntervalsMs.merge(new Key(request), request.intervalMs(), Math::max);
+      monitorDelaysMs.remove(new Key(request), request.startDelayMs());
     }
     for (int i = 0; i < faults.size(); i++) {
       AgentFault fault = faults.get(i);
@@ -200,6 +206,7 @@ public final class ActualState {
     services.remove(key);
     starts.remove(key);
     longestMonitorIntervalsMs.remove(key);
+    monitorDelaysMs.remove(key);
   }
 
   /** Returns the service with exactly this name on a node; null if it does not run. */
@@ -232,9 +239,26 @@ public final class ActualState {
     return services.keySet().stream().filter(key -> key.matches(resource, node)).toList();
   }
 
-  /** Returns the longest monitor interval of a service, in ms, or 0 if it is not monitored. */
+  /** Records that a recurring operation will first run after its start delay. */
+  public void scheduled(OperationRequest request) {
+    monitorDelaysMs.merge(new Key(request), request.startDelayMs(), Math::max);
+  }
+
+  /** Returns how many more times the faults injected into a resource's monitors will occur. */
+  public int pendingMonitorFaults(String resource) {
+    return faults.stream()
+        .filter(fault -> fault.resource().equals(resource) && fault.task().equals("monitor"))
+        .mapToInt(AgentFault::times)
+        .sum();
+  }
+
+  /**
+   * Returns the longest interval or pending start delay among the monitors of a service, in ms, or
+   * 0 if it is not monitored.
+   */
   public long longestMonitorIntervalMs(String resource, String node) {
-    return longestMonitorIntervalsMs.entrySet().stream()
+    return Stream.concat(
+            longestMonitorIntervalsMs.entrySet().stream(), monitorDelaysMs.entrySet().stream())
         .filter(entry -> entry.getKey().matches(resource, node))
         .mapToLong(Map.Entry::getValue)
         .max()
@@ -246,6 +270,7 @@ public final class ActualState {
     services.keySet().removeIf(key -> key.node().equals(node));
     starts.keySet().removeIf(key -> key.node().equals(node));
     longestMonitorIntervalsMs.keySet().removeIf(key -> key.node().equals(node));
+    monitorDelaysMs.keySet().removeIf(key -> key.node().equals(node));
   }
 
   /** Injects an agent fault. */
@@ -275,10 +300,16 @@ public final class ActualState {
   }
 
   private Set<String> nodes(String resource, Predicate<Service> condition) {
+    return new TreeSet<>(instancesOf(resource, condition));
+  }
+
+  /** Returns the node of each running instance of a resource that meets a condition, sorted. */
+  public List<String> instancesOf(String resource, Predicate<Service> condition) {
     return find(resource, null).stream()
         .filter(key -> condition.test(services.get(key)))
         .map(Key::node)
-        .collect(toCollection(TreeSet::new));
+        .sorted()
+        .toList();
   }
 
   public Set<String> servicesOn(String node) {

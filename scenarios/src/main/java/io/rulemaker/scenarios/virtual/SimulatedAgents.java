@@ -90,7 +90,8 @@ public final class SimulatedAgents implements Executor {
         hangs
             ? request.timeoutMs()
             : Math.min(random.operationMs(request.task()), request.timeoutMs());
-    int counted = request.recurring() ? 0 : 1;
+    // A cluster is not idle while an injected hang of a monitor has not timed out.
+    int counted = request.recurring() && !(hangs && fault != null) ? 0 : 1;
     operationsInProgress += counted;
     boolean hung = hangs;
     power.after(
@@ -107,7 +108,7 @@ public final class SimulatedAgents implements Executor {
         });
   }
 
-  /** Returns whether a non-recurring operation is in progress. */
+  /** Returns whether a non-recurring operation, or an injected hang, is in progress. */
   boolean isBusy() {
     return operationsInProgress > 0;
   }

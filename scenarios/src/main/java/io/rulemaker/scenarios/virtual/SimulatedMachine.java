@@ -170,7 +170,7 @@ public final class SimulatedMachine {
     return (Reply.State) state[0];
   }
 
-  /** Returns whether an agent is running a non-recurring operation. */
+  /** Returns whether an agent is running a non-recurring operation or an injected hang. */
   public boolean isBusy() {
     return on && agents.isBusy();
   }

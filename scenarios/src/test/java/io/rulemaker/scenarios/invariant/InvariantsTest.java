@@ -158,6 +158,25 @@ class InvariantsTest {
   }
 
   @Test
+  void detectsInstancesOfOneCloneThatShareRack() throws Exception {
+    String resources =
+        WEB
+            + APP
+            + FENCE
+            + "group shop web app\nclone shops shop meta clone-max=2\n"
+            + "location last shops -inf: n3\n";
+    assertEquals(
+        List.of(
+            "1: at most 1 of the instances of shops per rack: 2 instances of web run in rack a"),
+        failures(
+            resources.replace("-inf: n3", "10: n2"),
+            "apart: {resources: shops, by: rack}",
+            "standby: n2"));
+    assertEquals(
+        List.of(), failures(resources, "apart: {resources: shops, by: rack}", "standby: n2"));
+  }
+
+  @Test
   void reportsResourceThatRunsWithoutItsPartner() throws Exception {
     assertEquals(
         List.of("1: app shares a node with web: app runs on n1 without a partner"),
@@ -267,7 +286,9 @@ class InvariantsTest {
     assertFails(
         "\\d: no policy oscillates or is disabled: .*restless leaves its node.*",
         failures(restless, "", "standby: n3"));
-    assertEquals(List.of(), failures(restless, "no-oscillation: false", "standby: n3"));
+    assertEquals(1, failures(restless, "no-oscillation: false", "standby: n3").size());
+    assertEquals(
+        List.of(), failures(restless, "", "{standby: n3, expect: {disabled-policies: p.drl}}"));
   }
 
   @Test
@@ -299,6 +320,7 @@ class InvariantsTest {
     assertRejected("only-on: {resource: web, nodes: n11}", "unknown node 'n11'");
     assertRejected("apart: {resources: [web, app], by: rak}", "'rak' (did you mean 'rack'?)");
     assertRejected("apart: {resources: [web, web]}", "'resources' must list more than 1");
+    assertRejected("apart: {resources: web}", "'resources' must list a clone or several");
     assertRejected("promoted-only-on: {resource: web, nodes: n1}", "promotable resource 'web'");
     assertRejected("no-needless-outage: false, must-run: web", "have no effect");
   }

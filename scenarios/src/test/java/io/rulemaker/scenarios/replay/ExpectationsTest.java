@@ -53,6 +53,11 @@ class ExpectationsTest {
           expect: {stopped: shpo}                     | unknown resource 'shpo' (did you mean 'shop'?)
           expect: {promoted: {dbs: []}}               | unknown resource 'dbs'
           expect: {running: {shop: n9}}               | unknown node 'n9'
+          expect: {running: {shop: {one-of: n9}}}     | unknown node 'n9'
+          expect: {running: {shop: {count: 0}}}       | a 'count' of at least 1
+          expect: {running: {shop: {}}}               | specify nodes in 'one-of'
+          expect: {running: {shop: {on-of: n1}}}      | (did you mean 'one-of'?)
+          connectivity-lost: n1                       | has no ping or ethmonitor agent
           expect: {not-done: stop shpo}               | unknown resource 'shpo'
           expect: {not-done: stop shop on n9}         | unknown node 'n9'
           expect: {not-done: fence n9}                | unknown node 'n9'
@@ -87,6 +92,12 @@ class ExpectationsTest {
       strings = {
         "standby: n1, expect: {not-done: stop shop}",
         "stop: web, expect: {stopped: shop}",
+        "expect: {running: {shop: {one-of: [n2, n3]}}}",
+        "expect: {running: {shop: {count: 2}}}",
+        "stop: web, expect: {running: {shop: {count: 1}}}",
+        "expect: {fenced: {one-of: [n1, n2]}}",
+        "expect: {disabled-policies: site.drl}",
+        "operation-hangs: {resource: web, operation: monitor}, expect: {not-done: stop web}",
         "service-fails: web, expect: {fail-count: {shop: {n1: 0}}}",
         "standby: n1, expect: {order: [start vip, start shop]}",
         "wait: 1s, expect: {nothing-moved: false}",
@@ -107,6 +118,7 @@ class ExpectationsTest {
         "service-fails: web, expect: {fail-count: {shop: {n1: 1}}, not-before: 5s, within: 15s}",
         "standby: n1, during: {action: start web on n2, node-lost: n2},"
             + " expect: {fenced: n2, running: {shop: n3}, not-done: start web on n2}",
+        "node-lost: n1, expect: {running: {shop: {one-of: [n2, n3]}}, fenced: {count: 1}}",
         "node-lost: n1, during: {action: fence n1, standby: n2}, expect: {running: {shop: n3}}",
       })
   void passesMetExpectation(String step) throws Exception {
@@ -161,5 +173,47 @@ class ExpectationsTest {
             expect: {running: {shop: n3}, not-before: 110s, within: 130s}
         """;
     assertEquals(List.of(), run(steps).failures());
+  }
+
+  @Test
+  void countsInstancesOfClones() throws Exception {
+    String rest =
+        """
+          primitive db ocf:pacemaker:Stateful
+          clone dbs db meta promotable=true clone-max=2
+          primitive job ocf:heartbeat:Dummy
+          clone jobs job meta globally-unique=true clone-max=4 clone-node-max=2
+        steps:
+          - expect:
+              running: {dbs: {count: 2}, jobs: {count: 4}}
+              believed: {jobs: {count: 4, one-of: [n1, n2, n3]}}
+              promoted: {db: {one-of: [n1, n2, n3]}}
+              unpromoted: {db: {count: 2}}
+        """;
+    assertEquals(
+        List.of("db runs unpromoted on any of the nodes with 2 instances"),
+        run(rest).failures().stream().map(ReplayResult.Failure::expected).toList());
+  }
+
+  @Test
+  void stepLastsUntilDelayedMonitorDetectsFailure() throws Exception {
+    String rest =
+        """
+          primitive db ocf:heartbeat:Dummy op monitor interval=10s start-delay=1m
+        steps: [{service-fails: db, expect: {done: start db}}]
+        """;
+    assertEquals(List.of(), run(rest).failures());
+  }
+
+  @Test
+  void stepLastsUntilEveryMonitorFailureHasOccurred() throws Exception {
+    String rest =
+        """
+          primitive db ocf:heartbeat:Dummy op monitor interval=10s on-fail=ignore
+        steps: [{operation-hangs: {resource: db, operation: monitor, times: 3}}]
+        """;
+    // Each of the three monitors waits for 10 s and then hangs for 20 s.
+    long virtualMs = run(rest).virtualMs();
+    assertTrue(virtualMs >= 90_000, () -> "ended after " + virtualMs + " ms");
   }
 }

@@ -63,7 +63,8 @@ class PolicySafetyTest {
     String steps =
         """
         - {attribute: {node: n3, name: weight, value: 1}, expect: {running: {db: n3}}}
-        - {attribute: {node: n2, name: weight, value: 0}, expect: {running: {db: n1}}}
+        - {attribute: {node: n2, name: weight, value: 0},
+           expect: {running: {db: n1}, disabled-policies: site.drl}}
         - {node-lost: n1, expect: {running: {db: n3}}}
         """;
     String verdict = replay("site", rules, List.of(NO_FENCING, "location home db 10: n1"), steps);
@@ -94,7 +95,8 @@ class PolicySafetyTest {
         - expect: {promoted: {two: n3}}
         - attribute: {node: n2, name: weight, value: 0}
           standby: n3
-          expect: {not-done: [promote one, promote two], running: {one: [n1, n2], two: [n1, n2]}}
+          expect: {not-done: [promote one, promote two], running: {one: [n1, n2], two: [n1, n2]},
+                   disabled-policies: site.drl}
         """;
     assertContains(replay("site", rules, cluster, steps), "1 policy DISABLED");
   }
@@ -124,7 +126,7 @@ class PolicySafetyTest {
         """
         - operation-fails: {resource: db, operation: stop, node: n1}
           standby: n1
-          expect: {fenced: n1}
+          expect: {fenced: n1, disabled-policies: site.drl}
         """;
     assertContains(
         replay("io.rulemaker.policies.observe", rules, List.of(FENCING), steps),

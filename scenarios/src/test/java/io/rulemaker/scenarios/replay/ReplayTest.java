@@ -187,4 +187,24 @@ class ReplayTest {
       assertTrue(text.contains(part), part + " is missing in\n" + text);
     }
   }
+
+  @Test
+  void printsHoursOrTheDateOfTheScenario() throws ScenarioException, IOException {
+    String steps = "  - wait: 3700s\n  - node-lost: n1\n";
+    run(steps);
+    assertPrinted("1:01:4\\d\\.\\d +event +n1 lost power");
+    run("  - node-lost: n1\nstart: 2026-03-02T08:55+01:00\n");
+    assertPrinted("2026-03-02 07:55:0\\d\\.\\dZ +event +n1 lost power");
+  }
+
+  @Test
+  void namesThePartitionOfEachDecision() throws ScenarioException, IOException {
+    run("  - cut: n1\n");
+    assertPrinted(".* decision \\d+ +in partition n1 \\(leader n1\\), triggered by: n2 was lost.*");
+    assertPrinted(".* decision \\d+ +in partition n2 \\(leader n2\\), triggered by: n1 was lost.*");
+  }
+
+  private void assertPrinted(String pattern) {
+    assertTrue(lines.stream().anyMatch(line -> line.matches(pattern)), String.join("\n", lines));
+  }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.common.Version;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.scenarios.ScenarioException;
 import java.io.IOException;
@@ -88,7 +89,9 @@ public final class CommandErrorHandling {
       return failure.exitCode();
     } else if (exception instanceof AdminException failure) {
       return failure.kind().exitCode();
-    } else if (exception instanceof PolicyFailure) {
+    } else if (exception instanceof PolicyFailure
+        || (exception instanceof ScenarioException
+            && exception.getCause() instanceof PolicyException)) {
       return ExitCodes.BAD_CONFIGURATION;
     } else if (exception instanceof Require.InvalidFieldException) {
       return ExitCodes.USAGE;

@@ -36,7 +36,7 @@ public final class TimelinePage {
           const {timeline, replay} = JSON.parse(document.getElementById('timeline').textContent);
           render([
             h('header', {}, h('h1', {class: 'name'}, document.title)),
-            h('main', {}, replay && h(Verdict, {replay}), h(Timeline, {timeline}),
+            h('main', {}, replay && h(Verdict, {replay}), h(Timeline, {timeline, replay}),
               replay && h(Steps, {replay})),
           ], document.body);
         </script>

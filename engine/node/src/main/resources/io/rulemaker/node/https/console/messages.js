@@ -5,6 +5,7 @@ export const languages = {en: 'English', zh: '中文', ja: '日本語'};
 /** The English, Chinese and Japanese text of each message, by key. {0} is the first argument. */
 const messages = {
   absent: ['offline', '不在集群中', 'クラスターにいない'],
+  isolated: ['isolated', '网络孤立', 'ネットワークから孤立'],
   actions: ['Actions', '操作', '操作'],
   activate: ['End standby', '结束待机', 'スタンバイ解除'],
   activatePolicy: ['Activate', '正式启用', '正式に有効化'],

@@ -28,9 +28,10 @@ export function Steps({replay}) {
   }));
 }
 
-function entry({kind, text, causes = [], does = [], ...action}) {
+function entry({kind, text, partition, causes = [], does = [], ...action}) {
   if (kind === 'decision') {
-    return does.length > 0 && h('li', {}, `Decision after ${causes.join('; ')}`, h('ul', {},
+    return does.length > 0 && h('li', {},
+      `Decision ${partition ? `in ${partition} ` : ''}after ${causes.join('; ')}`, h('ul', {},
       does.map(effect => h('li', {}, h('b', {}, `${effect.subject}: ${effect.what}`), ' ', effect.because))));
   }
   if (kind === 'action') {

@@ -8,9 +8,13 @@ const CONTEXT_MS = 15000;
 /** The number of actions shown around the selected time. */
 const MAX_ACTIONS = 30;
 
+/** Matches a successful fencing, which belongs to an incident but is not an error. */
+const FENCED = /^fencing of \S+ succeeded/;
+
 /**
  * Renders the `timeline` of /api/v1/timeline.
  * @param timeline.fromMs the start time; near 0 for a simulation, whose times are shown as offsets
+ * @param replay the steps of a replayed scenario, if any
  */
 export class Timeline extends Component {
   constructor({timeline}) {
@@ -30,7 +34,7 @@ export class Timeline extends Component {
     this.setState({at, from: Math.max(fromMs, at - half), to: Math.min(Math.max(toMs, fromMs + 1), at + half)});
   }
 
-  render({timeline}, {at, from, to}) {
+  render({timeline, replay}, {at, from, to}) {
     const {events, actions, runPeriods} = timeline;
     const place = (fromMs, toMs) => ({
       left: `${100 * (Math.max(fromMs, from) - from) / (to - from)}%`,
@@ -41,9 +45,13 @@ export class Timeline extends Component {
     const beside = ({fromMs, toMs}) => percent(fromMs) > 100 - percent(toMs)
       ? {right: `${Math.min(65, 100 - percent(fromMs))}%`} : {left: `${Math.min(65, percent(toMs))}%`};
     const visible = (fromMs, toMs) => toMs >= from && fromMs <= to;
-    const nodes = [...new Set([...runPeriods, ...actions].map(each => each.node))].sort();
+    const isolations = (replay?.steps ?? []).flatMap(step => step.timeline ?? []).filter(each => each.kind === 'isolation');
+    const isolated = isolations.findLast(each => each.timeMs <= at)?.nodes ?? [];
+    const nodes = [...new Set([
+      ...[...runPeriods, ...actions].map(each => each.node), ...isolations.flatMap(each => each.nodes),
+    ])].sort();
     const services = [...new Set(runPeriods.map(period => period.service))].sort();
-    const time = clock(timeline.fromMs);
+    const time = clock(timeline.fromMs, replay?.startMs);
     return h('div', {class: 'timeline'},
       h('div', {class: 'moment'},
         h('output', {}, time(at)),
@@ -55,7 +63,8 @@ export class Timeline extends Component {
         h('button', {class: 'button', 'aria-label': t('zoomOut'), onClick: () => this.zoom(4)}, '−')),
       h('section', {class: 'nodes', 'aria-label': t('nodes')}, nodes.map(node =>
         h('article', {class: isDown(events, node, at) ? 'node away' : 'node', key: node},
-          h('h2', {}, node, isDown(events, node, at) && h('small', {class: 'bad'}, t('absent'))),
+          h('h2', {}, node, isDown(events, node, at) && h('small', {class: 'bad'}, t('absent')),
+            isolated.includes(node) && h('small', {class: 'warn'}, t('isolated'))),
           runPeriods.filter(period => period.node === node && period.fromMs <= at && period.toMs > at)
             .map(period => h('span', {class: 'chip', key: period.service, 'data-moves': period.service}, period.service)),
           actions.filter(action => action.node === node && action.fromMs <= at && action.toMs > at)
@@ -82,7 +91,7 @@ export class Timeline extends Component {
                 gapLabel(gap))),
         ]))),
       h('ol', {class: 'events'}, events.toReversed().slice(0, 200).map(each =>
-        h('li', {class: `${each.kind.toLowerCase()}${each.atMs > at ? ' later' : ''}`},
+        h('li', {class: `${FENCED.test(each.text) ? 'news' : each.kind.toLowerCase()}${each.atMs > at ? ' later' : ''}`},
           h('button', {onClick: () => this.setState({at: each.atMs, from: each.atMs - CONTEXT_MS, to: each.atMs + CONTEXT_MS})},
             time(each.atMs)),
           h('div', {}, each.text, each.kind === 'FAILURE' && each.details.length > 0
@@ -128,8 +137,11 @@ function gapLabel({fromMs, toMs, down, ongoing}) {
   return ongoing ? t('stillDown') : `${seconds(toMs - fromMs)} s`;
 }
 
-/** Returns a time formatter. The times of a simulation start at 0. */
-function clock(fromMs) {
+/** Returns a time formatter. The times of a simulation start at 0, or at its start date in UTC. */
+function clock(fromMs, startMs) {
+  if (startMs) {
+    return ms => `${new Date(startMs + ms).toISOString().slice(0, 21).replace('T', ' ')}Z`;
+  }
   const simulated = fromMs < 1e11;
   return ms => simulated
     ? `${seconds(ms - fromMs)} s`
