@@ -19,7 +19,9 @@ import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.policy.PolicyTestFile;
+import io.rulemaker.scenarios.replay.ReplaySnapshot;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
@@ -149,11 +151,13 @@ final class PolicyCommand {
       },
       exitCodeList = {
         "0:success",
-        "65:the cluster configuration cannot be read",
+        "64:invalid option or argument",
+        "65:the cluster configuration or scenario cannot be read",
         "78:a policy is invalid"
       })
   void trace(
       @Mixin ClusterInput input,
+      @Mixin ScenarioOptions scenario,
       @Option(
               names = "--time",
               description =
@@ -170,18 +174,21 @@ final class PolicyCommand {
               description =
                   "Show only the entries that contain this word, such as a resource or node name.")
           String word)
-      throws CibException {
+      throws CibException, ScenarioException {
     if (time && facts) {
       throw INVALID_ARGUMENT.exception("Specify either --time or --facts, not both.");
     }
-    Element cib = input.read();
+    ReplaySnapshot replayed = scenario.replay(input).orElse(null);
+    Element cib = replayed == null ? input.read() : replayed.cluster().cib();
+    PolicySet policies = replayed == null ? input.policies() : replayed.policies();
+    long now = replayed == null ? input.now(cib) : replayed.cluster().now();
     if (time) {
-      RuleTrace.Timings timings = RuleTrace.times(cib, input.policies(), input.now(cib), word);
+      RuleTrace.Timings timings = RuleTrace.times(cib, policies, now, word);
       input.output.show(timings, timings.lines());
     } else if (facts) {
-      input.output.list(RuleTrace.facts(cib, input.policies(), input.now(cib), word));
+      input.output.list(RuleTrace.facts(cib, policies, now, word));
     } else {
-      RuleTrace trace = RuleTrace.of(cib, input.policies(), input.now(cib), word);
+      RuleTrace trace = RuleTrace.of(cib, policies, now, word);
       input.output.show(trace, trace.lines());
     }
   }

@@ -217,4 +217,51 @@ class PolicyTraceTest {
     assertFalse(facts.contains("value=b"), facts);
     assertTrue(trace("--facts").contains("ClusterOption[name=stonith-enabled, value=false]"));
   }
+
+  private String traceScenario(int exitCode, String... arguments) throws IOException {
+    Files.writeString(directory.resolve("cluster.crm"), CLUSTER);
+    Files.writeString(directory.resolve("site.drl"), POLICY);
+    Path scenario =
+        Files.writeString(
+            directory.resolve("s.yaml"),
+            """
+            cluster: cluster.crm
+            policies: site.drl
+            steps:
+              - node-attribute: {node: n2, name: rack, value: c}
+              - node-lost: n2
+              - wait: 6m
+            """);
+    List<String> command =
+        new ArrayList<>(List.of("policy", "trace", "--scenario", scenario.toString()));
+    command.addAll(List.of(arguments));
+    StringWriter output = new StringWriter();
+    PrintWriter both = new PrintWriter(output);
+    assertEquals(
+        exitCode,
+        Main.run(command.toArray(String[]::new), new Console(both, both)),
+        output::toString);
+    return output.toString();
+  }
+
+  @Test
+  void tracesAScenarioWithTheEventsAndTimeOfAStep() throws IOException {
+    String fired = "  rack c\n    NodeBan[resource=db, node=n2";
+    String lost = traceScenario(0, "--step", "2", "n2");
+    assertTrue(lost.contains("not met, line 18: not NodeLost"), lost);
+    String last = traceScenario(0, "n2");
+    assertTrue(last.contains(fired), last);
+  }
+
+  @Test
+  void tracesTheInputOfOneDecisionOfAScenario() throws IOException {
+    assertEquals("", traceScenario(0, "--facts", "--decision", "1", "Running["));
+    assertTrue(traceScenario(0, "--facts", "--decision", "2", "Running[").contains("resource=db"));
+  }
+
+  @Test
+  void rejectsAMomentThatTheScenarioDoesNotHave() throws IOException {
+    assertTrue(traceScenario(64, "--step", "4").contains("does not complete step 4"));
+    assertTrue(traceScenario(64, "--step", "1", "--decision", "1").contains("not both"));
+  }
 }
