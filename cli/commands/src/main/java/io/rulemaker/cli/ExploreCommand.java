@@ -33,13 +33,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Search for fault sequences that violate an invariant. Injects random faults into a"
           + " simulation of the cluster and its policies. The real cluster is not affected.",
-      "By default, checks for split brain, resources that keep moving, and avoidable outages. The"
-          + " first violation of each invariant is reduced to the steps needed to reproduce it,"
+      "By default, checks for split brain, resources that keep moving, and avoidable outages. Each"
+          + " distinct cause of a violation is reduced to the steps needed to reproduce it,"
           + " and saved as a scenario for 'rulemaker replay'."
     },
     exitCodeList = {
       "0:no run violates an invariant",
-      "1:an invariant is violated",
+      "1:an invariant is violated, or a service needs a node attribute that nothing sets",
       "64:invalid option or argument",
       "65:the cluster, scenario or invariants are unreadable or invalid",
       "74:a scenario cannot be written",
@@ -111,7 +111,7 @@ final class ExploreCommand implements Callable<Integer> {
       split = ",",
       description =
           "Do not inject these fault types (comma-separated): power-loss, reboot, partition,"
-              + " standby, service-failure, operation-failure, attribute, wait.")
+              + " standby, service-failure, operation-failure, attribute, connectivity, wait.")
   private List<String> without = new ArrayList<>();
 
   @Option(

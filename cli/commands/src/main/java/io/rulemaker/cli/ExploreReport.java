@@ -1,6 +1,7 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.scenarios.explore.Explorer;
@@ -26,7 +27,8 @@ record ExploreReport(
     Set<String> attributes,
     List<Failure> failures,
     Map<String, Integer> intendedOutages,
-    Set<String> neverRan) {
+    Set<String> neverRan,
+    List<String> unsetAttributes) {
   private static final int MAX_NAME_LENGTH = 60;
 
   /** A finding, and the file in which its scenario was saved. */
@@ -54,7 +56,7 @@ record ExploreReport(
       failures.add(new Failure(each.expected(), each.actual(), each.run(), each.steps(), file));
     }
     return new ExploreReport(
-        failures.isEmpty(),
+        failures.isEmpty() && result.unsetAttributes().isEmpty(),
         seed,
         result.runs(),
         result.failedRuns(),
@@ -63,7 +65,8 @@ record ExploreReport(
         result.attributes(),
         failures,
         result.intendedOutages(),
-        result.neverRan());
+        result.neverRan(),
+        result.unsetAttributes());
   }
 
   /**
@@ -102,6 +105,11 @@ record ExploreReport(
           "Note: these services never ran, so they were not tested: "
               + String.join(", ", neverRan));
     }
+    if (!unsetAttributes.isEmpty()) {
+      lines.add(
+          "Note: %s; correct the name, or set it in the steps of a scenario."
+              .formatted(UnsetAttribute.describe(unsetAttributes)));
+    }
     lines.add(verdict());
     return lines;
   }
@@ -125,7 +133,9 @@ record ExploreReport(
     }
     String changed = attributes.isEmpty() ? "" : ", attributes: " + String.join(", ", attributes);
     String outcome =
-        passed ? "PASSED  " + runs + " runs" : "FAILED  " + failedRuns + " of " + runs + " runs";
+        failures.isEmpty()
+            ? (passed ? "PASSED  " : "UNKNOWN  ") + runs + " runs"
+            : "FAILED  " + failedRuns + " of " + runs + " runs";
     return "%s (%s steps, seed %s, max-down %s%s)"
         .formatted(outcome, steps, seed, maxDown, changed);
   }

@@ -73,10 +73,13 @@ class ExploreCommandTest {
   private JsonNode reproducedFailure() throws IOException {
     JsonNode failures = new ObjectMapper().readTree(output).get("failures");
     assertEquals(1, failures.size(), output);
+    return reproduced(failures.get(0));
+  }
+
+  private JsonNode reproduced(JsonNode failure) throws IOException {
     for (String input : List.of("c.crm", "p.drl", "s.yaml")) {
       Files.deleteIfExists(directory.resolve(input));
     }
-    JsonNode failure = failures.get(0);
     assertEquals(ExitCodes.PROBLEM_FOUND, run("replay", "--json", failure.get("file").asText()));
     JsonNode replayed = new ObjectMapper().readTree(output).at("/0/failures/0");
     assertEquals(failure.get("expected"), replayed.get("expected"));
@@ -158,6 +161,84 @@ class ExploreCommandTest {
   }
 
   @Test
+  void reportsEachCauseOfAViolationOnce() throws IOException {
+    String cluster = file("c.crm", FENCED + "location home web 10: n1\n");
+    String others = "reboot,partition,service-failure,operation-failure,wait";
+    String invariant = "only-on: {resource: web, nodes: n1}";
+    explore(
+        "--json --runs 6 --steps 2 --without " + others + " -x",
+        cluster,
+        "--invariants",
+        invariant);
+    JsonNode report = new ObjectMapper().readTree(output);
+    assertTrue(report.get("failedRuns").asInt() > 2, output);
+    assertEquals(
+        List.of("[\"node-lost: n1\"]", "[\"standby: n1\"]"),
+        report.get("failures").findValues("steps").stream()
+            .map(JsonNode::toString)
+            .sorted()
+            .toList());
+  }
+
+  @Test
+  void aimsSimultaneousFaultsAtTheResourcesOfAnInvariant() throws IOException {
+    // Of the 21 pairs of nodes, only the loss of n1 and n2 makes a and b share a node.
+    String cluster =
+        """
+        node 1: n1
+        node 2: n2
+        node 3: n3
+        node 4: n4
+        node 5: n5
+        node 6: n6
+        node 7: n7
+        property stonith-enabled=false
+        primitive a Dummy
+        primitive b Dummy
+        location a1 a 20: n1
+        location a3 a 10: n3
+        location b2 b 20: n2
+        location b3 b 10: n3
+        """;
+    String others = "reboot,partition,standby,service-failure,operation-failure,wait";
+    explore(
+        "--json --runs 4 --steps 1 --max-down 2 --without " + others + " -x",
+        file("c.crm", cluster),
+        "--invariants",
+        "apart: {resources: [a, b]}");
+    String steps = reproducedFailure().get("steps").toString();
+    assertTrue(steps.matches("..node-lost: .(n1, n2|n2, n1)..."), steps);
+  }
+
+  @Test
+  void injectsConnectivityLoss() throws IOException {
+    String ping =
+        """
+        primitive gateway ocf:pacemaker:ping params host_list=192.0.2.1 op monitor interval=1s
+        clone gateways gateway
+        location connected web rule -inf: not_defined pingd or pingd lt 1
+        location home web 10: n1
+        """;
+    String others = "power-loss,reboot,partition,standby,service-failure,operation-failure,wait";
+    String invariant = "only-on: {resource: web, nodes: n1}";
+    explore(
+        "--json --runs 2 --without " + others + " -x",
+        file("c.crm", FENCED + ping),
+        "--invariants",
+        invariant);
+    assertEquals(
+        "[\"connectivity-lost: {node: n1, resource: gateway}\"]",
+        reproducedFailure().get("steps").toString());
+  }
+
+  @Test
+  void doesNotPassIfAServiceNeedsAnAttributeThatNothingSets() throws IOException {
+    String cluster = file("c.crm", FENCED + "location l web rule -inf: not_defined san\n");
+    assertEquals(1, explore("--runs 1 --steps 1 -x", cluster), output);
+    assertTrue(output.contains("node attribute 'san'") && output.contains("\nUNKNOWN "), output);
+  }
+
+  @Test
   void rejectsInvalidArguments() throws IOException {
     String cluster = file("c.crm", FENCED);
     assertRejected(64, "did you mean 'partition'", explore("--without partiton -x", cluster));
@@ -193,7 +274,7 @@ class ExploreCommandTest {
                 then insertLogical( new NodeBan( "web", $node, "young" ) ); end
                 """);
     assertEquals(1, explore("--json -x", file("c.crm", FENCED), "--policy", policy), output);
-    JsonNode failure = reproducedFailure();
+    JsonNode failure = reproduced(new ObjectMapper().readTree(output).at("/failures/0"));
     assertEquals("no needless outage caused by a policy", failure.get("expected").asText());
     assertTrue(failure.get("steps").size() <= 5, failure.toString());
   }

@@ -1,6 +1,7 @@
 package io.rulemaker.scenarios.explore;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -25,8 +26,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Searches for sequences of faults that violate an invariant, and shrinks the first failure of each
- * invariant. The same input and options give the same runs and findings.
+ * Searches for sequences of faults that violate an invariant, and shrinks the first failure with
+ * each distinct cause. The same input and options give the same runs and findings.
  */
 public final class Explorer {
 
@@ -61,6 +62,7 @@ public final class Explorer {
    * @param attributes the node attributes that the search could change
    * @param intendedOutages the services that policies kept down on purpose, with the number of runs
    * @param neverRan the enabled services that were never active, and so were not tested
+   * @param unsetAttributes the node attributes that those services may need, but that nothing sets
    */
   public record Result(
       int runs,
@@ -70,7 +72,8 @@ public final class Explorer {
       Set<String> attributes,
       List<Finding> findings,
       Map<String, Integer> intendedOutages,
-      Set<String> neverRan) {}
+      Set<String> neverRan,
+      List<String> unsetAttributes) {}
 
   private final StartingPoint start;
   private final Scenario scenario;
@@ -79,7 +82,7 @@ public final class Explorer {
   private final Options options;
   private final Progress progress;
   private final SearchSpace space;
-  private final Map<String, Finding> findings = new LinkedHashMap<>();
+  private final Map<Cause, Finding> findings = new LinkedHashMap<>();
 
   /**
    * Creates a search that uses the given policies in place of those of the starting point.
@@ -131,7 +134,8 @@ public final class Explorer {
         attributes,
         List.copyOf(findings.values()),
         intended,
-        runs == 0 ? Set.of() : neverRan);
+        runs == 0 ? Set.of() : neverRan,
+        runs == 0 ? List.of() : UnsetAttribute.affecting(baseline.lastState(), neverRan));
   }
 
   private SearchSpace space() throws ScenarioException {
@@ -195,7 +199,7 @@ public final class Explorer {
 
   private void record(Run run, int number) throws ScenarioException {
     String expected = run.failure().map(Violation::expected).orElse(null);
-    if (expected == null || findings.containsKey(expected)) {
+    if (expected == null || isKnown(expected, run)) {
       return;
     }
     progress.shrinking(number, expected, run.steps().size());
@@ -207,13 +211,20 @@ public final class Explorer {
     String text =
         "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
             + start.write(expected, sources, steps);
-    findings.put(expected, new Finding(expected, actual, number, lines, text));
-    progress.found(findings.get(expected));
+    Finding finding = new Finding(expected, actual, number, lines, text);
+    findings.put(Cause.of(expected, steps), finding);
+    progress.found(finding);
+  }
+
+  private boolean isKnown(String expected, Run run) {
+    Cause cause = Cause.of(expected, run.steps());
+    return findings.keySet().stream().anyMatch(known -> known.explains(cause));
   }
 
   private Optional<List<ObjectNode>> reproduce(List<ObjectNode> steps, String expected) {
     Run run = runOf(steps);
-    return attempt(run)
+    // Shrinking must not turn a new failure into one that has been reported.
+    return attempt(run) && !isKnown(expected, run)
         ? run.failure().filter(each -> each.expected().equals(expected)).map(each -> run.steps())
         : Optional.empty();
   }

@@ -18,6 +18,9 @@ public enum Fault {
   OPERATION_FAILURE,
   /** A node attribute that a policy reads changes, disappears, or stops being a number. */
   ATTRIBUTE,
+  /** A node loses the link or the ping targets that a connectivity agent monitors. */
+  CONNECTIVITY,
+
   /** Time passes. */
   WAIT;
 

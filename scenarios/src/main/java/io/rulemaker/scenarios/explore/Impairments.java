@@ -24,6 +24,9 @@ final class Impairments {
   /** The nodes on which an operation was made to fail, until the agent is repaired. */
   private final Set<String> faulty = new HashSet<>();
 
+  /** The nodes that lost a link or their ping targets, until their connectivity is restored. */
+  private final Set<String> disconnected = new HashSet<>();
+
   Impairments(int maxDown) {
     this.maxDown = maxDown;
   }
@@ -32,6 +35,7 @@ final class Impairments {
   boolean admit(ObjectNode step, ConvergedState state) {
     List<String> victims = new ArrayList<>(isolatedBy(step));
     victims.addAll(madeFaultyBy(step));
+    victims.addAll(nodesIn(step.path("connectivity-lost")));
     Stream.of("node-lost", "node-leaves", "standby")
         .forEach(k -> victims.addAll(names(step.path(k))));
     return (victims.isEmpty() || admit(victims, state))
@@ -56,6 +60,13 @@ final class Impairments {
     isolated.removeAll(names(step.path("node-reboots")));
     isolated.addAll(isolatedBy(step));
     faulty.addAll(madeFaultyBy(step));
+    disconnected.removeAll(nodesIn(step.path("connectivity-restored")));
+    disconnected.addAll(nodesIn(step.path("connectivity-lost")));
+  }
+
+  /** Returns whether a node has lost a link or its ping targets. */
+  boolean isDisconnected(String node) {
+    return disconnected.contains(node);
   }
 
   /**
@@ -74,6 +85,7 @@ final class Impairments {
   private boolean isImpaired(String node, ConvergedState state) {
     return !state.isUp(node)
         || isolated.contains(node)
+        || isDisconnected(node)
         || state.isStandby(node)
         || isFaulty(node, state);
   }
@@ -81,6 +93,10 @@ final class Impairments {
   private static List<String> isolatedBy(ObjectNode step) {
     JsonNode cut = step.path("cut");
     return names(cut.isObject() ? cut.path("from") : cut);
+  }
+
+  private static List<String> nodesIn(JsonNode event) {
+    return names(event.isObject() ? event.path("node") : event);
   }
 
   private static List<String> madeFaultyBy(ObjectNode step) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Generates the steps of one run, each of which is possible in the cluster's current state.
@@ -33,6 +35,10 @@ final class RandomSteps {
   private final List<Fault> faults;
 
   private final Impairments impairments;
+
+  /** The invariant at whose resources this run aims simultaneous faults; null if there is none. */
+  private final Invariant target;
+
   private ConvergedState state;
   private int count;
 
@@ -42,6 +48,8 @@ final class RandomSteps {
     this.space = space;
     List<Fault> some = space.faults().stream().filter(fault -> random.percent(55)).toList();
     this.faults = some.isEmpty() ? space.faults() : some;
+    boolean aims = !space.targets().isEmpty() && random.percent(60);
+    this.target = aims ? random.pick(space.targets()) : null;
   }
 
   /** Returns the next step, or empty at the end of the run. */
@@ -60,12 +68,61 @@ final class RandomSteps {
       return Optional.of(clockStep);
     }
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      ObjectNode step = random.percent(35) ? repair() : fault(random.pick(faults));
+      ObjectNode step = target != null && random.percent(75) ? aimedStep() : randomStep();
       if (step != null) {
         return Optional.of(step);
       }
     }
     return Optional.empty();
+  }
+
+  private ObjectNode randomStep() {
+    return random.percent(35) ? repair() : fault(random.pick(faults));
+  }
+
+  /**
+   * Returns a step in which nodes that matter to the target fail together, so that its resources
+   * are placed in one decision. If too many nodes are impaired for that, returns a repair.
+   */
+  private ObjectNode aimedStep() {
+    List<String> nodes = aimedVictims();
+    if (!mayFail(nodes)) {
+      List<String> down = state.members().stream().filter(node -> !state.isUp(node)).toList();
+      return down.isEmpty() ? repair() : onNodes("node-joined", down);
+    }
+    return switch (random.pick(faults)) {
+      case POWER_LOSS -> onNodes("node-lost", nodes);
+      case PARTITION -> nodes.containsAll(up()) ? null : onNodes("cut", nodes);
+      case STANDBY -> onNodes("standby", nodes);
+      default -> null;
+    };
+  }
+
+  /**
+   * Picks the nodes that run the target's resources or, to vary their placement, one of these nodes
+   * and its neighbors in the failure domain.
+   */
+  private List<String> aimedVictims() {
+    Set<String> hosts = new TreeSet<>();
+    for (String resource : target.resources()) {
+      CibQueries.primitives(state.observed().cib, resource)
+          .forEach(primitive -> hosts.addAll(state.actual().nodesOf(primitive)));
+    }
+    List<String> nodes = shuffled(up().stream().filter(hosts::contains).toList());
+    if (nodes.size() == 1 || (!nodes.isEmpty() && random.percent(40))) {
+      String host = nodes.get(0);
+      nodes = shuffled(up().stream().filter(node -> isNeighbor(node, host)).toList());
+      nodes.add(0, host);
+    }
+    return nodes.subList(0, Math.min(nodes.size(), space.maxDown()));
+  }
+
+  /** Returns whether two nodes share the target's failure domain; without one, all nodes do. */
+  private boolean isNeighbor(String node, String host) {
+    String domain = target.attribute();
+    return !node.equals(host)
+        && (domain == null
+            || Objects.equals(state.attribute(node, domain), state.attribute(host, domain)));
   }
 
   /**
@@ -98,6 +155,7 @@ final class RandomSteps {
       case SERVICE_FAILURE -> serviceFailure();
       case OPERATION_FAILURE -> operationFailure();
       case ATTRIBUTE -> attribute();
+      case CONNECTIVITY -> connectivityLoss();
       case WAIT -> random.percent(40) ? skipTime() : waiting();
     };
   }
@@ -121,6 +179,16 @@ final class RandomSteps {
     ObjectNode step = step();
     step.putObject("cut").put("to", random.pick(others)).set("from", names(nodes));
     return step;
+  }
+
+  private ObjectNode connectivityLoss() {
+    List<String> nodes = victim();
+    if (nodes.isEmpty()) {
+      return null;
+    }
+    ObjectNode loss =
+        step().put("node", nodes.get(0)).put("resource", random.pick(space.connectivity()));
+    return step().set("connectivity-lost", loss);
   }
 
   private ObjectNode serviceFailure() {
@@ -200,6 +268,8 @@ final class RandomSteps {
         repairs.add(step().put("node-joined", node));
       } else if (state.isStandby(node)) {
         repairs.add(step().put("online", node));
+      } else if (impairments.isDisconnected(node)) {
+        repairs.add(step().put("connectivity-restored", node));
       }
     }
     if (state.virtual().network().isCut()) {

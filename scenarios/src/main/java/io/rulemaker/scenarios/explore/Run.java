@@ -15,6 +15,7 @@ import io.rulemaker.scenarios.invariant.Violation;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ final class Run implements ReplayListener {
   private final Set<String> intendedOutages = new TreeSet<>();
   private final Set<String> neverRan = new TreeSet<>();
   private Violation failure;
+  private Cluster lastState;
 
   /** Creates a run that takes steps from a source until the source is exhausted. */
   Run(Function<ConvergedState, Optional<ObjectNode>> source) {
@@ -52,6 +54,7 @@ final class Run implements ReplayListener {
   }
 
   private Optional<Step> next(Scenario scenario, ConvergedState state) {
+    lastState = state.observed();
     if (steps.isEmpty()) {
       neverRan.addAll(ServiceLocations.wanted(state.observed()));
     }
@@ -89,6 +92,11 @@ final class Run implements ReplayListener {
 
   Optional<Violation> failure() {
     return Optional.ofNullable(failure);
+  }
+
+  /** Returns the cluster when it last converged; null if it never did. */
+  Cluster lastState() {
+    return lastState;
   }
 
   /** Returns the steps that were run, up to the failure if there was one. */

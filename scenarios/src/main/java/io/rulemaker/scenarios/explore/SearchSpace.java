@@ -1,10 +1,15 @@
 package io.rulemaker.scenarios.explore;
 
+import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.invariant.NodeAttributes;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +20,8 @@ import java.util.Set;
  * @param steps the number of random steps in a run
  * @param maxDown the number of nodes that may be impaired at the same time
  * @param attributes the node attributes to change, with their candidate values
+ * @param connectivity the primitives that use a connectivity agent
+ * @param targets the invariants at whose resources simultaneous faults are aimed
  * @param readsTime whether decisions may depend on how long the cluster has been running
  * @param readsCalendar whether decisions may depend on the time of day or the day of the week
  * @param finalWait a duration that exceeds every limit on downtime
@@ -24,6 +31,8 @@ record SearchSpace(
     int steps,
     int maxDown,
     Map<String, Set<String>> attributes,
+    List<String> connectivity,
+    List<Invariant> targets,
     boolean readsTime,
     boolean readsCalendar,
     String finalWait) {
@@ -43,14 +52,23 @@ record SearchSpace(
             .mapToLong(each -> each instanceof Invariant.MaxDowntime max ? max.limitMs() : 0)
             .max()
             .orElse(0);
+    Cluster configured =
+        new Scheduler(PolicySet.builtIn()).readConfiguration(new ClusterSnapshot(cib, 0));
+    List<String> connectivity =
+        ConnectivityAgent.of(configured).stream().map(ConnectivityAgent::resource).toList();
+    int maxDown =
+        options.maxDown() != null ? options.maxDown() : (int) Math.max(1, (members - 1) / 2);
     return new SearchSpace(
         options.faults().stream()
             .filter(fault -> fault != Fault.ATTRIBUTE || !attributes.isEmpty())
+            .filter(fault -> fault != Fault.CONNECTIVITY || !connectivity.isEmpty())
             .sorted()
             .toList(),
         options.steps(),
-        options.maxDown() != null ? options.maxDown() : (int) Math.max(1, (members - 1) / 2),
+        maxDown,
         attributes,
+        connectivity,
+        all.stream().filter(each -> maxDown > 1 && !each.resources().isEmpty()).toList(),
         options.faults().contains(Fault.WAIT) && (readsCalendar || !policies.isEmpty()),
         readsCalendar,
         (longestMs / 1000 + 1) + "s");
