@@ -24,8 +24,7 @@ record LabDemo(Consumer<String> out) {
             && LabRequirements.has("apache2")
             && List.of("IPaddr2", "apache").stream()
                 .allMatch(agent -> Files.isExecutable(AGENTS.resolve(agent)));
-    cluster.configure(
-        web ? WebConfiguration.web(cluster.address(), true) : WebConfiguration.fencingOnly());
+    cluster.configure(WebConfiguration.demo(web ? cluster.address() : null));
     cluster.awaitConverged(LIMIT_MS);
     String host = plan.hosts().get(0).name();
     String lab = plan.name().equals(LabPlan.DEFAULT_NAME) ? "" : " --lab " + plan.name();

@@ -50,6 +50,10 @@ public final class WebConfiguration {
 
   /** Returns a configuration with these properties and resources, which do not fail back. */
   public static String sticky(Map<String, Object> properties, String resources) {
+    return sticky(properties, resources, 100);
+  }
+
+  private static String sticky(Map<String, Object> properties, String resources, int stickiness) {
     return configuration(
         properties,
         resources,
@@ -57,15 +61,21 @@ public final class WebConfiguration {
         <constraints/>
         <rsc_defaults>
           <meta_attributes id="defaults">
-            <nvpair id="stickiness" name="resource-stickiness" value="100"/>
+            <nvpair id="stickiness" name="resource-stickiness" value="%d"/>
           </meta_attributes>
         </rsc_defaults>
-        """);
+        """
+            .formatted(stickiness));
   }
 
-  /** Returns a configuration with only a fence device. */
-  public static String fencingOnly() {
-    return configuration(true, "", "");
+  /**
+   * Returns the configuration of a new lab: a fence device, and the stickiness of a new cluster.
+   *
+   * @param address the address of a web server to add; null for none
+   */
+  public static String demo(String address) {
+    return sticky(
+        Map.of("stonith-enabled", true), device() + (address == null ? "" : group(address)), 1);
   }
 
   private static String configuration(boolean fencing, String resources, String constraints) {
