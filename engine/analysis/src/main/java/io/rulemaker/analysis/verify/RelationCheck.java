@@ -2,6 +2,7 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -51,6 +52,48 @@ final class RelationCheck {
     }
     checkStopOrderedFirst(orders);
     colocations.forEach(colocation -> checkPromotion(colocation, orders));
+    colocations.stream()
+        .map(RelationCheck::dependentFirst)
+        .forEach(this::checkCloneFollowsSingleResource);
+  }
+
+  /**
+   * Returns a colocation with its dependent on the left. Within a set, each member depends on the
+   * previous one, whereas a set depends on the next set.
+   */
+  private static Pair dependentFirst(Pair pair) {
+    boolean inOneSet =
+        pair.constraint().children("resource_set").stream()
+            .anyMatch(
+                set ->
+                    set.child("resource_ref", "id", pair.left().id) != null
+                        && set.child("resource_ref", "id", pair.right().id) != null);
+    return inOneSet
+        ? new Pair(pair.constraint(), pair.right(), pair.rightRole(), pair.left(), pair.leftRole())
+        : pair;
+  }
+
+  /** Warns about a clone whose instances must all run on the node of one resource. */
+  private void checkCloneFollowsSingleResource(Pair colocation) {
+    Element constraint = colocation.constraint();
+    Resource primary = colocation.right().rootIncludingBundle();
+    if (colocation.left() instanceof Clone clone
+        && clone.settings.max() > clone.settings.nodeMax()
+        && !(primary instanceof Clone || primary instanceof Bundle)
+        && Role.parse(colocation.leftRole()).orElse(Role.UNKNOWN) != Role.PROMOTED
+        && constraint.get("node-attribute", "#uname").equals("#uname")
+        && cluster.options().score(constraint.get("score")).orElse(0) >= Score.INFINITY) {
+      cluster.warn(
+          constraint,
+          "the colocation limits clone '%s' to %s, on the node of '%s'"
+              .formatted(
+                  clone.id,
+                  clone.settings.nodeMax() == 1
+                      ? "one instance"
+                      : clone.settings.nodeMax() + " instances",
+                  colocation.right().id),
+          "reverse it: " + colocation.right().id + " with " + clone.id);
+    }
   }
 
   private boolean isPositiveColocation(Pair colocation) {

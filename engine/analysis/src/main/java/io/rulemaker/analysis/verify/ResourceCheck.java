@@ -64,6 +64,8 @@ final class ResourceCheck {
           "VirtualDomain", List.of("config"),
           "drbd", List.of("drbd_resource"));
 
+  private static final String NEVER_RECURRING = "start|stop|promote|demote|migrate_(to|from)";
+
   private static final Set<String> SINGLE_HOST_FILE_SYSTEMS =
       Set.of("ext2", "ext3", "ext4", "xfs", "btrfs");
 
@@ -114,6 +116,10 @@ final class ResourceCheck {
             "duplicate operation '%s' of %s with interval %s ms; only the first is used"
                 .formatted(name, id(primitive), operation.intervalMs()),
             "use a different interval for each, even if their roles differ");
+      }
+      if (operation.intervalMs() > 0 && name.matches(NEVER_RECURRING)) {
+        cluster.error(
+            xml, "operation '" + name + "' cannot recur, so it is ignored", "set interval=0");
       }
       // Agents may define custom operations, so report only likely misspellings.
       SpellingSuggester.suggest(name, OPERATIONS)

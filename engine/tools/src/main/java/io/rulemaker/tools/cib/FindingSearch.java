@@ -121,12 +121,6 @@ final class FindingSearch {
             "Operation %s is duplicate of %s (do not use same name and interval combination more than once per resource)"
                 .formatted(duplicate.id(), same.get(0).id()));
       }
-      if (same.size() == 1
-          && op.get("name").matches("start|stop|promote|demote|migrate_(to|from)")) {
-        fail(
-            "is_recurring_history",
-            "Ignoring %s because %s action cannot be recurring".formatted(op.id(), op.get("name")));
-      }
     }
   }
 
