@@ -84,14 +84,16 @@ public final class CibDocument {
   /**
    * Returns the element itself or, if it has an {@code id-ref}, the unique element with the same
    * tag and that ID (CF-16). Returns null if there is no such element, or more than one. The status
-   * section is not searched, because any node can choose the IDs in it.
+   * section is not searched, because any node can choose the IDs in it. If an {@code nvpair} has
+   * both a reference and a name, returns a detached copy of its target with that name.
    */
   public Element resolve(Element element) {
     Element current = element;
     for (int hop = 0; hop < MAX_REFERENCE_DEPTH; hop++) {
       String reference = current.get("id-ref");
       if (reference == null) {
-        return current;
+        boolean renamed = current != element && element.is("nvpair") && element.has("name");
+        return renamed ? current.copy().set("name", element.get("name")) : current;
       }
       if (byTagAndId == null) {
         byTagAndId = new HashMap<>();

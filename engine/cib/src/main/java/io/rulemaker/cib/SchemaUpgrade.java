@@ -38,6 +38,7 @@ public final class SchemaUpgrade {
     String schema = cib.get("validate-with");
     if ("none".equals(schema)) {
       notices.accept(DISABLED);
+      translate(cib.child("configuration"));
       return;
     }
     int series = series(schema);

@@ -49,10 +49,15 @@ final class UpgradeToSeries4 {
   void translate() {
     for (Element block : configuration.childrenOf("crm_config", "cluster_property_set")) {
       block.children("nvpair").forEach(UpgradeToSeries4::translateProperty);
+      // Old releases recorded this value themselves, so it appears in many published examples.
+      block.removeChildren(pair -> "expected-quorum-votes".equals(pair.get("name")));
     }
     for (Element bundle : configuration.childrenOf("resources", "bundle")) {
       bundle.children().forEach(UpgradeToSeries4::translateContainer);
     }
+    configuration.childrenOf("nodes", "node").stream()
+        .filter(node -> "normal".equals(node.get("type")))
+        .forEach(node -> node.set("type", "member"));
     configuration.childrenOf("nodes", "node").stream()
         .filter(node -> "ping".equals(node.get("type")))
         .forEach(this::convertPingNode);

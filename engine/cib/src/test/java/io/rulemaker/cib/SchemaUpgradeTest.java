@@ -47,9 +47,10 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void skipsUpgradeWithNoticeIfValidationIsDisabled() throws CibException {
+  void translatesSyntaxButKeepsSchemaNameIfValidationIsDisabled() throws CibException {
     Element cib = upgraded("none", options(property("crmd-transition-delay", "1s")));
     assertEquals("none", cib.get("validate-with"));
+    assertEquals("transition-delay", cib.descendants("nvpair").get(0).get("name"));
     assertEquals(
         List.of(
             "Schema validation of configuration is disabled (support for validate-with set to"

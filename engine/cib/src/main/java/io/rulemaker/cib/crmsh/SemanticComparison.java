@@ -80,7 +80,10 @@ final class SemanticComparison {
     if (element.is("rule")) {
       attributes.remove("boolean-op", "and");
     } else if (element.is("resource_set")) {
-      attributes.remove("sequential", "true");
+      // In an ordering, an explicit value orders fewer members against the adjacent sets (OG-9).
+      if (!element.parent().is("rsc_order")) {
+        attributes.remove("sequential", "true");
+      }
       attributes.remove("require-all", "true");
     }
     attributes.replace("score", "+INFINITY", "INFINITY");

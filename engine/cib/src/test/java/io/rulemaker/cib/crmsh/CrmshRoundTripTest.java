@@ -102,6 +102,14 @@ class CrmshRoundTripTest extends CrmshTest {
   }
 
   @Test
+  void printsOrderingWithExplicitlySequentialSetAsXml() throws EditException {
+    load("order o Mandatory: a b ( c d )");
+    configuration.descendants("resource_set").get(0).set("sequential", "true");
+
+    assertTrue(printed().startsWith("xml <rsc_order"), printed());
+  }
+
+  @Test
   void fallsBackToXmlForElementsThatCrmshCannotExpress() throws EditException {
     configuration.add(
         read(
