@@ -11,6 +11,7 @@ import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -74,8 +75,8 @@ public final class Adoption {
   }
 
   private static Map<String, String> options(Element configuration) {
-    return NameValueBlocks.all(
-        configuration.getOrCreateChild("crm_config"), "cluster_property_set");
+    return OptionAliases.resolve(
+        NameValueBlocks.all(configuration.getOrCreateChild("crm_config"), "cluster_property_set"));
   }
 
   /** Enables maintenance mode, disables fencing, and waits until both have taken effect. */

@@ -24,7 +24,7 @@ final class ActionRequestFactory {
   }
 
   /**
-   * Returns the request for a fencing action. Its timeout is the sum of the {@code fencing-timeout}
+   * Returns the request for a fencing action. Its timeout is the sum of the {@code stonith-timeout}
    * option, the priority delay and the watchdog wait (L-18).
    */
   static FencingRequest fencing(GraphAction action, long fencingTimeoutMs, long watchdogMs) {

@@ -174,12 +174,12 @@ public final class Controller {
         .orElse(0L);
   }
 
-  /** Returns the cluster's {@code fencing-timeout}, in ms. */
+  /** Returns the cluster's {@code stonith-timeout}, in ms. */
   public long fencingTimeoutMs() {
     return settings.fencingTimeoutMs();
   }
 
-  /** Returns the cluster's {@code fencing-action}. */
+  /** Returns the cluster's {@code stonith-action}. */
   public String fencingAction() {
     return settings.options().fencingAction;
   }

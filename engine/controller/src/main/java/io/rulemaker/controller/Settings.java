@@ -51,9 +51,7 @@ record Settings(Options options) {
   }
 
   int maxFencingAttempts() {
-    String older = options.texts.get("stonith-max-attempts");
-    return Score.parse(options.texts.getOrDefault("fencing-max-attempts", older))
-        .orElse(MAX_FENCING_ATTEMPTS);
+    return Score.parse(options.texts.get("stonith-max-attempts")).orElse(MAX_FENCING_ATTEMPTS);
   }
 
   ConcurrencyLimits limits() {

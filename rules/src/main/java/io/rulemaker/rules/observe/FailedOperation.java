@@ -9,7 +9,7 @@ package io.rulemaker.rules.observe;
  * @param connectionLost whether the resource is a remote node connection and the operation is
  *     neither a start nor a probe
  * @param managed whether the cluster manages the resource
- * @param fencingEnabled the option {@code fencing-enabled}
+ * @param fencingEnabled the option {@code stonith-enabled}
  */
 public record FailedOperation(
     String task,

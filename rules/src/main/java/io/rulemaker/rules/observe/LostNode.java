@@ -7,7 +7,7 @@ package io.rulemaker.rules.observe;
  * @param guest whether the node is a guest or bundle node
  * @param remote whether the node is a remote node that is not launched by a resource
  * @param connectionFailed whether the connection to the remote node failed
- * @param fencingEnabled the option {@code fencing-enabled}
+ * @param fencingEnabled the option {@code stonith-enabled}
  */
 public record LostNode(
     boolean guest, boolean remote, boolean connectionFailed, boolean fencingEnabled) {}

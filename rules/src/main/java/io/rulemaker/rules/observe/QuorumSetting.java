@@ -6,7 +6,7 @@ package io.rulemaker.rules.observe;
  * @param policy the option {@code no-quorum-policy} in lower case, one of {@code stop freeze ignore
  *     demote fence suicide}
  * @param quorate whether the partition has quorum
- * @param fencingEnabled the option {@code fencing-enabled}
+ * @param fencingEnabled the option {@code stonith-enabled}
  * @param everQuorate whether the cluster has had quorum before ({@code no-quorum-panic} is
  *     non-zero)
  */

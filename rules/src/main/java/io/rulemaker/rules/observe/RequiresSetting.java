@@ -8,7 +8,7 @@ package io.rulemaker.rules.observe;
  * @param fenceDevice whether the resource is a fence device
  * @param remoteConnection whether it is an {@code ocf:pacemaker:remote} connection
  * @param unfencingInUse whether any resource requires unfencing
- * @param fencingEnabled the option {@code fencing-enabled}
+ * @param fencingEnabled the option {@code stonith-enabled}
  * @param quorumIgnored whether the effective no-quorum policy is {@code ignore}
  */
 public record RequiresSetting(

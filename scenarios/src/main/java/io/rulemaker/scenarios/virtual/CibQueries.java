@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.AgentId;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ public final class CibQueries {
   /** Returns the value of a cluster option; null if it is not set. */
   public static String property(Element cib, String name) {
     Element options = section(cib, "crm_config");
-    return NameValueBlocks.get(options, "cluster_property_set", name);
+    return OptionAliases.resolve(NameValueBlocks.all(options, "cluster_property_set")).get(name);
   }
 
   /** Returns the names of the dummy options that identify the simulated changes in a CIB. */

@@ -91,7 +91,7 @@ public final class AdoptionPlan {
       findings.note("rulemaker-sbd.service will run sbd with the settings in " + file);
       if (options.isEnabled()) {
         findings.block(
-            options.property()
+            WatchdogOptions.PROPERTY
                 + " cannot be used while sbd owns the watchdog: set it to 0, so that the SBD fence"
                 + " device is used alone");
       }
@@ -120,7 +120,7 @@ public final class AdoptionPlan {
       findings.block(
           "watchdogs cannot fence with two_node, because both nodes keep quorum: use a fence device"
               + " and set "
-              + options.property()
+              + WatchdogOptions.PROPERTY
               + " to 0, or add a witness (docs/tutorials/two-servers.md)");
     }
   }

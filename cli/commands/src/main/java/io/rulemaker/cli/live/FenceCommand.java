@@ -88,7 +88,7 @@ public final class FenceCommand extends ClusterChangeCommand {
     @Option(
         names = "--action",
         paramLabel = "ACTION",
-        description = "Fencing action: off, reboot or on (default: the fencing-action property).")
+        description = "Fencing action: off, reboot or on (default: the stonith-action property).")
     private String action;
   }
 }

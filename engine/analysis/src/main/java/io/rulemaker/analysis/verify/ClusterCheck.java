@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.TimeoutCheck;
@@ -20,6 +21,9 @@ record ClusterCheck(Cluster cluster) {
   void check() {
     checkVersion();
     Element section = cluster.document.section("crm_config");
+    cluster.cib.children("configuration").stream()
+        .flatMap(configuration -> OptionAliases.conflicts(configuration).stream())
+        .forEach(conflict -> cluster.error(section, conflict, "set only the first"));
     checkFencing(section);
     checkUnsupportedOptions(section);
     RUNTIME_DURATIONS.forEach(name -> checkDuration(section, name));
@@ -47,7 +51,7 @@ record ClusterCheck(Cluster cluster) {
       cluster.warn(
           section,
           "fencing is disabled: resources of a lost node can be active twice (split brain)",
-          "configure fence devices and set fencing-enabled=true");
+          "configure fence devices and set stonith-enabled=true");
     } else if (!cluster.fencingAvailable() && !cluster.resources.isEmpty()) {
       cluster.error(
           section,

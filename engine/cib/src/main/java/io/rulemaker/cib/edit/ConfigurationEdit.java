@@ -1,6 +1,7 @@
 package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -19,6 +20,7 @@ public final class ConfigurationEdit {
   private final Element configuration;
   private final ConfigurationTree tree;
   private final PlacementEdit placement;
+  private final Set<String> writtenProperties = new HashSet<>();
 
   /** Starts an edit on a copy of a CIB's configuration. */
   public ConfigurationEdit(Element cib) {
@@ -142,6 +144,12 @@ public final class ConfigurationEdit {
     Element options = configuration.getOrCreateChild("crm_config");
     NameValueBlocks.set(
         tree, options, "cluster_property_set", "cib-bootstrap-options", name, value);
+    return propertyWritten(name);
+  }
+
+  private ConfigurationEdit propertyWritten(String name) {
+    writtenProperties.add(name);
+    OptionAliases.removeSuperseded(configuration, writtenProperties);
     return this;
   }
 
@@ -184,7 +192,7 @@ public final class ConfigurationEdit {
     if (block != null) {
       NameValueBlocks.set(tree, block, name, value);
     }
-    return this;
+    return propertyWritten(name);
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Merges a configuration into another one. */
 public final class ConfigurationMerger {
@@ -24,6 +25,11 @@ public final class ConfigurationMerger {
         put(target, target.getOrCreateChild(section.name()), incoming.copy());
       }
     }
+    OptionAliases.removeSuperseded(
+        target,
+        OptionAliases.pairs(loaded).stream()
+            .map(pair -> pair.get("name"))
+            .collect(Collectors.toSet()));
   }
 
   /**

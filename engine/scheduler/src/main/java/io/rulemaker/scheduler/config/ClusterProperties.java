@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.rules.PolicySet;
@@ -38,6 +39,7 @@ public final class ClusterProperties {
     Element section = cluster.document.section("crm_config");
     NvSets.merge(
         cluster, section, "cluster_property_set", RuleInput.none(), into, "cib-bootstrap-options");
+    OptionAliases.resolve(into);
   }
 
   /** Returns the raw value of an option, or empty if it is not set. */

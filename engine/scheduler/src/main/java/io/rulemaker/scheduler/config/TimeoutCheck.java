@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
@@ -19,7 +20,7 @@ public final class TimeoutCheck {
    * disagree.
    */
   private static final Set<String> UNCONDITIONAL =
-      Set.of(FailureTimeout.PROPERTY, "stonith-watchdog-timeout", "fencing-watchdog-timeout");
+      Set.of(FailureTimeout.PROPERTY, WatchdogOptions.PROPERTY);
 
   private final Element section;
   private final ClusterProperties properties;
@@ -78,7 +79,7 @@ public final class TimeoutCheck {
     if (value != null && !watchdog.isEnabled() && Durations.interval(value).isEmpty()) {
       report(
           Severity.ERROR,
-          "invalid " + watchdog.property() + " '" + value + "'",
+          "invalid " + WatchdogOptions.PROPERTY + " '" + value + "'",
           "specify a minimum wait such as 10s, -1 to derive the wait, or 0 to disable watchdog"
               + " fencing");
     }
@@ -91,7 +92,7 @@ public final class TimeoutCheck {
       }
       for (Element pair : set.children("nvpair")) {
         String name = pair.get("name", "");
-        if (UNCONDITIONAL.contains(name)) {
+        if (UNCONDITIONAL.contains(OptionAliases.nameOf(name))) {
           report(
               Severity.ERROR,
               name + " depends on a rule in '" + set.id() + "', so members could disagree on it",
@@ -112,14 +113,16 @@ public final class TimeoutCheck {
           policy
               + " cannot be combined with watchdog fencing: a partition without quorum would assume"
               + " that the other nodes were reset, and start their resources a second time",
-          "set no-quorum-policy=stop, or use fence devices and set " + watchdog.property() + "=0");
+          "set no-quorum-policy=stop, or use fence devices and set "
+              + WatchdogOptions.PROPERTY
+              + "=0");
     } else if (watchdog.noQuorumPolicyIs("freeze") || watchdog.noQuorumPolicyIs("demote")) {
       report(
           Severity.WARNING,
           policy
               + " does not keep resources running with watchdog fencing: a node that runs"
               + " resources without quorum is reset",
-          "to keep them running, use fence devices and set " + watchdog.property() + "=0");
+          "to keep them running, use fence devices and set " + WatchdogOptions.PROPERTY + "=0");
     }
   }
 

@@ -13,14 +13,8 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
   /** The transient node attribute that holds a member's watchdog timeout and failure timeout. */
   public static final String PROMISE_ATTRIBUTE = "watchdog-ms";
 
-  /**
-   * Returns the name of the watchdog timeout property: the current name if it is set, and otherwise
-   * the legacy name.
-   */
-  public String property() {
-    String current = "fencing-watchdog-timeout";
-    return properties.apply(current) == null ? "stonith-watchdog-timeout" : current;
-  }
+  /** The property that enables watchdog fencing. */
+  public static final String PROPERTY = "stonith-watchdog-timeout";
 
   /** Returns whether the operator has enabled watchdog fencing. */
   public boolean isEnabled() {
@@ -48,7 +42,7 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
   }
 
   String value() {
-    return properties.apply(property());
+    return properties.apply(PROPERTY);
   }
 
   boolean noQuorumPolicyIs(String policy) {

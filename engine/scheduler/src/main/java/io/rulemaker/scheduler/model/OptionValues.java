@@ -13,20 +13,15 @@ import java.util.function.BiConsumer;
 /**
  * Typed access to raw cluster option values. An invalid value is reported and treated as absent.
  *
- * @param texts the raw values, by option name as written
+ * @param texts the raw values, by option name
  * @param problems receives a description of each problem and its remedy
  */
 record OptionValues(Map<String, String> texts, BiConsumer<String, String> problems) {
   boolean flag(String name, boolean otherwise) {
-    return flag(name, null, otherwise);
-  }
-
-  boolean flag(String name, String olderName, boolean otherwise) {
-    String written = written(name, olderName);
-    if (Booleans.parse(texts.get(written)).isEmpty()) {
-      reportIfSet(written, "use true or false");
+    if (Booleans.parse(texts.get(name)).isEmpty()) {
+      reportIfSet(name, "use true or false");
     }
-    return Booleans.parse(texts.get(written)).orElse(otherwise);
+    return Booleans.parse(texts.get(name)).orElse(otherwise);
   }
 
   /**
@@ -42,8 +37,8 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
    * Returns the option's value if it is in {@code allowed}, matching case, and otherwise the first
    * allowed value.
    */
-  String exactWord(String name, String olderName, List<String> allowed) {
-    return choose(written(name, olderName), texts.get(written(name, olderName)), allowed);
+  String exactWord(String name, List<String> allowed) {
+    return choose(name, texts.get(name), allowed);
   }
 
   private String choose(String name, String word, List<String> allowed) {
@@ -63,15 +58,14 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
   }
 
   long durationMs(String name) {
-    return Durations.intervalMs(duration(name, null, null));
+    return Durations.intervalMs(duration(name, null));
   }
 
-  String duration(String name, String olderName, String otherwise) {
-    String written = written(name, olderName);
-    if (Durations.interval(texts.get(written)).isPresent()) {
-      return texts.get(written);
+  String duration(String name, String otherwise) {
+    if (Durations.interval(texts.get(name)).isPresent()) {
+      return texts.get(name);
     }
-    reportIfSet(written, "use a duration such as 60s");
+    reportIfSet(name, "use a duration such as 60s");
     return otherwise;
   }
 
@@ -91,11 +85,6 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
     }
     reportIfSet(name, "use an integer from 0 to " + max);
     return max;
-  }
-
-  /** Returns the name, current or legacy, under which the user configured an option. */
-  private String written(String name, String olderName) {
-    return texts.containsKey(name) || olderName == null ? name : olderName;
   }
 
   private void reportIfSet(String name, String remedy) {

@@ -19,7 +19,7 @@ public final class Options {
 
   public static final Options DEFAULT = new Options(Map.of(), (problem, remedy) -> {});
 
-  /** All configured properties, by name as written. */
+  /** All configured properties, by name as written and, for an alias, by their main name. */
   public final Map<String, String> texts;
 
   public final boolean symmetric;
@@ -77,9 +77,9 @@ public final class Options {
   public Options(Map<String, String> texts, BiConsumer<String, String> problems) {
     this.texts = texts;
     OptionValues given = new OptionValues(texts, problems);
-    fencingEnabled = given.flag("fencing-enabled", "stonith-enabled", true);
-    fencingAction = given.exactWord("fencing-action", "stonith-action", List.of("reboot", "off"));
-    fencingTimeout = given.duration("fencing-timeout", "stonith-timeout", "60s");
+    fencingEnabled = given.flag("stonith-enabled", true);
+    fencingAction = given.exactWord("stonith-action", List.of("reboot", "off"));
+    fencingTimeout = given.duration("stonith-timeout", "60s");
     haveWatchdog = given.flag("have-watchdog", false);
     concurrentFencing = given.flag("concurrent-fencing", true);
     startupFencing = fencingEnabled && given.flag("startup-fencing", true);
@@ -90,8 +90,8 @@ public final class Options {
     stopAllResources = given.flag("stop-all-resources", false);
     startFailureIsFatal = given.flag("start-failure-is-fatal", true);
     startupProbes = given.flag("enable-startup-probes", true);
-    stopRemovedResources = given.flag("stop-removed-resources", "stop-orphan-resources", true);
-    cancelRemovedActions = given.flag("cancel-removed-actions", "stop-orphan-actions", true);
+    stopRemovedResources = given.flag("stop-orphan-resources", true);
+    cancelRemovedActions = given.flag("stop-orphan-actions", true);
     nodePendingTimeoutMs = given.durationMs("node-pending-timeout");
     shutdownLock = given.flag("shutdown-lock", false);
     shutdownLockLimitMs = given.durationMs("shutdown-lock-limit");
@@ -105,7 +105,7 @@ public final class Options {
             List.of("none", "migrate-on-red", "only-green", "progressive", "custom"));
     healthBase = given.score("node-health-base", 0);
     healthColours = colours(healthStrategy, given);
-    clusterDelay = given.duration("cluster-delay", null, "60s");
+    clusterDelay = given.duration("cluster-delay", "60s");
     batchLimit = given.integer("batch-limit", "0");
     migrationLimit = Integers.parse(given.integer("migration-limit", "-1"), -1);
     eventHistoryMax = given.atMost("event-history-max", MAX_EARLIER_EVENTS);

@@ -178,7 +178,7 @@ public final class UserPolicyRun {
                 + " requests fencing of "
                 + node.name
                 + ", but fencing is unavailable; the node stays up, and no resources can start on it",
-            "configure a fence device, and set fencing-enabled=true");
+            "configure a fence device, and set stonith-enabled=true");
       }
     }
   }

@@ -28,7 +28,7 @@ class OptionsAndNodesTest {
     assertFalse(cluster(options("stonith-enabled", "false")).options().fencingEnabled);
     Cluster invalid = cluster(options("stonith-enabled", "false", "fencing-enabled", "maybe"));
     assertTrue(invalid.options().fencingEnabled);
-    assertTrue(reports(invalid, "fencing-enabled 'maybe' is invalid"));
+    assertTrue(reports(invalid, "stonith-enabled 'maybe' is invalid"));
   }
 
   @Test
@@ -57,7 +57,7 @@ class OptionsAndNodesTest {
     assertEquals(15_000, cluster.options().priorityFencingDelayMs);
     assertEquals("2min", cluster.options().clusterDelay);
     assertEquals("reboot", cluster.options().fencingAction, "exact case");
-    assertTrue(reports(cluster, "fencing-action 'Off'"));
+    assertTrue(reports(cluster, "stonith-action 'Off'"));
   }
 
   @Test

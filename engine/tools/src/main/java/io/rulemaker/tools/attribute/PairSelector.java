@@ -1,6 +1,7 @@
 package io.rulemaker.tools.attribute;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.value.Increment;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
@@ -20,8 +21,22 @@ record PairSelector(
     return new PairSelector(section, node, utilization, setId, id, other);
   }
 
-  /** Returns the matching pairs. Adds their owner to the CIB if it is missing. */
+  /**
+   * Returns the matching pairs or, if there are none, those that have the other name of a cluster
+   * option. Adds their owner to the CIB if it is missing.
+   */
   List<Element> find(Element cib) {
+    List<Element> exact = findExact(cib);
+    if (!exact.isEmpty() || section != Section.CRM_CONFIG || name == null) {
+      return exact;
+    }
+    return named(null).findExact(cib).stream()
+        .filter(
+            pair -> OptionAliases.nameOf(pair.get("name", "")).equals(OptionAliases.nameOf(name)))
+        .toList();
+  }
+
+  private List<Element> findExact(Element cib) {
     return section.owner(cib, node).stream()
         .flatMap(owner -> owner.children(setTag()).stream())
         .filter(set -> setId == null || setId.equals(set.id()))
