@@ -1,5 +1,6 @@
 package io.rulemaker.cli.live;
 
+import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
@@ -10,10 +11,14 @@ import java.nio.file.Path;
 public final class ClusterFile {
   private ClusterFile() {}
 
-  /** Reads the file, and assumes the given status if it has none. */
+  /** Reads the file, or standard input for {@code -}. Assumes the given status if it has none. */
   public static Element read(Path file, Status defaultStatus) throws CibException {
+    if (file.toString().equals("-")) {
+      return ClusterReader.read(
+          System.in, "standard input", defaultStatus, InstalledAgents::providersOf);
+    }
     return file.toString().endsWith(".pcs")
         ? new PcsScript(file, "pcs").run(defaultStatus)
-        : ClusterReader.read(file, defaultStatus);
+        : ClusterReader.read(file, defaultStatus, InstalledAgents::providersOf);
   }
 }

@@ -56,6 +56,14 @@ public final class InstalledAgents implements AutoCloseable {
     return names(settings.ocfRoot().resolve("resource.d"), Files::isDirectory);
   }
 
+  /** Returns the providers on this machine that have an OCF agent of this type, sorted by name. */
+  public static List<String> providersOf(String type) {
+    AgentSettings settings = AgentSettings.standard();
+    return names(settings.ocfRoot().resolve("resource.d"), Files::isDirectory).stream()
+        .filter(provider -> settings.has(new AgentId("ocf", provider, type)))
+        .toList();
+  }
+
   /** Returns the names of the agents of a class. The provider applies only to OCF agents. */
   public List<String> list(String standard, String provider) {
     return switch (standard) {

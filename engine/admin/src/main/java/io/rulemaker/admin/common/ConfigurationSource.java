@@ -3,6 +3,7 @@ package io.rulemaker.admin.common;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
+import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
@@ -174,6 +175,6 @@ public record ConfigurationSource(String name, String text) {
 
   /** Applies the crmsh statements to a configuration. */
   public void applyTo(Element configuration) throws EditException {
-    new CrmshLoader(configuration, true).load(text);
+    new CrmshLoader(configuration, true, InstalledAgents::providersOf).load(text);
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.cib.crmsh;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.edit.OptionAliases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +47,10 @@ record ClusterStatements(Sections sections, StatementCursor words) {
     String wanted = id != null ? id : existing == null ? defaultId : existing.id();
     Element fresh = new BlockReader(words, ids).read(new Element(section), tag, wanted);
     fresh.detach();
+    if (section.equals("crm_config")) {
+      fresh.children("nvpair").forEach(pair -> sections.writtenProperties().add(pair.get("name")));
+      OptionAliases.removeSuperseded(sections.configuration(), sections.writtenProperties());
+    }
     if (existing == null) {
       owner.add(fresh);
     } else if (existing.child("rule") == null && fresh.child("rule") == null) {

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -52,7 +53,12 @@ public final class CrmshLoader {
    * @param mayReplace whether a statement may replace an existing element
    */
   public CrmshLoader(Element configuration, boolean mayReplace) {
-    this.sections = new Sections(configuration, mayReplace);
+    this(configuration, mayReplace, AgentProviders.NONE_INSTALLED);
+  }
+
+  /** Creates a loader that looks up the provider of each agent that is given without one. */
+  public CrmshLoader(Element configuration, boolean mayReplace, AgentProviders providers) {
+    this.sections = new Sections(configuration, mayReplace, providers, new HashSet<>());
   }
 
   /** Returns whether the text starts with a crmsh statement. */

@@ -34,13 +34,14 @@ final class ResourceReader {
   }
 
   /** Parses {@code primitive ID AGENT|@TEMPLATE …} and {@code rsc_template ID AGENT …}. */
-  Element primitive(String tag, String id) throws EditException {
+  Element primitive(String tag, String id, AgentProviders providers) throws EditException {
     Element primitive = new Element(tag).set("id", ids.of(id));
     String agent = words.next("the agent (such as ocf:heartbeat:IPaddr2)");
     if (agent.startsWith("@")) {
       primitive.set("template", agent.substring(1));
     } else {
-      setAgent(primitive, agent);
+      setAgent(
+          primitive, agent.contains(":") ? agent : "ocf:" + providers.select(agent) + ":" + agent);
     }
     while (words.has()) {
       if (words.take("op")) {
@@ -58,10 +59,8 @@ final class ResourceReader {
   }
 
   private void setAgent(Element primitive, String text) throws EditException {
-    // Class and provider default to ocf:heartbeat.
-    String full = text.contains(":") ? text : "ocf:heartbeat:" + text;
     try {
-      AgentId agent = AgentId.parse(full);
+      AgentId agent = AgentId.parse(text);
       primitive.set("class", agent.standard()).set("provider", agent.provider());
       primitive.set("type", agent.type());
     } catch (IllegalArgumentException e) {

@@ -22,7 +22,7 @@ record ResourceStatements(Sections sections, StatementCursor words) {
 
   private void primitive(String tag, String id) throws EditException {
     Element replaced = sections.replaced(words, id, tag);
-    sections.put(reader(replaced).primitive(tag, id), replaced);
+    sections.put(reader(replaced).primitive(tag, id, sections.providers()), replaced);
   }
 
   private ResourceReader reader(Element replaced) {

@@ -5,9 +5,18 @@ import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.EditException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Maps elements to their configuration sections and inserts them there. */
-record Sections(Element configuration, boolean mayReplace) {
+/**
+ * Maps elements to their configuration sections and inserts them there.
+ *
+ * @param writtenProperties the names of the cluster properties that the statements have set
+ */
+record Sections(
+    Element configuration,
+    boolean mayReplace,
+    AgentProviders providers,
+    Set<String> writtenProperties) {
   private static final Map<String, String> BY_TAG =
       Map.ofEntries(
           Map.entry("node", "nodes"),

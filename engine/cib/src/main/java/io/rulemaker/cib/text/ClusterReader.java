@@ -4,6 +4,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.crmsh.AgentProviders;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import java.io.BufferedInputStream;
@@ -38,11 +39,24 @@ public final class ClusterReader {
 
   /** Reads a file, plain or compressed. */
   public static Element read(Path file, Status defaultStatus) throws CibException {
-    return CibReader.read(file, in -> read(in, file.toString(), defaultStatus));
+    return read(file, defaultStatus, AgentProviders.NONE_INSTALLED);
+  }
+
+  /** Reads a file whose crmsh statements may omit the provider of an installed agent. */
+  public static Element read(Path file, Status defaultStatus, AgentProviders providers)
+      throws CibException {
+    return CibReader.read(file, in -> read(in, file.toString(), defaultStatus, providers));
   }
 
   /** Reads a stream to its end without closing it. The name identifies it in error messages. */
   public static Element read(InputStream in, String name, Status defaultStatus)
+      throws CibException {
+    return read(in, name, defaultStatus, AgentProviders.NONE_INSTALLED);
+  }
+
+  /** Reads a stream whose crmsh statements may omit the provider of an installed agent. */
+  public static Element read(
+      InputStream in, String name, Status defaultStatus, AgentProviders providers)
       throws CibException {
     try {
       BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
@@ -53,7 +67,9 @@ public final class ClusterReader {
                 + "': the file is empty; expected a CIB, or a crmsh configuration");
       }
       Element cib =
-          isText(plain) ? parseText(text(plain, name), name) : CibReader.read(plain, name);
+          isText(plain)
+              ? parseText(text(plain, name), name, providers)
+              : CibReader.read(plain, name);
       if (defaultStatus == Status.NODES_UP && neverRan(cib)) {
         markNodesOnline(cib);
       }
@@ -103,7 +119,8 @@ public final class ClusterReader {
     return first > ' ' && first != '<';
   }
 
-  private static Element parseText(String written, String name) throws CibException {
+  private static Element parseText(String written, String name, AgentProviders providers)
+      throws CibException {
     // Some editors add a byte order mark.
     String plain = written.startsWith("\uFEFF") ? written.substring(1) : written;
     String cleaned = PastedTextCleaner.clean(plain);
@@ -122,7 +139,7 @@ public final class ClusterReader {
               + " A script of pcs commands must be named *.pcs");
     }
     try {
-      new CrmshLoader(configuration, false).load(text);
+      new CrmshLoader(configuration, false, providers).load(text);
     } catch (EditException e) {
       throw new CibException(name + ": " + e.getMessage(), e);
     }
