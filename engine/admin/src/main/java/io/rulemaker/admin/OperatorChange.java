@@ -28,7 +28,8 @@ public record OperatorChange(String before, String after, String what) {
     CibVersion expected = CibVersion.of(connection.state().cib());
     Reply.StoredVersion change = null;
     for (Reply.StoredVersion stored : HistoryQueries.stored(connection)) {
-      if (!stored.version().equals(expected.configuration())) {
+      // Compare only the epoch, which also counts the changes that raise admin_epoch.
+      if (!stored.version().endsWith("." + expected.epoch())) {
         throw NOT_FOUND.exception(
             "Cannot identify the last change: this member has not stored version %s. Use another"
                 + " member, or specify a version from 'rulemaker configure history'.",

@@ -297,7 +297,7 @@ public final class FakeCluster implements LiveConnection {
     housekeeping.accept(configuration);
     cib.removeChildren(child -> child.is("configuration"));
     cib.insert(0, configuration);
-    version.afterConfigurationChange().writeTo(cib);
+    version.afterConfigurationChange(change.adminEpoch()).writeTo(cib);
     past.add(0, version(change.what(), change.origin(), cib));
     if (carriesOut) {
       execute();

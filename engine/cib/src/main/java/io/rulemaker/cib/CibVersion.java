@@ -27,7 +27,12 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
 
   /** Returns the version after a configuration change, which resets the count of status updates. */
   public CibVersion afterConfigurationChange() {
-    return new CibVersion(adminEpoch, epoch + 1, 0);
+    return afterConfigurationChange(adminEpoch);
+  }
+
+  /** Returns the version after a configuration change that requests a minimum admin epoch. */
+  public CibVersion afterConfigurationChange(long minAdminEpoch) {
+    return new CibVersion(Math.max(adminEpoch, minAdminEpoch), epoch + 1, 0);
   }
 
   /** Returns the version after a status change. */

@@ -104,10 +104,17 @@ public sealed interface Event extends Message {
    * @param configuration the new {@code <configuration>} element
    * @param what a human-readable description, such as {@code resource web was moved to s2}
    * @param origin the program that changed it, such as {@code crm_resource on s1}
+   * @param adminEpoch the value to which {@code admin_epoch} was raised; it is never lowered
    */
-  record ConfigurationChanged(Element configuration, String what, String origin) implements Event {
+  record ConfigurationChanged(Element configuration, String what, String origin, long adminEpoch)
+      implements Event {
     public ConfigurationChanged {
       Require.present(configuration, "configuration");
+    }
+
+    /** Creates a change that keeps {@code admin_epoch}. */
+    public ConfigurationChanged(Element configuration, String what, String origin) {
+      this(configuration, what, origin, 0);
     }
   }
 

@@ -159,8 +159,7 @@ final class EventHandler {
 
   private void configure(Event.ConfigurationChanged event, Step step) {
     try {
-      cib.replaceConfiguration(
-          event.configuration(), event.origin(), Instant.ofEpochMilli(step.nowMs()));
+      cib.replaceConfiguration(event, Instant.ofEpochMilli(step.nowMs()));
     } catch (CibException e) {
       step.add(new Note("the new configuration was rejected: " + e.getMessage()));
       return;

@@ -80,8 +80,8 @@ final class WorkingCib {
   }
 
   /** Replaces the configuration and records the origin and time of the change in the CIB. */
-  void replaceConfiguration(Element configuration, String origin, Instant time)
-      throws CibException {
+  void replaceConfiguration(Event.ConfigurationChanged change, Instant time) throws CibException {
+    Element configuration = change.configuration();
     Element old = cib.child("configuration");
     Set<String> removed = nodes(old);
     removed.removeAll(nodes(configuration));
@@ -90,8 +90,8 @@ final class WorkingCib {
     }
     cib.insert(0, configuration.copy());
     SchemaUpgrade.upgrade(cib, notice -> {});
-    CibVersion.of(cib).afterConfigurationChange().writeTo(cib);
-    cib.set(CibVersion.WRITTEN, time.toString()).set("update-client", origin);
+    CibVersion.of(cib).afterConfigurationChange(change.adminEpoch()).writeTo(cib);
+    cib.set(CibVersion.WRITTEN, time.toString()).set("update-client", change.origin());
     status.configurationReplaced();
     cleaner = new HistoryCleaner(cib, status);
     syncNodeIds();

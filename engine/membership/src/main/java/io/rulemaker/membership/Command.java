@@ -80,6 +80,7 @@ public sealed interface Command extends Message {
    *     checks still apply.
    * @param skipAnalysis whether the node replies without analyzing the effect on fault tolerance,
    *     which takes seconds
+   * @param adminEpoch the value to which {@code admin_epoch} is raised; it is never lowered
    */
   record ChangeConfiguration(
       String expected,
@@ -89,7 +90,8 @@ public sealed interface Command extends Message {
       long undoAfterMs,
       String written,
       boolean forced,
-      boolean skipAnalysis)
+      boolean skipAnalysis,
+      long adminEpoch)
       implements Command {
     /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
     public static final long REVERTS_UNCONFIRMED = -1;
@@ -111,7 +113,7 @@ public sealed interface Command extends Message {
 
     /** Creates a permanent change. */
     public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
-      this(expected, configuration, what, origin, 0, null, false, false);
+      this(expected, configuration, what, origin, 0, null, false, false, 0);
     }
 
     /** Creates a change that is based on the CIB that a client has read. */
@@ -120,17 +122,30 @@ public sealed interface Command extends Message {
       String expected = CibVersion.of(cib).configuration();
       String written = cib.get(CibVersion.WRITTEN);
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, false, false);
+          expected, configuration, what, origin, undoAfterMs, written, false, false, 0);
     }
 
     public ChangeConfiguration withForced(boolean value) {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, value, skipAnalysis);
+          expected,
+          configuration,
+          what,
+          origin,
+          undoAfterMs,
+          written,
+          value,
+          skipAnalysis,
+          adminEpoch);
+    }
+
+    public ChangeConfiguration withAdminEpoch(long value) {
+      return new ChangeConfiguration(
+          expected, configuration, what, origin, undoAfterMs, written, forced, skipAnalysis, value);
     }
 
     public ChangeConfiguration withoutAnalysis() {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, forced, true);
+          expected, configuration, what, origin, undoAfterMs, written, forced, true, adminEpoch);
     }
 
     /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */
@@ -141,7 +156,15 @@ public sealed interface Command extends Message {
       String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
       String named = who + " (" + claimed + ")";
       return new ChangeConfiguration(
-          expected, configuration, what, named, undoAfterMs, written, forced, skipAnalysis);
+          expected,
+          configuration,
+          what,
+          named,
+          undoAfterMs,
+          written,
+          forced,
+          skipAnalysis,
+          adminEpoch);
     }
 
     private static String line(String text, String field) {

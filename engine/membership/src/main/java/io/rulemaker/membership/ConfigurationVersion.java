@@ -1,6 +1,8 @@
 package io.rulemaker.membership;
 
 import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.controller.port.MemberDocument;
 import java.util.Comparator;
 
@@ -9,13 +11,15 @@ import java.util.Comparator;
  * earlier leader, regardless of their change counters, because the later leader has seen everything
  * that a quorum had stored.
  *
- * @param adminEpoch changed only by administrators; compared first
+ * @param adminEpoch the {@code admin_epoch} with which the CIB entered the cluster; compared first
  * @param writtenIn the term of the leader that wrote it
  * @param epoch the number of configuration changes
  * @param numUpdates the number of status changes at the time the CIB was written
  */
 public record ConfigurationVersion(long adminEpoch, long writtenIn, long epoch, long numUpdates)
     implements Comparable<ConfigurationVersion> {
+  private static final String INITIAL_ADMIN_EPOCH = "initial-admin-epoch";
+
   private static final Comparator<ConfigurationVersion> ORDER =
       Comparator.comparingLong(ConfigurationVersion::adminEpoch)
           .thenComparingLong(ConfigurationVersion::writtenIn)
@@ -28,8 +32,21 @@ public record ConfigurationVersion(long adminEpoch, long writtenIn, long epoch, 
   /** Returns the version of a stored CIB. */
   public static ConfigurationVersion of(MemberDocument document) {
     CibVersion version = CibVersion.of(document.cib());
+    long adminEpoch =
+        Integers.parse(document.cib().get(INITIAL_ADMIN_EPOCH)).orElse(version.adminEpoch());
     return new ConfigurationVersion(
-        version.adminEpoch(), document.writtenIn(), version.epoch(), version.numUpdates());
+        adminEpoch, document.writtenIn(), version.epoch(), version.numUpdates());
+  }
+
+  /**
+   * Records the {@code admin_epoch} of a CIB before a client raises it for the first time. The new
+   * value must not take part in comparisons: a write that never reached a quorum would supersede
+   * the committed writes of later leaders.
+   */
+  public static void keepInitialAdminEpoch(Element cib) {
+    if (!cib.has(INITIAL_ADMIN_EPOCH)) {
+      cib.set(INITIAL_ADMIN_EPOCH, Long.toString(CibVersion.of(cib).adminEpoch()));
+    }
   }
 
   @Override

@@ -216,6 +216,18 @@ class AccessTest {
     assertEquals(expected, allowed);
   }
 
+  @Test
+  void deniesRaisingAdminEpochToRestrictedUser() {
+    ScriptedCluster cluster = cluster();
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    Command raise =
+        new Command.ChangeConfiguration(null, configuration(cluster).copy(), "raise", "reader")
+            .withAdminEpoch(9);
+    long request = leader.ask(by("reader", raise));
+    cluster.until(() -> leader.reply(request) != null);
+    assertTrue(((Reply.Refused) leader.reply(request)).text().contains("raise admin_epoch"));
+  }
+
   /** The user guesses the version that another client's concurrent change will produce. */
   @Test
   void deniesUnauthorizedChangeWithGuessedVersion() {

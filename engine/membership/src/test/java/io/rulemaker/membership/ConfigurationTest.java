@@ -111,7 +111,7 @@ class ConfigurationTest {
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trialCommand =
         new Command.ChangeConfiguration(
-            before, changed, "a trial", "the test", 600, null, false, false);
+            before, changed, "a trial", "the test", 600, null, false, false, 0);
     assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
     assertInstanceOf(
         Reply.Refused.class, leader.answer(trialCommand), "only one change may be unconfirmed");
@@ -159,6 +159,24 @@ class ConfigurationTest {
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "newer"), machine.name);
     }
+  }
+
+  @Test
+  void raisesAdminEpochWithoutOutrankingTheWritesOfLaterLeaders() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine asked = cluster.machine("b");
+    MemberDocument before = asked.disk();
+    long request =
+        asked.ask(((Command.ChangeConfiguration) change(asked, null, "t")).withAdminEpoch(7));
+    cluster.until(() -> asked.reply(request) != null);
+    cluster.settle();
+
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+      assertEquals(7, CibVersion.of(machine.disk().cib()).adminEpoch());
+      assertEquals(version(machine.disk().cib()), version(machine.state().cib()));
+    }
+    MemberDocument later = new MemberDocument(0, asked.disk().writtenIn() + 1, before.cib());
+    assertTrue(ConfigurationVersion.of(later).compareTo(ConfigurationVersion.of(asked.disk())) > 0);
   }
 
   @Test

@@ -34,7 +34,7 @@ public abstract class CibBackedCluster implements LiveConnection {
     }
     if (command instanceof Command.ChangeConfiguration change && change.undoAfterMs() == 0) {
       cib = Cibs.with(cib, change.configuration());
-      CibVersion.of(cib).afterConfigurationChange().writeTo(cib);
+      CibVersion.of(cib).afterConfigurationChange(change.adminEpoch()).writeTo(cib);
       store();
       return new Reply.Done("");
     }

@@ -89,6 +89,13 @@ public final class Access {
     }
   }
 
+  /** Denies an operation that no ACL can permit, unless no ACLs restrict the user. */
+  public void requireUnrestricted(String operation) throws CommandDeniedException {
+    if (acls != null) {
+      throw new CommandDeniedException("only root can " + operation + " while ACLs are enabled");
+    }
+  }
+
   /** Returns roughly how much a command can add to the status; 0 if it adds no attribute. */
   private static long addedChars(Command command) {
     Event event =

@@ -36,6 +36,9 @@ final class ConfigurationChange {
    */
   long undoAfterMs;
 
+  /** See {@link Command.ChangeConfiguration#adminEpoch}. */
+  long adminEpoch;
+
   /** The new policies that passed the check on all members; null before that check. */
   Element agreed;
 
@@ -67,6 +70,7 @@ final class ConfigurationChange {
     this.expected = command.expected();
     this.written = command.written();
     this.undoAfterMs = command.undoAfterMs();
+    this.adminEpoch = command.adminEpoch();
     this.requester = requester;
   }
 

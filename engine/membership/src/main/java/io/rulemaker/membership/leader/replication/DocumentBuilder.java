@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
@@ -49,8 +50,11 @@ record DocumentBuilder(
     }
     if (change.requester != null) {
       try {
-        change.configuration =
-            new Access(change.requester, active, self.wallMs()).authorize(change.configuration);
+        Access access = new Access(change.requester, active, self.wallMs());
+        change.configuration = access.authorize(change.configuration);
+        if (change.adminEpoch > version.adminEpoch()) {
+          access.requireUnrestricted("raise admin_epoch");
+        }
       } catch (Access.CommandDeniedException e) {
         return Optional.of(e.reply());
       }
@@ -135,8 +139,11 @@ record DocumentBuilder(
     housekeeping.complete(configuration);
     CibVersion next =
         change.insteadOf == null
-            ? version.afterConfigurationChange()
+            ? version.afterConfigurationChange(change.adminEpoch)
             : change.insteadOf.afterStatusChange();
+    if (next.adminEpoch() != version.adminEpoch()) {
+      ConfigurationVersion.keepInitialAdminEpoch(change.cib);
+    }
     next.writeTo(change.cib);
     if (change.undoAfterMs > 0) {
       new UnconfirmedChange(

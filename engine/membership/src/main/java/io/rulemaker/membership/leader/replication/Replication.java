@@ -391,7 +391,8 @@ public final class Replication {
     }
     if (change.configuration != null) {
       Element configuration = committed.configuration().copy();
-      events.add(new ConfigurationChanged(configuration, change.what, change.origin));
+      events.add(
+          new ConfigurationChanged(configuration, change.what, change.origin, change.adminEpoch));
     }
     String text = "the configuration is version " + CibVersion.of(change.cib).configuration();
     return new Commit(

@@ -65,7 +65,7 @@ record ReplicationInvariants(
     long epochs = next.epoch() - current.epoch();
     long updates = next.numUpdates() - current.numUpdates();
     Invariant.check(
-        next.adminEpoch() == current.adminEpoch() && (epochs > 0 || (epochs == 0 && updates > 0)),
+        next.adminEpoch() >= current.adminEpoch() && (epochs > 0 || (epochs == 0 && updates > 0)),
         "the committed version is lower than that of a change",
         current,
         next);
