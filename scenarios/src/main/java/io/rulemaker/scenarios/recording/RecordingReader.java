@@ -1,6 +1,7 @@
 package io.rulemaker.scenarios.recording;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
@@ -48,7 +49,7 @@ public final class RecordingReader implements AutoCloseable {
     } catch (NoSuchFileException e) {
       throw new RecordingException(file + ": no such file", e);
     } catch (IOException e) {
-      throw new RecordingException(file + ": cannot read: " + e.getMessage(), e);
+      throw new RecordingException(file + ": cannot read: " + IoErrors.reason(e), e);
     }
     try {
       this.header = readHeader();

@@ -6,6 +6,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.Arguments;
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.transport.Certificates;
 import io.rulemaker.transport.identity.KeyFiles;
 import io.rulemaker.transport.identity.NodeKey;
@@ -128,7 +129,7 @@ public final class WitnessCommand {
         server.serve();
       }
     } catch (FileSystemException e) {
-      throw CANNOT_WRITE.exception(e, "Cannot write '%s': %s", data, e.getMessage());
+      throw CANNOT_WRITE.exception(e, "Cannot write '%s': %s", data, IoErrors.reason(e));
     } catch (IOException e) {
       throw UNAVAILABLE.exception(e);
     }

@@ -1,12 +1,10 @@
 package io.rulemaker.admin.common;
 
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.membership.Reply;
-import java.io.EOFException;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NoSuchFileException;
 
 /** Thrown when an admin operation fails. The message states the problem and how to fix it. */
 public final class AdminException extends RuntimeException {
@@ -119,27 +117,14 @@ public final class AdminException extends RuntimeException {
 
   /** Creates an exception for a file that cannot be read. */
   public static AdminException cannotRead(Object file, IOException cause) {
-    return Kind.INVALID_INPUT.exception(cause, "Cannot read '%s': %s", file, reason(cause));
+    return Kind.INVALID_INPUT.exception(
+        cause, "Cannot read '%s': %s", file, IoErrors.reason(cause));
   }
 
   /** Creates an exception for a file that cannot be created or written. */
   public static AdminException cannotWrite(Object file, IOException cause) {
     return cause instanceof FileAlreadyExistsException
         ? Kind.ALREADY_EXISTS.exception(cause, "File '%s' already exists.", file)
-        : Kind.CANNOT_WRITE.exception(cause, "Cannot write '%s': %s", file, reason(cause));
-  }
-
-  /**
-   * Describes an I/O failure. For a missing file or denied access, the JDK's own message contains
-   * only the path, and for a truncated file there may be none.
-   */
-  private static String reason(IOException cause) {
-    if (cause instanceof NoSuchFileException) {
-      return "no such file or directory";
-    }
-    if (cause instanceof EOFException) {
-      return "unexpected end of file";
-    }
-    return cause instanceof AccessDeniedException ? "permission denied" : cause.getMessage();
+        : Kind.CANNOT_WRITE.exception(cause, "Cannot write '%s': %s", file, IoErrors.reason(cause));
   }
 }

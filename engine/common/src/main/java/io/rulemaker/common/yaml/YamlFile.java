@@ -24,6 +24,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.rules.check.WordSuggester;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -112,7 +113,7 @@ public final class YamlFile {
     } catch (CharacterCodingException e) {
       throw new YamlException(file + ": invalid encoding; save the file as UTF-8", e);
     } catch (IOException e) {
-      throw new YamlException(file + ": cannot read the file: " + e.getMessage(), e);
+      throw new YamlException(file + ": cannot read the file: " + IoErrors.reason(e), e);
     }
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
@@ -167,7 +168,7 @@ log-level: info
           file, text.getBytes(StandardCharsets.UTF_8), secret ? Access.PRIVATE : Access.PUBLIC);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "cannot write '" + file + "': " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot write '" + file + "': " + IoErrors.reason(e), e);
     }
   }
 }

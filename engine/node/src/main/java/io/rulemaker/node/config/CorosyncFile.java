@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.controller.Members;
 import java.io.IOException;
@@ -48,7 +49,7 @@ public record CorosyncFile(Path file, String cluster) {
       DurableFile.createDirectories(file.getParent(), PrivateFiles.DIRECTORY_PERMISSIONS);
       DurableFile.write(file, text.getBytes(UTF_8), Access.PUBLIC);
     } catch (IOException e) {
-      LOG.warn("Cannot write {}; pcs may use an outdated node list: {}", file, e.getMessage());
+      LOG.warn("Cannot write {}; pcs may use an outdated node list: {}", file, IoErrors.reason(e));
     }
   }
 

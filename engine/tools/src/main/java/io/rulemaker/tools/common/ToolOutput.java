@@ -2,6 +2,7 @@ package io.rulemaker.tools.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.common.IoErrors;
 import io.rulemaker.common.Version;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -111,7 +112,9 @@ public final class ToolOutput {
       try {
         call.process().writeFile(file, fileContent.toString().getBytes(UTF_8));
       } catch (IOException e) {
-        call.process().printError("%s: Cannot write '%s'\n".formatted(call.tool(), file));
+        call.process()
+            .printError(
+                "%s: Cannot write '%s': %s\n".formatted(call.tool(), file, IoErrors.reason(e)));
         return ExitStatus.CANTCREAT;
       }
     }
