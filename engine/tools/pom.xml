@@ -21,13 +21,14 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.relaxng</groupId>
-      <artifactId>jing</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-admin</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.relaxng</groupId>
+      <artifactId>jing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,6 +1,7 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.admin.agent.AgentCheck;
+import io.rulemaker.admin.analysis.ConfigurationReview;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -12,7 +13,6 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import io.rulemaker.scheduler.summary.OutOfService;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -31,7 +31,8 @@ import picocli.CommandLine.Option;
       "1:errors were found, or warnings with --strict",
       "64:invalid option or argument",
       "65:the input cannot be read",
-      "78:the configuration has an unknown schema"
+      "78:the configuration has an unknown schema",
+      "102:no file is given, and no cluster member is reachable"
     })
 final class VerifyCommand implements Callable<Integer> {
 
@@ -60,7 +61,7 @@ final class VerifyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CibException {
     Element cib = input.read(Status.NONE);
-    List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
+    List<Problem> problems = ConfigurationReview.problems(cib);
     problems.addAll(
         AgentCheck.review(
             cib,
@@ -69,6 +70,9 @@ final class VerifyCommand implements Callable<Integer> {
                 input.output.progress("Not checked: " + unchecked.message());
               }
             }));
+    if (!quiet) {
+      ConfigurationVerifier.notes(cib).forEach(input.output::progress);
+    }
     if (input.isLive()) {
       ClusterSnapshot now = new ClusterSnapshot(cib.copy(), input.now(cib));
       OutOfService.of(new Scheduler(PolicySet.builtIn()).observe(now))

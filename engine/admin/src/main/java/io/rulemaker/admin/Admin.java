@@ -8,6 +8,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.change.IntegrityCheck;
 import io.rulemaker.admin.change.RemoteChangeValidator;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
@@ -72,6 +73,7 @@ public final class Admin {
     if (!(command instanceof Command.ChangeConfiguration change)) {
       return connection.ask(command);
     }
+    IntegrityCheck.require(() -> connection.state().cib(), change.configuration());
     Reply conflict =
         change.forced() ? null : analyze(new RemoteChangeValidator(connection.state(), change));
     return conflict != null ? conflict : connection.ask(change.withOriginUser(caller.name()));

@@ -3,6 +3,7 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
+import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.common.ActiveNodes;
@@ -41,9 +42,9 @@ public final class ConfigurationChanges {
       throw INVALID_ARGUMENT.exception(
           "Invalid statement: expected one of %s, followed by its arguments.", CrmshLoader.VERBS);
     }
-    return Change.edit(
+    return Change.editFromInput(
         (edit, state) -> {
-          new CrmshLoader(edit.result(), false).statement(statement);
+          new CrmshLoader(edit.result(), false, InstalledAgents::providersOf).statement(statement);
           // Viewers can read the change description, so it must not contain parameter values.
           String id = statement.get(1);
           return "Configured " + statement.get(0) + (id.matches("[\\w.:-]+") ? " " + id : "");

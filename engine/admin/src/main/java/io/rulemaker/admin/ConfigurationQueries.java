@@ -3,13 +3,14 @@ package io.rulemaker.admin;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.agent.AgentCheck;
+import io.rulemaker.admin.analysis.ConfigurationReview;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.IntegrationStates;
-import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.membership.Reply;
@@ -84,7 +85,11 @@ public final class ConfigurationQueries {
 
   /** Returns the named cluster properties, or all of them if the list is empty. */
   public Map<String, String> properties(List<String> names) {
-    return pick(Cibs.properties(cib()), names, "cluster properties");
+    Map<String, String> all = Cibs.properties(cib());
+    Map<String, String> resolved = OptionAliases.resolve(new LinkedHashMap<>(all));
+    names.forEach(
+        name -> all.compute(name, (key, value) -> resolved.get(OptionAliases.nameOf(key))));
+    return pick(all, names, "cluster properties");
   }
 
   private static Map<String, String> pick(
@@ -102,7 +107,7 @@ public final class ConfigurationQueries {
   /** Validates the configuration, and its use of agents if the member is on this machine. */
   public List<Problem> verify() {
     Element cib = Cibs.upgraded(cib());
-    List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
+    List<Problem> problems = ConfigurationReview.problems(cib);
     if (connection.isOnThisMachine()) {
       List<Problem> found = AgentCheck.review(cib, problems::add);
       problems.addAll(found);

@@ -199,7 +199,7 @@ public final class DocumentChanges {
    */
   public static Change patch(ConfigurationSource source, boolean anyVersion) {
     Element xml = source.requireXml("a patch", INVALID_INPUT);
-    return Change.edit(
+    return Change.editFromInput(
         (edit, state) -> {
           XmlPatch patch = new XmlPatch(xml);
           String current = CibVersion.of(state.cib()).configuration();
@@ -242,7 +242,7 @@ public final class DocumentChanges {
 
   /** Replaces objects with their edited crmsh statements, unless one of them has changed. */
   public static Change saveEdited(List<Element> originals, ConfigurationSource edited) {
-    return Change.edit(
+    return Change.editFromInput(
         (edit, state) -> {
           originals.forEach(original -> requireStillPresent(original, edit.result()));
           originals.forEach(edit::removePrintedOptions);
@@ -286,6 +286,7 @@ public final class DocumentChanges {
           context.warn("Ignored the console section in " + source.name() + ". " + CONSOLE_HINT);
         }
       }
+      context.checkSchema();
       change.run(context);
     };
   }

@@ -9,9 +9,11 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.ConfigurationFiles;
 import io.rulemaker.admin.common.ConfigurationSource;
+import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshPrinter;
@@ -186,7 +188,9 @@ public final class ConfigureCommand extends ClusterChangeCommand {
     Element cib = session.admin().state().cib().copy();
     ConsoleSettings.removeFrom(cib.child("configuration"));
     String text =
-        form.equals("xml") ? CibWriter.write(cib) : new CrmshPrinter(Cibs.configuration(cib)).all();
+        form.equals("xml")
+            ? CibWriter.write(CibSchema.exported(Cibs.upgraded(cib)))
+            : new CrmshPrinter(Cibs.configuration(cib)).all();
     if (file.equals("-")) {
       session.output.show(Map.of("text", text), text.stripTrailing());
       return;
@@ -257,6 +261,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       description = "Validate the active configuration; exit with 1 if it has errors.")
   static int verify(@Mixin LiveSession session) {
     List<Problem> problems = session.admin().configuration().verify();
+    ConfigurationVerifier.notes(Cibs.upgraded(session.admin().state().cib()))
+        .forEach(session.output::progress);
     session.output.list(problems, Problem::toString);
     if (problems.isEmpty()) {
       session.output.progress("The configuration is valid.");

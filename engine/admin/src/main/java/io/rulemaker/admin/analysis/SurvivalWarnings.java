@@ -35,7 +35,7 @@ public record SurvivalWarnings(Reply.State state, Element configuration)
   private static final int MAX_RESOURCES = 500;
 
   private static final int MAX_LINES = 3;
-  private static final String SEE_FULL_REPORT = "; see 'rulemaker survive --live'";
+  private static final String SEE_FULL_REPORT = "; see 'rulemaker survive'";
 
   @Override
   public List<String> run() {

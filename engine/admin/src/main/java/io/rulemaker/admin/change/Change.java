@@ -21,4 +21,12 @@ public interface Change {
     /** Edits the configuration and returns a description for the result and the history. */
     String apply(ConfigurationEdit edit, Reply.State state) throws EditException;
   }
+
+  /** Like {@link #edit}, for an edit that takes whole elements from the user's XML or text. */
+  static Change editFromInput(Edit edit) {
+    return context -> {
+      context.checkSchema();
+      context.edit(edit);
+    };
+  }
 }

@@ -42,6 +42,11 @@ public final class ChangeContext {
   private boolean changed;
   private boolean submittedSinceLastWait;
   private boolean showsPlan;
+  private boolean checksSchema;
+
+  /** The {@code admin_epoch} that the current edit has requested; null if none. */
+  private Long requestedAdminEpoch;
+
   private ChangeResult.Prediction plan;
   private ChangeResult.Undo undo;
 
@@ -149,25 +154,31 @@ public final class ChangeContext {
     for (int attempt = 1; ; attempt++) {
       Reply.State state = state();
       ConfigurationEdit edit = new ConfigurationEdit(state.cib());
+      requestedAdminEpoch = null;
       String description = change.apply(edit, state);
       Element before = state.cib().child("configuration");
       CibVersion version = CibVersion.of(state.cib());
-      if (before != null && CibWriter.write(before).equals(CibWriter.write(edit.result()))) {
+      if (requestedAdminEpoch == null
+          && before != null
+          && CibWriter.write(before).equals(CibWriter.write(edit.result()))) {
         note("Nothing to change: the configuration is already as requested.");
         if (await) {
           await(version, ExpectedState.of(edit.tree().named()));
         }
         return;
       }
-      if (validate && !connection.isDraft()) {
-        new ChangeValidator(state, analyzer, options.force(), this::warn)
-            .validate(edit.result(), attempt == 1, connection.isOnThisMachine());
+      if (!connection.isDraft()) {
+        IntegrityCheck.require(state::cib, edit.result());
+        if (validate) {
+          validate(state, edit.result(), attempt == 1);
+        }
       }
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
       Command command =
           Command.ChangeConfiguration.of(
                   state.cib(), edit.result(), description, origin, options.undoAfterMs())
-              .withForced(options.force() || !validate);
+              .withForced(options.force() || !validate)
+              .withAdminEpoch(requestedAdminEpoch == null ? 0 : requestedAdminEpoch);
       if (showsPlan && !options.dryRun()) {
         reportPlan(state, command);
       }
@@ -189,6 +200,31 @@ public final class ChangeContext {
       }
       return;
     }
+  }
+
+  private void validate(Reply.State state, Element configuration, boolean thorough) {
+    ChangeValidator validator = new ChangeValidator(state, analyzer, options.force(), this::warn);
+    validator.validate(configuration, thorough, connection.isOnThisMachine());
+    if (checksSchema) {
+      validator.checkSchema(configuration);
+    }
+  }
+
+  /**
+   * Makes each edit validate its result against the CIB schema too. Loading the schema is slow, so
+   * only changes that take whole elements from the user request this.
+   */
+  public void checkSchema() {
+    checksSchema = true;
+  }
+
+  /**
+   * Makes the current edit create a new version, even if it leaves the configuration unchanged.
+   *
+   * @param adminEpoch the minimum {@code admin_epoch} of that version
+   */
+  public void requestNewVersion(long adminEpoch) {
+    requestedAdminEpoch = adminEpoch;
   }
 
   /**

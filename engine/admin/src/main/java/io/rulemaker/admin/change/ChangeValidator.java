@@ -7,9 +7,11 @@ import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
@@ -59,6 +61,19 @@ record ChangeValidator(
       if (problem != null) {
         throw rejected(problem);
       }
+    }
+  }
+
+  /** Throws {@link AdminException} if the configuration newly violates the CIB schema. */
+  void checkSchema(Element configuration) {
+    Element translated = configuration.copy();
+    SchemaUpgrade.translate(translated);
+    Problem problem =
+        CibSchema.newProblem(state.cib().child("configuration"), translated).orElse(null);
+    if (problem != null && !force) {
+      throw rejected(problem.toString());
+    } else if (problem != null) {
+      warnings.accept(problem.toString());
     }
   }
 

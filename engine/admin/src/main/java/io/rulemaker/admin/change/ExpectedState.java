@@ -244,7 +244,7 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
       reasons.add(explained.explainer().resource(resource).decision());
     }
     reasons.removeIf(String::isEmpty);
-    String hint = " (see 'rulemaker explain --live " + resource.id + "')";
+    String hint = " (see 'rulemaker explain " + resource.id + "')";
     return (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons)) + hint;
   }
 

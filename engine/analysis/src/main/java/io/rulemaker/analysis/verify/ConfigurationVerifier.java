@@ -8,6 +8,8 @@ import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ConfigurationReader;
 import io.rulemaker.scheduler.config.Lifetime;
 import io.rulemaker.scheduler.config.WatchdogOptions;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem;
 import java.util.ArrayList;
@@ -27,6 +29,10 @@ public final class ConfigurationVerifier {
               + " the machine is paused, so its resources can be active twice when it resumes",
           "on virtual machines, use a fence device for the hypervisor and set"
               + " stonith-watchdog-timeout=0");
+
+  private static final String NO_STICKINESS =
+      "Note: resource-stickiness is not set, so healthy resources can move, with downtime, whenever"
+          + " a node joins or leaves (to prevent that, set 'rsc_defaults resource-stickiness=1')";
 
   private ConfigurationVerifier() {}
 
@@ -104,6 +110,21 @@ public final class ConfigurationVerifier {
       }
     }
     return problems;
+  }
+
+  /** Returns remarks on defaults that are valid, but often unexpected. They are not problems. */
+  public static List<String> notes(Element cib) {
+    Cluster cluster = new Cluster(cib, 0, PolicySet.builtIn());
+    ConfigurationReader.read(cluster);
+    boolean rebalances =
+        cluster.nodes.size() > 1
+            && cluster.resources.stream()
+                .filter(top -> !(top instanceof Clone || top instanceof Bundle))
+                .flatMap(top -> top.primitives().stream())
+                .filter(each -> !each.config.internal() && !each.config.fenceDevice())
+                .filter(each -> !"remote".equals(each.config.agent().type()))
+                .anyMatch(each -> each.config.meta("resource-stickiness") == null);
+    return rebalances ? List.of(NO_STICKINESS) : List.of();
   }
 
   private static Problem leftoverConstraint(Element location) {

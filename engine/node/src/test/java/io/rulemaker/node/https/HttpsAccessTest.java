@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.Command;
-import io.rulemaker.tools.common.CibSchema;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.rulemaker.tools.attribute;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.Element;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.KnownNode;

@@ -34,7 +34,9 @@ interface CibStore {
   /** Applies a patch, unless it was made for another version. */
   void patch(Patch patch);
 
-  void bumpEpoch();
+  default void bumpEpoch() {
+    update(cib -> cib.set("epoch", Long.toString(CibVersion.of(cib).epoch() + 1)));
+  }
 
   void erase();
 

@@ -1,13 +1,13 @@
 package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.MatchingObjects;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.tools.cib.CibadminOptions.Operation;
 import io.rulemaker.tools.common.CibFile;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;

@@ -1,9 +1,9 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.CibFile;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;

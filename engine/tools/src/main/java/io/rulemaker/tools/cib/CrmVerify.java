@@ -1,12 +1,12 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.tools.common.CibFile;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;

@@ -1,11 +1,11 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.tools.common.CibFile;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import java.util.Comparator;
 
@@ -62,11 +62,6 @@ record FileStore(CibFile file) implements CibStore {
           patch.requireDigestOf(cib);
           return cib;
         });
-  }
-
-  @Override
-  public void bumpEpoch() {
-    update(cib -> cib.set("epoch", Long.toString(CibVersion.of(cib).epoch() + 1)));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.Element;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,27 +2,31 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.DocumentChanges;
+import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.change.IntegrityCheck;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.cib.integration.ConsoleSettings;
+import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.membership.Command;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.ToolException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Applies the operations of {@code cibadmin} to the running cluster. Only the configuration can be
- * changed, because the leader maintains the status and the attributes of the root element.
+ * Applies the operations of {@code cibadmin} to the running cluster. They can change the
+ * configuration, its version and transient node attributes. The leader maintains the rest of the
+ * status and the other attributes of the root element.
  */
 record LiveStore(Admin admin, String tool) implements CibStore {
-
-  private static final String STATUS_CHANGE = "Changing the status";
 
   /** Ignores status updates, which a change to the configuration cannot overwrite. */
   static final Comparator<CibVersion> BY_CONFIGURATION =
@@ -30,30 +34,7 @@ record LiveStore(Admin admin, String tool) implements CibStore {
 
   @Override
   public Element read() {
-    return presented(admin.state().cib());
-  }
-
-  /**
-   * Returns a copy of a CIB as the emulated Pacemaker release would present it. crmsh needs an
-   * installed schema, and DRBD's fence handlers do not understand membership timestamps.
-   */
-  private static Element presented(Element original) {
-    Element cib = CibSchema.withoutExtensions(original);
-    cib.set("validate-with", CibSchema.LATEST).set("crm_feature_set", CibSchema.FEATURE_SET);
-    List.of("crm_config", "nodes", "resources", "constraints")
-        .forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
-    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      replaceTimestamp(state, "in_ccm", "true", "false");
-      replaceTimestamp(state, "crmd", "online", "offline");
-    }
-    return cib;
-  }
-
-  private static void replaceTimestamp(Element state, String attribute, String up, String down) {
-    String since = state.get(attribute, "");
-    if (since.matches("\\d+")) {
-      state.set(attribute, since.equals("0") ? down : up);
-    }
+    return CibSchema.presented(admin.state().cib());
   }
 
   @Override
@@ -65,13 +46,17 @@ record LiveStore(Admin admin, String tool) implements CibStore {
   public void update(Edit edit) {
     configure(
         cib -> {
-          Element changed = CibXml.withoutComments(edit.apply(cib.copy()));
-          Element empty = new Element("configuration");
-          if (!Cibs.with(changed, empty).contentEquals(Cibs.with(cib, empty))) {
-            throw unsupported("Changing the status or the attributes of <cib>");
+          Element changed = edit.apply(cib.copy());
+          if (!otherRootAttributes(changed).contentEquals(otherRootAttributes(cib))) {
+            throw unsupported("Changing the attributes of <cib>, except admin_epoch and epoch,");
           }
+          requireCurrent(changed, cib);
           return changed;
         });
+  }
+
+  private static Element otherRootAttributes(Element cib) {
+    return cib.copyWithoutChildren().set("admin_epoch", null).set("epoch", null);
   }
 
   @Override
@@ -79,11 +64,23 @@ record LiveStore(Admin admin, String tool) implements CibStore {
     configure(
         cib -> {
           requireCurrent(replacement, cib);
-          if (editsStatus(replacement, cib)) {
-            throw unsupported(STATUS_CHANGE + " (use --scope configuration)");
+          Element changed = replacement.copy();
+          Element status = changed.getOrCreateChild("status");
+          // The node states of another version are merely outdated, so keep the current ones.
+          if (status.child("node_state") == null
+              || !CibVersion.of(changed).equals(CibVersion.of(cib))) {
+            if (!tickets(changed).contentEquals(tickets(cib))) {
+              throw unsupported("Changing tickets (use --scope configuration)");
+            }
+            status.replaceWith(cib.child("status").copy());
           }
-          return replacement;
+          return changed;
         });
+  }
+
+  private static Element tickets(Element cib) {
+    Element tickets = cib.child("status").child("tickets");
+    return tickets == null ? new Element("tickets") : CibXml.withoutComments(tickets);
   }
 
   @Override
@@ -96,79 +93,75 @@ record LiveStore(Admin admin, String tool) implements CibStore {
           patch.requireApplicableTo(CibVersion.of(cib), BY_CONFIGURATION);
           Element changed = cib.copy();
           patch.applyTo(changed);
-          if (!status(changed).contentEquals(status(cib))) {
-            throw unsupported(STATUS_CHANGE);
-          }
           return changed;
         });
   }
 
   /**
-   * Returns whether a replacement would change the tickets, or has node states that were edited.
-   * Node states from another version are merely outdated, and the cluster keeps the current ones.
+   * Commits an edited CIB. The edit must not change its argument. Transient attributes are set
+   * before the configuration changes and removed afterwards, so that an attribute such as {@code
+   * standby} stays in effect while it moves between the two.
    */
-  private static boolean editsStatus(Element replacement, Element cib) {
-    Element status = status(replacement);
-    boolean sameVersion = CibVersion.of(replacement).equals(CibVersion.of(cib));
-    return !status
-            .getOrCreateChild("tickets")
-            .contentEquals(status(cib).getOrCreateChild("tickets"))
-        || (sameVersion
-            && status.child("node_state") != null
-            && !status(replacement).contentEquals(status(cib)));
-  }
-
-  private static Element status(Element cib) {
-    Element status = cib.child("status");
-    return status == null ? new Element("status") : CibXml.withoutComments(status.copy());
-  }
-
-  /** Commits the configuration of an edited CIB. The edit must not change its argument. */
   private void configure(Edit edit) {
     admin.apply(
-        context ->
-            context.editUnvalidated(
-                (draft, state) -> {
-                  Element changed = CibXml.withoutComments(edit.apply(presented(state.cib())));
-                  requireAcceptable(state.cib(), changed);
-                  Element former = draft.result().copy();
-                  draft.result().removeChildren(section -> true);
-                  changed
-                      .childrenOf("configuration")
-                      .forEach(section -> draft.result().add(section.copy()));
-                  ConfiguredPolicies.keep(former, draft.result());
-                  return "Changed the configuration with " + tool;
-                }),
+        context -> {
+          List<AttributeChanged> removals = new ArrayList<>();
+          context.editUnvalidated(
+              (draft, state) -> {
+                Element cib = CibSchema.presented(state.cib());
+                Element changed = CibXml.withoutComments(edit.apply(cib));
+                requireAcceptable(cib, changed);
+                List<AttributeChanged> attributes =
+                    StatusEdit.attributeChanges(cib, changed)
+                        .orElseThrow(
+                            () -> unsupported("Changing the status, except transient attributes,"));
+                replaceSections(draft.result(), changed.child("configuration"));
+                IntegrityCheck.require(state::cib, draft.result());
+                if (BY_CONFIGURATION.compare(CibVersion.of(changed), CibVersion.of(cib)) > 0) {
+                  context.requestNewVersion(CibVersion.of(changed).adminEpoch());
+                }
+                removals.clear();
+                attributes.forEach(
+                    each -> {
+                      if (each.value() == null) {
+                        removals.add(each);
+                      } else {
+                        submit(context, each);
+                      }
+                    });
+                return "Changed the configuration with " + tool;
+              });
+          removals.forEach(each -> submit(context, each));
+        },
         ChangeOptions.DEFAULT);
   }
 
+  private static void submit(ChangeContext context, AttributeChanged change) {
+    context.submit(new Command.SubmitEvent(change), "Changed " + change.name());
+  }
+
+  private static void replaceSections(Element configuration, Element replacement) {
+    Element former = configuration.copy();
+    configuration.removeChildren(section -> true);
+    replacement.children().forEach(section -> configuration.add(section.copy()));
+    ConfiguredPolicies.keep(former, configuration);
+    OptionAliases.removeSupersededSince(former, configuration);
+  }
+
   private static void requireAcceptable(Element before, Element after) {
-    if (CibVersion.of(after).adminEpoch() != CibVersion.of(before).adminEpoch()) {
-      throw unsupported("Changing admin_epoch");
-    }
     if (Stream.of("remote-tls-port", "remote-clear-port")
         .anyMatch(port -> after.has(port) && !before.has(port))) {
       throw unsupported("Remote access to the CIB");
     }
-    if (after.child("configuration") != null
-        && after.child("configuration").child(ConsoleSettings.SECTION) != null) {
+    Element configuration = after.child("configuration");
+    if (configuration != null && configuration.child(ConsoleSettings.SECTION) != null) {
       throw unsupported("Changing the console section");
     }
-    // A configuration that already violates the schema must remain repairable.
-    if (after.child("configuration") == null || (!conforms(after) && conforms(before))) {
+    if (configuration == null
+        || Sections.REQUIRED.stream().anyMatch(section -> configuration.child(section) == null)
+        || CibSchema.newProblem(before.child("configuration"), configuration).isPresent()) {
       throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
     }
-  }
-
-  /** Validates a configuration, except for the sections that only Rulemaker has. */
-  private static boolean conforms(Element cib) {
-    Element candidate = Cibs.with(Sections.emptyCib(CibSchema.LATEST, 1), Cibs.configuration(cib));
-    return CibSchema.violation(CibSchema.withoutExtensions(candidate)).isEmpty();
-  }
-
-  @Override
-  public void bumpEpoch() {
-    throw unsupported("Incrementing the epoch without a change");
   }
 
   @Override

@@ -1,13 +1,12 @@
 package io.rulemaker.tools.cib;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.Element;
-import io.rulemaker.tools.common.CibSchema;
 import java.util.List;
 
 /** The parts of a CIB that {@code --scope} selects, and the empty CIB. */
 final class Sections {
-  private static final List<String> REQUIRED =
-      List.of("crm_config", "nodes", "resources", "constraints");
+  static final List<String> REQUIRED = List.of("crm_config", "nodes", "resources", "constraints");
 
   private Sections() {}
 

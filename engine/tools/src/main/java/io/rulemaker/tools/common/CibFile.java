@@ -1,9 +1,11 @@
 package io.rulemaker.tools.common;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.CibBackedCluster;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.OptionAliases;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.Optional;
@@ -112,9 +114,12 @@ public final class CibFile extends CibBackedCluster {
     if (changed.contentEquals(document)) {
       return;
     }
-    view.requirePermitted(document, changed);
     Element before = document.child("configuration");
     Element after = changed.child("configuration");
+    if (before != null && after != null) {
+      OptionAliases.removeSupersededSince(before, after);
+    }
+    view.requirePermitted(document, changed);
     CibVersion version = CibVersion.of(changed);
     if (newEpoch && before != null && after != null && !before.contentEquals(after)) {
       changed.set("epoch", Long.toString(version.epoch() + 1)).set("num_updates", "0");

@@ -1,9 +1,11 @@
 package io.rulemaker.tools.common;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.common.IoErrors;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -106,7 +108,7 @@ public final class CibXml {
     try {
       process.writeFile(path, text(document).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw ExitStatus.CANTCREAT.exception("Cannot write '%s': %s", path, e.getMessage());
+      throw ExitStatus.CANTCREAT.exception("Cannot write '%s': %s", path, IoErrors.reason(e));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.rulemaker.tools.daemon;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.common.Version;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;

@@ -2,13 +2,13 @@ package io.rulemaker.tools.monitor;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.tools.common.CibFile;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Times;

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.simulate.Simulation;
@@ -15,7 +16,6 @@ import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.CibFile;
-import io.rulemaker.tools.common.CibSchema;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;

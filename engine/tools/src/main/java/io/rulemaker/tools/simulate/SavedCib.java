@@ -1,5 +1,6 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.analysis.report.MaskedProbes;
 import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.SimulationListener;
@@ -9,7 +10,6 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.transition.GraphAction;
-import io.rulemaker.tools.common.CibSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -8,9 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.tools.Tools;
 import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.LiveCluster;
@@ -35,6 +39,8 @@ class LiveCibTest implements LiveCluster {
 
   private final FakeCluster cluster = new FakeCluster();
   private final Map<String, String> environment = new HashMap<>(Map.of("CIB_shadow_dir", "."));
+
+  private String errors;
 
   @TempDir Path directory;
 
@@ -131,7 +137,9 @@ class LiveCibTest implements LiveCluster {
 
     run(78, "cibadmin", "-D", "-X", "<primitive id='db'/>"); // A constraint refers to it.
     run(3, "cibadmin", "-D", "-X", "<node_state id='1'/>");
-    run(3, "cibadmin", "-M", "-X", "<cib admin_epoch='admin_epoch++'/>");
+    run(3, "cibadmin", "-M", "-X", "<cib have-quorum='0'/>");
+    run(103, "cibadmin", "-M", "-X", "<cib epoch='1'/>");
+    run(78, "cibadmin", "-D", "-X", "<constraints/>");
 
     assertEquals(before, CibWriter.write(cluster.cib));
   }
@@ -139,7 +147,7 @@ class LiveCibTest implements LiveCluster {
   @Test
   void rejectsAReplacementOrPatchThatEditsTheStatus() {
     String original = run(0, "cibadmin", "-Q");
-    String edited = original.replace("10.0.0.1", "10.0.0.2").replace("\"100\"", "\"0\"");
+    String edited = original.replace("10.0.0.1", "10.0.0.2").replace("\"online\"", "\"offline\"");
 
     run(3, "cibadmin", "-R", "-X", edited);
     run(3, "cibadmin", "-P", "-X", run(1, "crm_diff", "-u", "-O", original, "-N", edited));
@@ -147,6 +155,72 @@ class LiveCibTest implements LiveCluster {
     run(3, "cibadmin", "-R", "-X", original);
 
     assertEquals(List.of(), cluster.receivedCommands);
+  }
+
+  @Test
+  void raisesTheVersionOnRequest() {
+    run(0, "cibadmin", "-M", "-X", "<cib admin_epoch='admin_epoch++'/>");
+    assertEquals("1.6", CibVersion.of(cluster.cib).configuration());
+
+    run(0, "cibadmin", "--bump");
+    assertEquals("1.7", CibVersion.of(cluster.cib).configuration());
+  }
+
+  @Test
+  void setsTransientAttributesBeforeAConfigurationChangeAndRemovesThemAfterIt() {
+    String original = run(0, "cibadmin", "-Q");
+    String edited =
+        original.replace("10.0.0.1", "10.0.0.2").replace("name=\"pingd\"", "name=\"standby\"");
+
+    run(0, "cibadmin", "-P", "-X", run(1, "crm_diff", "-u", "-O", original, "-N", edited));
+
+    assertEquals(3, cluster.receivedCommands.size());
+    assertEquals(attribute("n1", "standby", "100"), cluster.receivedCommands.get(0));
+    assertEquals(attribute("n1", "pingd", null), cluster.receivedCommands.get(2));
+    assertTrue(contains("10.0.0.2"));
+  }
+
+  @Test
+  void createsTheFirstTransientAttributeOfANode() {
+    String patch =
+        """
+        <diff format="2">
+          <change operation="create" path="/cib/status/node_state[@id='2']" position="0">
+            <transient_attributes id="t"><instance_attributes id="t-set">
+              <nvpair id="t-standby" name="standby" value="on"/>
+            </instance_attributes></transient_attributes>
+          </change>
+        </diff>""";
+
+    run(0, "cibadmin", "-P", "-X", patch);
+
+    assertEquals(List.of(attribute("n2", "standby", "on")), cluster.receivedCommands);
+  }
+
+  private static Command attribute(String node, String name, String value) {
+    return new Command.SubmitEvent(new Event.AttributeChanged(node, name, value));
+  }
+
+  @Test
+  void writeThroughEitherNameOfAnOptionTakesEffect() {
+    String alias =
+        "<cluster_property_set id='cib-bootstrap-options'>"
+            + "<nvpair id='new' name='fencing-enabled' value='true'/></cluster_property_set>";
+
+    run(0, "cibadmin", "-M", "-X", alias);
+    assertEquals("true\n", run(0, "crm_attribute", "-q", "-G", "-n", "stonith-enabled"));
+
+    run(0, "crm_attribute", "-n", "stonith-enabled", "-v", "false");
+    assertFalse(ClusterProperties.of(cluster.cib, 0).fencingEnabled());
+  }
+
+  @Test
+  void reportsWhyAShadowCopyCannotBeWritten() {
+    environment.put("CIB_shadow_dir", "missing");
+
+    run(73, "crm_shadow", "--batch", "--create", "next");
+
+    assertTrue(errors.contains("shadow.next': no such file or directory"), errors);
   }
 
   @Test
@@ -192,6 +266,7 @@ class LiveCibTest implements LiveCluster {
         exitCode,
         Tools.run(new Invocation(tool, List.of(arguments), process, this)),
         () -> err.toString(UTF_8));
+    errors = err.toString(UTF_8);
     return out.toString(UTF_8);
   }
 

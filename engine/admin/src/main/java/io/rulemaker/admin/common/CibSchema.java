@@ -1,4 +1,4 @@
-package io.rulemaker.tools.common;
+package io.rulemaker.admin.common;
 
 import com.thaiopensource.util.PropertyMap;
 import com.thaiopensource.util.PropertyMapBuilder;
@@ -8,7 +8,9 @@ import com.thaiopensource.validate.ValidateProperty;
 import com.thaiopensource.validate.ValidationDriver;
 import com.thaiopensource.validate.rng.SAXSchemaReader;
 import com.thaiopensource.xml.sax.DraconianErrorHandler;
+import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.xml.sax.ContentHandler;
 import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.AttributesImpl;
 
 /**
@@ -29,10 +33,10 @@ import org.xml.sax.helpers.AttributesImpl;
  * distribution. If the schema is not installed, only the IDs and references are checked.
  */
 public final class CibSchema {
-  /** The newest schema of {@link Tool#PACEMAKER_VERSION}. */
+  /** The newest schema of the Pacemaker release that the low-level tools emulate. */
   public static final String LATEST = "pacemaker-3.9";
 
-  /** The feature set of {@link Tool#PACEMAKER_VERSION}. */
+  /** The feature set of the Pacemaker release that the low-level tools emulate. */
   public static final String FEATURE_SET = "3.16.1";
 
   /** The error message for a CIB that is not valid. */
@@ -103,8 +107,52 @@ public final class CibSchema {
     return copy;
   }
 
+  /**
+   * Returns a copy of a CIB as the emulated Pacemaker release would present it. crmsh needs an
+   * installed schema, and DRBD's fence handlers do not understand membership timestamps.
+   */
+  public static Element presented(Element original) {
+    Element cib = withoutExtensions(original);
+    cib.set("validate-with", LATEST).set("crm_feature_set", FEATURE_SET);
+    CibVersion.of(cib).writeTo(cib);
+    List.of("crm_config", "nodes", "resources", "constraints")
+        .forEach(cib.getOrCreateChild("configuration")::getOrCreateChild);
+    for (Element set : cib.child("configuration").childrenOf("crm_config")) {
+      set.removeChildren(CibSchema::namesFormerClusterStack);
+    }
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      replaceTimestamp(state, "in_ccm", "true", "false");
+      replaceTimestamp(state, "crmd", "online", "offline");
+    }
+    return cib;
+  }
+
+  /** The schema forbids these values. They have no effect, because the leader overwrites them. */
+  private static boolean namesFormerClusterStack(Element pair) {
+    return "cluster-infrastructure".equals(pair.get("name"))
+        && pair.get("value", "").matches("heartbeat|cman|.*openais.*");
+  }
+
+  private static void replaceTimestamp(Element state, String attribute, String up, String down) {
+    String since = state.get(attribute, "");
+    if (since.matches("\\d+")) {
+      state.set(attribute, since.equals("0") ? down : up);
+    }
+  }
+
+  /** Like {@link #presented}, but keeps Rulemaker's sections, so that a file loses nothing. */
+  public static Element exported(Element original) {
+    Element cib = presented(original);
+    original.childrenOf("configuration").stream()
+        .filter(section -> EXTENSIONS.contains(section.name()) && !section.children().isEmpty())
+        .forEach(section -> cib.child("configuration").add(section.copy()));
+    // With an empty status, crm_verify would report every node as unclean.
+    cib.removeChildren(child -> child.is("status") && child.children().isEmpty());
+    return cib;
+  }
+
   /** Returns whether an element belongs to a section that only Rulemaker has. */
-  static boolean isInExtension(Element element) {
+  public static boolean isInExtension(Element element) {
     return element != null
         && (EXTENSIONS.contains(element.name()) || isInExtension(element.parent()));
   }
@@ -115,7 +163,7 @@ public final class CibSchema {
   }
 
   /** Returns whether a CIB has a supported schema but was written by a newer Pacemaker release. */
-  static boolean hasNewerFeatures(Element cib) {
+  public static boolean hasNewerFeatures(Element cib) {
     return compare(cib.get("crm_feature_set", ""), FEATURE_SET) > 0
         && compare(cib.get("validate-with", ""), LATEST) <= 0;
   }
@@ -151,6 +199,53 @@ public final class CibSchema {
         .or(() -> Optional.ofNullable(cib.child("configuration")).flatMap(CibSchema::invalidId));
   }
 
+  /**
+   * Returns the error for a {@code <configuration>} that the low-level tools would reject, or empty
+   * if they accept it. The sections that only Rulemaker has are not checked.
+   */
+  public static Optional<Problem> problem(Element configuration) {
+    Element cib = new Element("cib");
+    cib.add(configuration.copy());
+    return violation(presented(cib))
+        .map(
+            text ->
+                new Problem(
+                    Problem.Severity.ERROR,
+                    null,
+                    "the configuration violates the schema " + LATEST + ": " + text,
+                    "correct it, because pcs and crmsh cannot change such a configuration"));
+  }
+
+  /** Like {@link #problem}, but empty if the former configuration already needed a repair. */
+  public static Optional<Problem> newProblem(Element before, Element after) {
+    return problem(after).filter(found -> before == null || problem(before).isEmpty());
+  }
+
+  /** Returns the IDs that more than one element of a {@code <configuration>} has, sorted. */
+  public static Set<String> duplicateIds(Element configuration) {
+    Set<String> seen = new HashSet<>();
+    Set<String> duplicates = new TreeSet<>();
+    for (Element element : standardElements(configuration)) {
+      if (definesId(element) && !seen.add(element.id())) {
+        duplicates.add(element.id());
+      }
+    }
+    return duplicates;
+  }
+
+  private static boolean definesId(Element element) {
+    return element.id() != null
+        && !REFERRING_TAGS.contains(element.name())
+        && !FREE_ID_TAGS.contains(element.name());
+  }
+
+  private static List<Element> standardElements(Element configuration) {
+    return configuration.children().stream()
+        .filter(section -> !EXTENSIONS.contains(section.name()))
+        .flatMap(section -> section.findAll(any -> true).stream())
+        .toList();
+  }
+
   private static Optional<String> violation(Element cib, Schema schema) {
     ContentHandler validator = schema.createValidator(failOnError()).getContentHandler();
     try {
@@ -167,28 +262,29 @@ public final class CibSchema {
     AttributesImpl attributes = new AttributesImpl();
     element.forEachAttribute(
         (name, value) -> attributes.addAttribute("", name, name, "CDATA", value));
-    validator.startElement("", element.name(), element.name(), attributes);
-    for (Element child : element.children()) {
-      if (!child.isComment()) {
-        send(child, validator);
+    try {
+      validator.startElement("", element.name(), element.name(), attributes);
+      for (Element child : element.children()) {
+        if (!child.isComment()) {
+          send(child, validator);
+        }
       }
+      validator.endElement("", element.name(), element.name());
+    } catch (SAXParseException e) {
+      // The wrapper is not a parse exception, so only the innermost element is named.
+      throw new SAXException(element + ": " + e.getMessage(), e);
     }
-    validator.endElement("", element.name(), element.name());
   }
 
   /** Checks IDs directly, because the Jing validator can do so only for DTD-compatible schemas. */
   private static Optional<String> invalidId(Element configuration) {
     Set<String> ids = new HashSet<>();
     Set<String> references = new HashSet<>();
-    for (Element element :
-        configuration.children().stream()
-            .filter(section -> !EXTENSIONS.contains(section.name()))
-            .flatMap(section -> section.findAll(any -> true).stream())
-            .toList()) {
+    for (Element element : standardElements(configuration)) {
       String id = element.id();
       if (id != null && REFERRING_TAGS.contains(element.name())) {
         references.add(id);
-      } else if (id != null && !FREE_ID_TAGS.contains(element.name()) && !ids.add(id)) {
+      } else if (definesId(element) && !ids.add(id)) {
         return Optional.of("duplicate ID '" + id + "'");
       }
       REFERRING_ATTRIBUTES.stream().filter(element::has).map(element::get).forEach(references::add);
@@ -210,7 +306,8 @@ public final class CibSchema {
           SAXSchemaReader.getInstance()
               .createSchema(ValidationDriver.fileInputSource(file.toFile()), failOnError()));
     } catch (IOException | SAXException | IncorrectSchemaException e) {
-      throw ExitStatus.OSFILE.exception("Cannot load the schema '%s': %s", file, e.getMessage());
+      throw AdminException.Kind.INVALID_INPUT.exception(
+          e, "Cannot load the schema '%s': %s", file, e.getMessage());
     }
   }
 
