@@ -50,7 +50,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: Resource {{ $labels.resource }} has failed
-          description: Run 'rulemaker explain --live {{ $labels.resource }}' for the cause and the fix.
+          description: Run 'rulemaker explain {{ $labels.resource }}' for the cause and the fix.
       - alert: ResourceBlocked
         expr: max by (job, resource) (rulemaker_resource_blocked) > 0
         for: 1m
@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} single failures would cause an outage or a split brain in {{ $labels.job }}"
-          description: Run 'rulemaker survive --live' to list the failures and their remedies.
+          description: Run 'rulemaker survive' to list the failures and their remedies.
       - alert: CertificateExpiresSoon
         expr: min by (job) (rulemaker_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         labels: {severity: warning}

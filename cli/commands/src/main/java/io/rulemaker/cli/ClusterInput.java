@@ -2,16 +2,13 @@ package io.rulemaker.cli;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
-import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
@@ -23,16 +20,11 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
-import java.io.BufferedInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Options that select a command's input cluster and policies, and the code that loads both. */
 final class ClusterInput {
@@ -40,13 +32,13 @@ final class ClusterInput {
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
       description =
-          "Read the cluster from this CIB, crmsh file or *.pcs script (default:"
-              + " standard input).")
+          "Read the cluster from this CIB, crmsh file or *.pcs script; - means standard input"
+              + " (default: the running cluster).")
   private Path file;
 
   @Option(
       names = {"-L", "--live"},
-      description = "Read the configuration and status from the running cluster.")
+      description = "Read the running cluster, which is the default.")
   private boolean live;
 
   @Option(
@@ -59,8 +51,7 @@ final class ClusterInput {
 
   final Output output;
 
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec command;
+  private final LiveConnector connector;
 
   private List<PolicySource> activePolicies = List.of();
   private RuntimeFacts runtimeFacts = RuntimeFacts.UNKNOWN;
@@ -68,6 +59,7 @@ final class ClusterInput {
   ClusterInput(Console console, LiveConnector source) {
     this.session = new LiveSession(console, source);
     this.output = session.output;
+    this.connector = source;
   }
 
   /**
@@ -83,7 +75,7 @@ final class ClusterInput {
     if (live && file != null) {
       throw INVALID_ARGUMENT.exception("Specify either --live or --xml-file, not both.");
     }
-    Element cib = live ? readLive() : readFile(defaultStatus);
+    Element cib = isLive() ? readLive() : readFile(defaultStatus);
     try {
       SchemaUpgrade.upgrade(cib, output.console::error);
     } catch (CibException e) {
@@ -93,38 +85,23 @@ final class ClusterInput {
   }
 
   private Element readFile(Status defaultStatus) throws CibException {
-    Element cib =
-        file == null
-            ? ClusterReader.read(standardInput(), "standard input", defaultStatus)
-            : ClusterFile.read(file, defaultStatus);
+    Element cib = ClusterFile.read(source(), defaultStatus);
     activePolicies = ConfiguredPolicies.enabled(cib);
     return cib;
   }
 
-  private InputStream standardInput() throws CibException {
-    BufferedInputStream in = new BufferedInputStream(System.in);
-    try {
-      in.mark(1);
-      if (in.read() < 0) {
-        throw INVALID_INPUT.exception(
-            "Standard input is empty: provide a CIB or a crmsh configuration, or run '%s --live' to"
-                + " use the running cluster.",
-            command.qualifiedName());
-      }
-      in.reset();
-      return in;
-    } catch (IOException e) {
-      throw CibReader.unreadable("standard input", e);
-    }
+  /** Returns the input file, or null for the running cluster. */
+  private Path source() {
+    return file != null ? file : connector.file();
   }
 
   boolean isLive() {
-    return live;
+    return source() == null;
   }
 
-  /** Returns whether an option selects the cluster, as opposed to standard input. */
+  /** Returns whether an option selects the cluster. */
   boolean isSpecified() {
-    return live || file != null;
+    return live || !isLive();
   }
 
   private Element readLive() {
@@ -138,7 +115,7 @@ final class ClusterInput {
 
   /** Returns the subcommand that lists the cluster's resources, for use in error messages. */
   String listing() {
-    return live ? "status" : "simulate -x " + (file == null ? "FILE" : file);
+    return isLive() ? "status" : "simulate -x " + source();
   }
 
   /** Returns the live cluster's link count and failure timings, which are not in its CIB. */

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
@@ -67,6 +68,9 @@ final class CommandRegistry {
           "completion",
           "warm-up");
 
+  /** The subcommands that list the objects of a command group, in order of preference. */
+  private static final List<String> LISTINGS = List.of("list", "show", "history");
+
   private CommandRegistry() {}
 
   /**
@@ -89,6 +93,29 @@ final class CommandRegistry {
       root.addSubcommand(
           name, extra == null ? create(name, factory) : new CommandLine(extra, factory));
     }
+  }
+
+  /**
+   * Returns the arguments, with the subcommand that lists objects inserted if they name only a
+   * command group. Requests for help are returned unchanged.
+   */
+  static String[] withDefaultSubcommand(CommandLine root, String[] args) {
+    CommandLine command = root;
+    int depth = 0;
+    while (depth < args.length && command.getSubcommands().containsKey(args[depth])) {
+      command = command.getSubcommands().get(args[depth++]);
+    }
+    List<String> words = new ArrayList<>(List.of(args));
+    Optional<String> listing =
+        LISTINGS.stream().filter(command.getSubcommands()::containsKey).findFirst();
+    // A group has no options of its own, except those for help.
+    if (listing.isPresent()
+        && (depth == args.length
+            || (args[depth].startsWith("-")
+                && !command.getCommandSpec().optionsMap().containsKey(args[depth])))) {
+      words.add(depth, listing.get());
+    }
+    return words.toArray(String[]::new);
   }
 
   private static CommandLine create(String name, IFactory factory) {

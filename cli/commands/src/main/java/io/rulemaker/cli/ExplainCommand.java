@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
       "64:invalid option or argument",
       "65:the input cannot be read",
       "78:unknown configuration schema or invalid policy",
+      "102:no file is given, and no cluster member is reachable",
       "105:unknown resource, action or node"
     })
 final class ExplainCommand implements Callable<Integer> {

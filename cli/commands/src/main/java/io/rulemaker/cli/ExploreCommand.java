@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "65:the cluster, scenario or invariants are unreadable or invalid",
       "74:a scenario cannot be written",
       "78:unknown configuration schema or invalid policy",
-      "102:with --live, no cluster member is reachable"
+      "102:no file is given, and no cluster member is reachable"
     })
 final class ExploreCommand implements Callable<Integer> {
   private static final int DEFAULT_RUNS = 100;

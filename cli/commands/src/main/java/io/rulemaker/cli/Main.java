@@ -3,7 +3,6 @@ package io.rulemaker.cli;
 import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.CommandFactory;
-import io.rulemaker.cli.live.FileCluster;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.cli.node.ToolCommand;
@@ -104,8 +103,9 @@ public final class Main {
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     boolean onFile = args.length > 1 && args[0].equals("-f");
     String[] words = onFile ? Arrays.copyOfRange(args, 2, args.length) : args;
-    LiveConnector source = onFile ? member -> new FileCluster(Path.of(args[1])) : live;
-    return commandLine(words, console, source, extraCommands).execute(words);
+    LiveConnector source = onFile ? LiveConnector.onFile(Path.of(args[1])) : live;
+    CommandLine commandLine = commandLine(words, console, source, extraCommands);
+    return commandLine.execute(CommandRegistry.withDefaultSubcommand(commandLine, words));
   }
 
   /** Returns the model of all commands, from which the man pages are generated. */

@@ -13,7 +13,6 @@ import io.rulemaker.analysis.simulate.SimulationPrinter;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.OptionChecks;
@@ -56,7 +55,7 @@ import picocli.CommandLine.Option;
       "65:the input cannot be read",
       "74:a file cannot be written",
       "78:unknown configuration schema, or invalid configuration or policy",
-      "102:with --live, no cluster member is reachable",
+      "102:no file is given, and no cluster member is reachable",
       "105:the directory to profile does not exist"
     })
 final class SimulateCommand implements Callable<Integer> {
@@ -119,7 +118,7 @@ final class SimulateCommand implements Callable<Integer> {
       profile(new SchedulerProfiler(scheduler.forSanitizedInput(), stages.repeat));
       return ExitCodes.OK;
     }
-    if (stages.inPlace && source() == null) {
+    if (stages.inPlace && (input.pipe || source() == null)) {
       throw INVALID_ARGUMENT.exception(
           "--in-place requires an input file; specify it with --xml-file");
     }
@@ -137,15 +136,12 @@ final class SimulateCommand implements Callable<Integer> {
   private Element read() {
     try {
       Path source = source();
-      if (input.live && source == null) {
+      if (source == null) {
         Reply.State state = connector.admin(member).state();
         activePolicies = state.policies();
         return state.cib();
       }
-      Element cib =
-          source != null
-              ? ClusterFile.read(source, Status.NODES_UP)
-              : ClusterReader.read(System.in, "standard input", Status.NODES_UP);
+      Element cib = ClusterFile.read(source, Status.NODES_UP);
       activePolicies = ConfiguredPolicies.enabled(cib);
       return cib;
     } catch (CibException e) {
@@ -154,12 +150,14 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the input file, or null to read standard input or the running cluster. With {@code
-   * --live}, the environment variable {@code CIB_file} names a file to read instead of the cluster.
+   * Returns the input file, {@code -} for standard input, or null for the running cluster. The
+   * environment variable {@code CIB_file} names a file to read instead of the cluster.
    */
   private Path source() {
-    if (!input.live) {
-      return input.file;
+    if (input.pipe) {
+      return Path.of("-");
+    } else if (input.file != null || connector.file() != null) {
+      return input.file != null ? input.file : connector.file();
     }
     String file = System.getenv("CIB_file");
     return file == null || file.isEmpty() ? null : Path.of(file);

@@ -15,13 +15,13 @@ final class SimulateInput {
 
   @Option(
       names = {"-p", "--xml-pipe"},
-      description = "Read the CIB from standard input (the default).")
+      description = "Read the CIB from standard input.")
   boolean pipe;
 
   @Option(
       names = {"-L", "--live-check", "--live"},
       description =
-          "Read the CIB from the running cluster, or from the file in $CIB_file if that is set.")
+          "Read the running cluster, or the file in $CIB_file if that is set (the default).")
   boolean live;
 
   @Option(

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
       "1:a failure causes an outage or split brain, or a service is already down",
       "64:invalid option or argument",
       "65:the input cannot be read",
-      "78:unknown configuration schema or invalid policy"
+      "78:unknown configuration schema or invalid policy",
+      "102:no file is given, and no cluster member is reachable"
     })
 final class SurviveCommand implements Callable<Integer> {
 

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.console.Console;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,17 +53,17 @@ class CrmshInputTest {
   }
 
   @Test
-  void suggestsLiveOptionWhenNoInputIsGiven() {
+  void readsStandardInputIfTheFileIsADash() {
     InputStream before = System.in;
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
     try {
-      System.setIn(InputStream.nullInputStream());
-      assertEquals(65, Main.run(new String[] {"verify"}, new Console(writer, writer)));
+      System.setIn(new ByteArrayInputStream(TWO_NODES.getBytes(StandardCharsets.UTF_8)));
+      assertEquals(0, Main.run(new String[] {"verify", "-x", "-"}, new Console(writer, writer)));
     } finally {
       System.setIn(before);
     }
-    assertTrue(out.toString().contains("'rulemaker verify --live'"), out::toString);
+    assertTrue(out.toString().contains("fencing is disabled"), out::toString);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.rulemaker.cli.live;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
+import java.nio.file.Path;
 
 /** Locates and connects to the member that commands talk to. */
 @FunctionalInterface
@@ -10,6 +11,26 @@ public interface LiveConnector {
 
   /** Connects to the selected member; throws {@link AdminException} if it is unreachable. */
   LiveConnection open(MemberOptions member);
+
+  /** Returns the file that {@code -f} has selected instead of a running cluster; null if none. */
+  default Path file() {
+    return null;
+  }
+
+  /** Returns a connector that operates on a file instead of a running cluster. */
+  static LiveConnector onFile(Path file) {
+    return new LiveConnector() {
+      @Override
+      public LiveConnection open(MemberOptions member) {
+        return new FileCluster(file);
+      }
+
+      @Override
+      public Path file() {
+        return file;
+      }
+    };
+  }
 
   /** Returns the admin API of the selected member, for the user of this process. */
   default Admin admin(MemberOptions member) {
