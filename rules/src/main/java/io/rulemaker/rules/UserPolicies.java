@@ -21,7 +21,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +30,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.kie.api.KieBase;
-import org.kie.api.definition.rule.Rule;
 
 /**
  * Policies written by an operator, which either override built-in rules or supplement them in a
@@ -136,7 +134,10 @@ public final class UserPolicies {
    */
   PolicySession open(KieBase knowledge, BooleanSupplier cancelled, boolean keepMatches) {
     return new PolicySession(
-        knowledge, this::derivation, () -> limits(new EvaluationBudget(cancelled)), keepMatches);
+        knowledge,
+        KnowledgeBaseBuilder::origin,
+        () -> limits(new EvaluationBudget(cancelled)),
+        keepMatches);
   }
 
   private static Consumer<Runnable> limits(EvaluationBudget budget) {
@@ -176,17 +177,6 @@ public final class UserPolicies {
   private Stream<LoadedPolicy> overriding(Phase phase) {
     return policies.stream()
         .filter(each -> each.summary().packageName().equals(phase.packageName()));
-  }
-
-  /** Returns the file (or built-in package) and name of a rule. */
-  private Derivation derivation(Rule rule) {
-    for (LoadedPolicy policy : policies) {
-      Optional<PolicySummary.Rule> own = policy.rule(rule.getPackageName(), rule.getName());
-      if (own.isPresent()) {
-        return new Derivation(policy.file(), own.get().name());
-      }
-    }
-    return Derivation.ofBuiltIn(rule);
   }
 
   /** Returns the overrides of the built-in rules of a phase, keyed by rule name. */

@@ -137,14 +137,17 @@ ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == 
   }
 
   @Test
-  void rejectsDuplicateRule() {
-    String drl = HEAD + "rule \"r\" when Quorum() then end";
+  void rejectsTwoOverridesOfOneRule() {
+    String drl =
+        "package io.rulemaker.policies.place;\n"
+            + "rule \"a resource active in one place prefers to stay there\" enabled false"
+            + " when then end";
     PolicyException e =
         assertThrows(
             PolicyException.class,
             () ->
                 UserPolicies.compile(
                     List.of(new PolicySource("a.drl", drl), new PolicySource("b.drl", drl))));
-    assertTrue(e.getMessage().contains("is already defined at a.drl:3"), e.getMessage());
+    assertTrue(e.getMessage().contains("is already defined at a.drl:2"), e.getMessage());
   }
 }

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Checks policies that are valid individually for mistakes that can span files: duplicate rule
- * names, and rules that would fire forever. It works on summaries and parses nothing.
+ * Checks policies that are valid individually for mistakes that can span files: duplicate
+ * overrides, and rules that would fire forever. It works on summaries and parses nothing.
  */
 public final class PolicySetChecker {
   private static final String NON_TERMINATING =
@@ -62,7 +62,9 @@ public final class PolicySetChecker {
         (file, policy) -> {
           for (Rule rule : policy.rules()) {
             String place = file + ":" + rule.line();
-            String earlier = known.putIfAbsent(policy.packageName() + "/" + rule.name(), place);
+            // Only overrides share their names with other files, because they replace by name.
+            String scope = policy.overridesBuiltIn() ? policy.packageName() : "file " + file;
+            String earlier = known.putIfAbsent(scope + "/" + rule.name(), place);
             if (earlier != null) {
               problems.add(
                   "%s: rule '%s' is already defined at %s; rename it or use another package"

@@ -14,7 +14,6 @@ import io.rulemaker.rules.runtime.Numbers;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -91,10 +90,11 @@ final class DrlAdapter {
       rule.setName(escape(rule.getName()));
       rule.setParentName(rule.hasParent() ? escape(rule.getParentName()) : null);
     }
-    // Qualify activation groups, so that a rule cannot cancel the matches of another file.
+    // Qualify the groups, so that a rule cannot cancel or fire the matches of another file.
     policy.getRules().stream()
-        .map(rule -> rule.getAttributes().get("activation-group"))
-        .filter(Objects::nonNull)
+        .flatMap(
+            rule -> Stream.of("activation-group", "agenda-group").map(rule.getAttributes()::get))
+        .filter(group -> group != null && !"MAIN".equals(group.getValue()))
         .forEach(group -> group.setValue(packageName + "." + group.getValue()));
   }
 

@@ -42,11 +42,9 @@ public final class LoadedPolicy {
     return summary().matches(fact) || (fact == DecisionTime.class && artifact.program().hasDates());
   }
 
-  /** Returns the enabled rule that Drools knows by this package and name, if it is in this file. */
-  public Optional<PolicySummary.Rule> rule(String packageName, String name) {
-    return packageName.equals(artifact.program().packageName())
-        ? Optional.ofNullable(byDeclaredName.get(name))
-        : Optional.empty();
+  /** Returns the enabled rule that has this name in the compiled model. */
+  Optional<PolicySummary.Rule> rule(String name) {
+    return Optional.ofNullable(byDeclaredName.get(name));
   }
 
   synchronized Model model() {

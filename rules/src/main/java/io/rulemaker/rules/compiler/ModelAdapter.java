@@ -140,7 +140,8 @@ final class ModelAdapter {
 
   /** Adds a constant for the guard of a rule, and returns its name. */
   private String addGuard(MethodDeclaration method, RuleDescr rule) {
-    String name = "$$" + method.getNameAsString();
+    // Drools also shares lambdas whose code is equal, so the name must be unique to the file.
+    String name = "$$" + method.getNameAsString() + "_" + toId(policy.getName());
     String shown = ruleNames.getOrDefault(rule.getName(), rule.getName());
     String field =
         "static final %1$s %2$s = new %1$s(%3$s.class, %4$s, %5$s);"
@@ -156,6 +157,12 @@ final class ModelAdapter {
   }
 
   private void adaptModelCall(MethodCallExpr call) {
+    if (call.getNameAsString().equals("expr")
+        && call.getArgument(0) instanceof StringLiteralExpr id) {
+      // Drools evaluates constraints with the same identifier only once, and derives it from their
+      // text. In another file, the same text may call a different function.
+      id.setValue(policy.getName() + "." + id.getValue());
+    }
     if (!call.getScope().map(scope -> scope.isNameExpr() && isModelDsl(scope)).orElse(false)) {
       return;
     }

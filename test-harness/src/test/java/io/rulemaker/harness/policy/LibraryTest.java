@@ -15,9 +15,11 @@ import io.rulemaker.scenarios.replay.ReplayResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -52,6 +54,29 @@ class LibraryTest {
     assertTrue(result.checks() > 0);
     assertEquals(List.of(), result.disabledPolicies());
     assertEquals(List.of(), result.passed() ? List.of() : ReplayPrinter.verdict(result));
+  }
+
+  @Test
+  void allLibraryAndExamplePoliciesWorkTogether() throws Exception {
+    List<PolicySource> sources = new ArrayList<>();
+    for (String root : List.of("../docs/library", "../docs/examples", "../scenarios/policies")) {
+      try (Stream<Path> files = Files.walk(Path.of(root))) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".drl")).sorted().toList()) {
+          sources.add(new PolicySource(file.toString(), Files.readString(file)));
+        }
+      }
+    }
+    assertTrue(sources.size() > policies().count());
+    PolicySet together = PolicySet.of(sources);
+    for (Path directory : policies().toList()) {
+      PolicyTestFile tests = PolicyTestFile.read(directory.resolve("tests.yaml"));
+      for (PolicyTestFile.Outcome outcome : tests.run(together)) {
+        // The other files may draw conclusions that a case forbids.
+        List<String> failures =
+            outcome.failures().stream().filter(each -> !each.startsWith("expected no ")).toList();
+        assertEquals(List.of(), failures, directory + ": " + outcome.name());
+      }
+    }
   }
 
   @ParameterizedTest
