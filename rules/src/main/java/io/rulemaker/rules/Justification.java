@@ -1,8 +1,20 @@
 package io.rulemaker.rules;
 
+import io.rulemaker.rules.event.ClusterEvent;
+import io.rulemaker.rules.fact.ClusterNode;
+import io.rulemaker.rules.fact.ClusterOption;
+import io.rulemaker.rules.fact.ConfiguredResource;
+import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.fact.LastPromotion;
+import io.rulemaker.rules.fact.LastStart;
+import io.rulemaker.rules.fact.NodeAttribute;
+import io.rulemaker.rules.fact.ResourceMeta;
+import io.rulemaker.rules.fact.ResourceRole;
+import io.rulemaker.rules.fact.Running;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -10,8 +22,7 @@ import java.util.regex.Pattern;
  *
  * @param rule the name of the rule that drew the conclusion
  * @param file the file that contains the rule, such as {@code place/stickiness.drl}
- * @param facts the matched facts, such as {@code FailCount( resource web, node n1, count 3 )}, each
- *     showing only the components that the rule uses and that have a value
+ * @param facts the matched facts as plain sentences, such as {@code web runs on n1}
  */
 public record Justification(String rule, String file, List<String> facts) {
   private static final Pattern NON_WORD = Pattern.compile("\\W+");
@@ -26,21 +37,68 @@ public record Justification(String rule, String file, List<String> facts) {
   }
 
   private static String shown(Object fact, List<String> words) {
-    List<String> parts = new ArrayList<>();
+    if (fact instanceof Running it) {
+      String state = it.role() == ResourceRole.PROMOTED ? "is promoted" : "runs";
+      state = it.planned() ? "is to start" : state;
+      state = it.lost() ? "was lost" : it.failed() ? "has failed" : state;
+      return "%s %s on %s".formatted(it.resource(), state, it.node());
+    } else if (fact instanceof NodeAttribute it) {
+      return "%s is '%s' on %s".formatted(it.name(), it.value(), it.node());
+    } else if (fact instanceof ResourceMeta it) {
+      return "%s has %s=%s".formatted(it.resource(), it.name(), it.value());
+    } else if (fact instanceof ClusterOption it) {
+      return "the cluster has %s=%s".formatted(it.name(), it.value());
+    } else if (fact instanceof FailCount it) {
+      return "%s has the fail count %s on %s".formatted(it.resource(), it.count(), it.node());
+    } else if (fact instanceof LastStart it) {
+      return "%s last started on %s".formatted(it.resource(), it.node());
+    } else if (fact instanceof LastPromotion it) {
+      return "%s was last promoted on %s".formatted(it.resource(), it.node());
+    } else if (fact instanceof ConfiguredResource it) {
+      return describe("resource " + it.id(), fact, words, "id");
+    } else if (fact instanceof ClusterNode it) {
+      return describe("node " + it.name(), fact, words, "name");
+    }
+    String type = plain(fact.getClass().getSimpleName());
+    return describe(
+        fact instanceof ClusterEvent ? "the event '" + type + "'" : "the " + type, fact, words, "");
+  }
+
+  /**
+   * Describes the components of a fact that a rule uses and that have a value.
+   *
+   * @param words the words of the rule
+   * @param key the component that the subject already names
+   */
+  private static String describe(String subject, Object fact, List<String> words, String key) {
+    List<String> states = new ArrayList<>();
+    List<String> values = new ArrayList<>();
     for (RecordComponent component : fact.getClass().getRecordComponents()) {
-      if (words.contains(component.getName())) {
-        try {
-          Object value = component.getAccessor().invoke(fact);
-          if (Boolean.TRUE.equals(value)) {
-            parts.add(component.getName());
-          } else if (!Boolean.FALSE.equals(value) && !"".equals(value)) {
-            parts.add(component.getName() + " " + value);
-          }
-        } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException("Cannot read fact field " + component, e);
-        }
+      String name = component.getName();
+      Object value = words.contains(name) && !name.equals(key) ? value(component, fact) : "";
+      if (Boolean.TRUE.equals(value)) {
+        states.add(plain(name));
+      } else if (!Boolean.FALSE.equals(value) && !"".equals(value)) {
+        values.add(plain(name) + " " + value);
       }
     }
-    return fact.getClass().getSimpleName() + "( " + String.join(", ", parts) + " )";
+    String is = states.isEmpty() ? "" : " is " + String.join(", ", states);
+    String has = values.isEmpty() ? "" : " has " + String.join(", ", values);
+    return subject
+        + (is.isEmpty() && has.isEmpty() ? " exists" : is)
+        + (is.isEmpty() || has.isEmpty() ? has : " and" + has);
+  }
+
+  private static Object value(RecordComponent component, Object fact) {
+    try {
+      return component.getAccessor().invoke(fact);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Cannot read fact field " + component, e);
+    }
+  }
+
+  /** Converts a Java name such as {@code migrationThreshold} to lower-case words. */
+  private static String plain(String name) {
+    return name.replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
   }
 }

@@ -48,6 +48,7 @@ public final class UserPolicies {
 
   private final Map<Phase, Map<String, BuiltInChange>> changes = new EnumMap<>(Phase.class);
   private final Set<Derivation> placementDependent = new HashSet<>();
+  private final Set<Derivation> instanceDependent = new HashSet<>();
   private final boolean needsStatusPass;
   private final Map<Class<? extends Record>, Boolean> matched = new ConcurrentHashMap<>();
   private KieBase base;
@@ -71,6 +72,9 @@ public final class UserPolicies {
       supplementary.add(derivation);
       if (rule.placementDependent()) {
         placementDependent.add(derivation);
+      }
+      if (rule.instanceDependent()) {
+        instanceDependent.add(derivation);
       }
     }
   }
@@ -271,6 +275,14 @@ public final class UserPolicies {
    */
   public Set<Derivation> placementDependentRules() {
     return Collections.unmodifiableSet(placementDependent);
+  }
+
+  /**
+   * Returns the rules that place a resource relative to its own placement. Their conclusions about
+   * a clone change while its instances are placed.
+   */
+  public Set<Derivation> instanceDependentRules() {
+    return Collections.unmodifiableSet(instanceDependent);
   }
 
   /**

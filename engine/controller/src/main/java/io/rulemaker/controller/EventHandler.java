@@ -2,10 +2,12 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.status.EventRecorder;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import java.time.Instant;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
@@ -89,7 +91,8 @@ final class EventHandler {
   private void reportFailure(Event.FailureReported event, Step step) {
     String what = "failure of " + event.resource() + " on " + event.node();
     if (OperationHistoryWriter.recordReportedFailure(cib, event, step.nowSeconds())) {
-      history.operationFailed(event.resource(), event.node(), Task.ASYNCMON.toString());
+      history.operationFailed(
+          event.resource(), event.node(), Task.ASYNCMON.toString(), new Failure(ExitCode.ERROR));
       controller.abortAndDecide("a " + what + " was reported");
     } else {
       step.add(new Note("ignored a reported " + what + ": the resource has no history there"));

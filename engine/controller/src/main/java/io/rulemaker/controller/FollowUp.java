@@ -22,11 +22,10 @@ final class FollowUp {
   /**
    * Returns whether to decide again. A follow-up decision triggers another one only if its
    * transition recorded new events. Otherwise an action that recurs in every transition would cause
-   * an endless loop.
+   * an endless loop. A transition without actions records an event if it ends an interrupted one.
    */
   boolean isDue(TransitionPlan plan, int actions, long events) {
     return (plan.timeDependent() || plan.placementDependent())
-        && actions > 0
-        && (events > eventsAtDecision || !isFollowUp);
+        && (events > eventsAtDecision || (actions > 0 && !isFollowUp));
   }
 }

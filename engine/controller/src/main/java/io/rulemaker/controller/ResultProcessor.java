@@ -10,6 +10,7 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.HashMap;
@@ -140,7 +141,11 @@ final class ResultProcessor {
     } else if (!request.is(Task.NOTIFY)
         && !request.is(Task.CANCEL)
         && (!request.probes() || OperationHistoryWriter.isProbeFailure(result.exitCode()))) {
-      controller.history().operationFailed(request.resource(), request.node(), request.task());
+      boolean timedOut = result.status() == ExecutionStatus.TIMEOUT;
+      Failure failure = new Failure(result.exitCode(), timedOut, result.exitReason());
+      controller
+          .history()
+          .operationFailed(request.resource(), request.node(), request.task(), failure);
     }
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.controller;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.status.ActionNames;
 import io.rulemaker.rules.TimeDependence;
+import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.NodeCapacity;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.scheduler.Decision;
@@ -109,7 +110,11 @@ public record TransitionPlan(
         cluster
             .policies
             .user()
-            .filter(user -> user.match(Running.class) || user.match(NodeCapacity.class))
+            .filter(
+                user ->
+                    user.match(Running.class)
+                        || user.match(LastPromotion.class)
+                        || user.match(NodeCapacity.class))
             .isPresent(),
         WakeUp.after(decision, dependence),
         nodes,

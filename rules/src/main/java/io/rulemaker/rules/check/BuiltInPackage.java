@@ -58,6 +58,13 @@ final class BuiltInPackage {
     return CURRENT_NAMES.getOrDefault(rule, rule);
   }
 
+  /** Replaces the former name of a fact in an override, so that the override keeps working. */
+  static String withCurrentFactNames(String text) {
+    return text.contains("io.rulemaker.policies.observe")
+        ? text.replaceAll("\\bFailedOperation\\b", "OnFailSetting")
+        : text;
+  }
+
   boolean isEmpty() {
     return bodies.isEmpty();
   }

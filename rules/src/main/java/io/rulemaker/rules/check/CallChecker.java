@@ -169,8 +169,18 @@ record CallChecker(
     if (arguments.isEmpty() && receiver.fields().contains(name)) {
       return receiver.field(name);
     }
+    List<String> options = options(receiver.raw());
+    if (written != null && options.contains(name)) {
+      return ConclusionChecker.checkOption(
+          expressions, call, written, methods(receiver.raw()), arguments);
+    }
     if (!methods(receiver.raw()).isEmpty()) {
       return overloads(receiver.raw(), "");
+    }
+    if (name.startsWith("with") && !options.isEmpty()) {
+      String remedy =
+          WordSuggester.proposal(name, options, "use one of " + String.join(" ", options));
+      throw mistake(call, "'%s' has no option '%s'; %s", receiver.name(), name, remedy);
     }
     if (!receiver.isClosed() || receiver.is(Kind.ENUM)) {
       return unknownResult();
@@ -185,6 +195,16 @@ record CallChecker(
         WordSuggester.proposal(
             field, receiver.fields(), ExpressionChecker.availableFields(receiver));
     throw mistake(call, "'%s' has no method '%s'; %s", receiver.name(), name, remedy);
+  }
+
+  /** Returns the names of the methods that return a conclusion with one option changed. */
+  private static List<String> options(Class<?> type) {
+    return Arrays.stream(type.getMethods())
+        .filter(method -> type.isRecord() && method.getName().startsWith("with"))
+        .filter(method -> method.getReturnType() == type)
+        .map(Method::getName)
+        .sorted()
+        .toList();
   }
 
   private List<Method> methods(Class<?> owner) {

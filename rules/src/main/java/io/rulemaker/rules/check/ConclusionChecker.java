@@ -108,6 +108,25 @@ final class ConclusionChecker {
     return type;
   }
 
+  /**
+   * Checks an option of a conclusion, such as {@code .withKind( "Optional" )}. The call has the
+   * arguments of the conclusion that it changes, in addition to its own.
+   */
+  static Type checkOption(
+      ExpressionChecker expressions,
+      Expression call,
+      Expression conclusion,
+      List<Method> option,
+      List<Expression> values) {
+    Type type = check(expressions, call, option.get(0).getReturnType(), option, values);
+    Expression inner = Expressions.unwrap(conclusion);
+    Map<String, Expression> all =
+        new LinkedHashMap<>(inner.findData(ARGUMENTS).orElse(Map.of("conclusion", inner)));
+    all.putAll(call.getData(ARGUMENTS));
+    call.setData(ARGUMENTS, all);
+    return type;
+  }
+
   static Mistake factInserted(Node place, Type type) {
     String allowed =
         Vocabulary.CONCLUSION_TYPES.stream()

@@ -22,6 +22,7 @@ import io.rulemaker.rules.check.PolicySummary.Conclusion;
 import io.rulemaker.rules.check.RuleAnalysis.Insertion;
 import io.rulemaker.rules.check.Scope.Variable;
 import io.rulemaker.rules.check.Type.Kind;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -170,14 +171,10 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
     Map<String, String> constants = new TreeMap<>();
     arguments.forEach(
         (name, value) -> constants.compute(name, (key, old) -> Expressions.constant(value)));
-    String factory =
-        fact instanceof MethodCallExpr call && fact.containsData(ConclusionChecker.ARGUMENTS)
-            ? call.getNameAsString()
-            : "";
-    List<Expression> values =
+    Collection<Expression> values =
         fact instanceof ObjectCreationExpr creation
             ? creation.getArguments()
-            : factory.isEmpty() ? List.of(fact) : fact.asMethodCallExpr().getArguments();
+            : arguments.isEmpty() ? List.of(fact) : arguments.values();
     boolean computed = values.stream().anyMatch(this::isComputed) && !isBounded(type);
     // Unless the argument is a 'new' expression, the fact can be of any subtype.
     List<Type> types =
@@ -187,9 +184,7 @@ record ConsequenceChecker(RuleAnalysis rule, ExpressionChecker expressions) {
     for (Type each : types) {
       rule.insertions.add(
           new Insertion(
-              each,
-              new Conclusion(each.name(), line, factory, constants, computed, logical),
-              arguments));
+              each, new Conclusion(each.name(), line, constants, computed, logical), arguments));
     }
   }
 

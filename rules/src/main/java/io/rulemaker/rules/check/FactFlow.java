@@ -99,7 +99,7 @@ final class FactFlow {
         .anyMatch(
             insertion -> {
               List<Match> others = new ArrayList<>(rule.matches);
-              others.removeIf(match -> isAbout(match, insertion.arguments().get("resource")));
+              others.removeIf(match -> isAbout(match, "resource", insertion));
               others.addAll(rule.matchesOfQueries);
               Set<String> types = dependencies(others);
               return !Collections.disjoint(types, OF_PLACED_RESOURCE)
@@ -107,12 +107,30 @@ final class FactFlow {
             });
   }
 
-  private static boolean isAbout(Match match, Expression resource) {
-    return resource != null
+  /**
+   * Returns whether a rule places a resource on one node depending on whether the same resource
+   * runs on another. If the resource is a clone, that changes with each instance that is placed.
+   */
+  static boolean isInstanceDependent(RuleAnalysis rule) {
+    return rule.insertions.stream()
+        .filter(insertion -> PLACEMENTS.contains(insertion.type().raw()))
+        .anyMatch(
+            insertion ->
+                rule.matches.stream()
+                    .anyMatch(
+                        match ->
+                            isAbout(match, "resource", insertion)
+                                && !isAbout(match, "node", insertion)));
+  }
+
+  /** Returns whether a placement pattern has the same resource or node as a conclusion. */
+  private static boolean isAbout(Match match, String field, Insertion insertion) {
+    Expression value = insertion.arguments().get(field);
+    return value != null
         && OF_PLACED_RESOURCE.contains(match.type().name())
-        && ("resource".equals(match.bindings().get(source(resource)))
+        && (field.equals(match.bindings().get(source(value)))
             || match.comparisons().stream()
-                .anyMatch(test -> test.toString().equals("resource == " + source(resource))));
+                .anyMatch(test -> test.toString().equals(field + " == " + source(value))));
   }
 
   /** Rejects patterns that no fact can ever match, and conclusions that nothing consumes. */

@@ -54,7 +54,7 @@ public final class PolicyChecker {
   public static CheckedPolicy check(String text, UnaryOperator<String> builtInTexts) {
     Mistake fatal;
     try {
-      SourceText source = new SourceText(text);
+      SourceText source = new SourceText(BuiltInPackage.withCurrentFactNames(text));
       ParsedPolicy parsed = PolicyParser.parse(source);
       String name = parsed.descriptor().getName();
       BuiltInPackage builtIn =
@@ -226,6 +226,7 @@ public final class PolicyChecker {
         flow.dependencies(matches),
         analysis.selections(),
         analysis.insertions.stream().map(Insertion::conclusion).toList(),
-        !names.overridesBuiltIn() && flow.isPlacementDependent(analysis));
+        !names.overridesBuiltIn() && flow.isPlacementDependent(analysis),
+        !names.overridesBuiltIn() && FactFlow.isInstanceDependent(analysis));
   }
 }

@@ -35,6 +35,8 @@ public record PolicySummary(
    * @param selects the values that the conditions allow for a field with {@code ==} or {@code in},
    *     keyed by {@code Type.field}. A field without an entry can have any value.
    * @param placementDependent whether the rule places a resource relative to where others run
+   * @param instanceDependent whether the rule places a resource relative to where that resource
+   *     runs on other nodes, which for a clone means its other instances
    */
   public record Rule(
       String name,
@@ -48,7 +50,8 @@ public record PolicySummary(
       Set<String> dependsOn,
       Map<String, Set<String>> selects,
       List<Conclusion> conclusions,
-      boolean placementDependent) {
+      boolean placementDependent,
+      boolean instanceDependent) {
 
     /** Returns whether the rule is annotated with {@code EndangersData}. */
     public boolean endangersData() {
@@ -66,7 +69,6 @@ public record PolicySummary(
    *
    * @param type a conclusion type or a declared type
    * @param line the line of the insertion
-   * @param factory the name of the static method that creates the fact; empty for a constructor
    * @param constants the literal and enum arguments, by parameter name. An absent parameter can
    *     have any value.
    * @param computed whether an argument is calculated without a bound, so that the rule could
@@ -74,12 +76,7 @@ public record PolicySummary(
    * @param logical whether the fact is retracted when the conditions no longer hold
    */
   public record Conclusion(
-      String type,
-      int line,
-      String factory,
-      Map<String, String> constants,
-      boolean computed,
-      boolean logical) {}
+      String type, int line, Map<String, String> constants, boolean computed, boolean logical) {}
 
   /**
    * A string literal that names a node or a resource.

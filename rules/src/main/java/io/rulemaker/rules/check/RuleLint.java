@@ -8,6 +8,7 @@ import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.place.LocationScore;
@@ -25,7 +26,7 @@ import org.drools.drl.ast.descr.RuleDescr;
 record RuleLint(RuleDescr descriptor, RuleAnalysis rule, List<String> body) {
   /** Fact types that describe a resource on a node. */
   private static final List<Class<?>> RESOURCE_FACT_TYPES =
-      List.of(Running.class, FailCount.class, LastStart.class);
+      List.of(Running.class, FailCount.class, LastStart.class, LastPromotion.class);
 
   private static final List<String> FIRING_ORDER_ATTRIBUTES =
       List.of("salience", "no-loop", "lock-on-active");

@@ -51,8 +51,8 @@ public final class SplitBrainCheck {
               : null;
       case "FailureReaction" ->
           ignores(constants.get("reaction"))
-                  && mayMatch(rule, "FailedOperation.task", SplitBrainRisk::releases)
-                  && mayMatch(rule, "FailedOperation.onFail", value -> !ignores(value))
+                  && mayMatch(rule, "OnFailSetting.task", SplitBrainRisk::releases)
+                  && mayMatch(rule, "OnFailSetting.onFail", value -> !ignores(value))
               ? IGNORES_FAILED_STOP
               : null;
       default -> null;

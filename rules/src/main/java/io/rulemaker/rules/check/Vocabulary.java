@@ -21,6 +21,7 @@ import io.rulemaker.rules.fact.ClusterOption;
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
 import io.rulemaker.rules.fact.NodeCapacity;
@@ -72,6 +73,7 @@ public final class Vocabulary {
           TicketConstraint.class,
           NodeHealth.class,
           LastStart.class,
+          LastPromotion.class,
           NodeUptime.class,
           ClusterOption.class,
           TicketState.class,

@@ -19,4 +19,14 @@ public record OrderDemand(
   public OrderDemand(String first, String then) {
     this(first, "start", then, "start", "Mandatory");
   }
+
+  /** Orders other actions than the starts, such as {@code "promote"} before {@code "start"}. */
+  public OrderDemand withActions(String firstAction, String thenAction) {
+    return new OrderDemand(first, firstAction, then, thenAction, kind);
+  }
+
+  /** Makes the ordering {@code "Optional"} or {@code "Serialize"} instead of mandatory. */
+  public OrderDemand withKind(String kind) {
+    return new OrderDemand(first, firstAction, then, thenAction, kind);
+  }
 }

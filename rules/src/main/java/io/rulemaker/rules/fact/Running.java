@@ -14,8 +14,9 @@ import java.util.List;
  * @param failed whether it, or a part of it, has failed on the node
  * @param lost whether it was lost with the node and has not started elsewhere; true both before and
  *     after the node is fenced
- * @param planned whether it has yet to start or recover on the node. Only rules that place a
- *     resource relative to other resources see such facts.
+ * @param planned whether it has yet to start or recover on the node. Rules see such facts for the
+ *     resources that were placed earlier in the decision, and for a resource whose restart or move
+ *     was interrupted after its stop.
  * @param partOf the other names that include this resource, such as {@code db} and {@code db-clone}
  *     for {@code db:0}
  * @param implied whether the fact summarizes the facts about members or instances

@@ -2,7 +2,7 @@ package io.rulemaker.rules.fact;
 
 /**
  * The resource or node that the built-in rules are deciding about. Only rules that override
- * built-in rules can match it. Facts such as {@code FailedOperation} name no resource or node; this
+ * built-in rules can match it. Facts such as {@code OnFailSetting} name no resource or node; this
  * fact supplies the names. An ordering constraint has one subject for each of its resources.
  *
  * @param resource the resource; empty if the decision is about a node

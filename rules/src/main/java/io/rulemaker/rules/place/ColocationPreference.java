@@ -61,4 +61,52 @@ public record ColocationPreference(
         constraint.constraint(),
         constraint.position());
   }
+
+  /** Keeps the dependent's own preferences and bans from moving a running primary. */
+  public ColocationPreference withoutInfluence() {
+    return new ColocationPreference(
+        dependent, primary, score, attribute, dependentRole, primaryRole, false, source, position);
+  }
+
+  /** Compares a node attribute, such as {@code site}, instead of the node name. */
+  public ColocationPreference withAttribute(String attribute) {
+    return new ColocationPreference(
+        dependent,
+        primary,
+        score,
+        attribute,
+        dependentRole,
+        primaryRole,
+        influence,
+        source,
+        position);
+  }
+
+  /** Limits the preference to a role of the dependent, such as {@code RoleFilter.PROMOTED}. */
+  public ColocationPreference withDependentRole(RoleFilter dependentRole) {
+    return new ColocationPreference(
+        dependent,
+        primary,
+        score,
+        attribute,
+        dependentRole,
+        primaryRole,
+        influence,
+        source,
+        position);
+  }
+
+  /** Limits the preference to a role of the primary, such as {@code RoleFilter.PROMOTED}. */
+  public ColocationPreference withPrimaryRole(RoleFilter primaryRole) {
+    return new ColocationPreference(
+        dependent,
+        primary,
+        score,
+        attribute,
+        dependentRole,
+        primaryRole,
+        influence,
+        source,
+        position);
+  }
 }

@@ -73,4 +73,9 @@ public record LocationScore(
         constraint.constraint(),
         constraint.position());
   }
+
+  /** Limits the score to a role. {@code RoleFilter.PROMOTED} chooses where to promote. */
+  public LocationScore withRole(RoleFilter role) {
+    return new LocationScore(resource, scores, role, probes, source, position);
+  }
 }

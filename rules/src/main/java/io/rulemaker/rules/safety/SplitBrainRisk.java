@@ -2,10 +2,10 @@ package io.rulemaker.rules.safety;
 
 import io.rulemaker.rules.demand.OnFailDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
-import io.rulemaker.rules.observe.FailedOperation;
 import io.rulemaker.rules.observe.FailureReaction;
 import io.rulemaker.rules.observe.Management;
 import io.rulemaker.rules.observe.ManagementSetting;
+import io.rulemaker.rules.observe.OnFailSetting;
 import io.rulemaker.rules.observe.QuorumPosture;
 import io.rulemaker.rules.observe.QuorumSetting;
 import java.util.List;
@@ -60,7 +60,7 @@ public enum SplitBrainRisk {
     if (question instanceof QuorumSetting setting && answer instanceof QuorumPosture posture) {
       return when(ignores(posture.policy()) && !ignores(setting.policy()), IGNORES_QUORUM);
     }
-    if (question instanceof FailedOperation failed && answer instanceof FailureReaction reaction) {
+    if (question instanceof OnFailSetting failed && answer instanceof FailureReaction reaction) {
       boolean added = ignores(reaction.reaction()) && !ignores(failed.onFail());
       return when(added && releases(failed.task()), IGNORES_FAILED_STOP);
     }

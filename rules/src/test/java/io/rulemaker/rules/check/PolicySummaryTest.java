@@ -40,6 +40,33 @@ class PolicySummaryTest {
   }
 
   @Test
+  void ruleIsInstanceDependentOnlyIfItMatchesItsResourceOnOtherNodes() {
+    String own = "rule r when ClusterNode( $n : name ) Running( $r : resource, node != $n )";
+    assertTrue(lastRule(own + BAN).instanceDependent());
+    assertFalse(lastRule(own.replace("!=", "==") + BAN).instanceDependent());
+  }
+
+  @Test
+  void optionKeepsTheArgumentsOfItsConclusion() {
+    Rule rule =
+        lastRule(
+            "rule r when Running( $r : resource, $n : node ) then insertLogical( new"
+                + " LocationScore( $r, $n, 5, \"x\" ).withRole( RoleFilter.PROMOTED ) ); end");
+    assertFalse(rule.placementDependent());
+    assertEquals("5", rule.conclusions().get(0).constants().get("score"));
+    assertEquals("PROMOTED", rule.conclusions().get(0).constants().get("role"));
+  }
+
+  @Test
+  void overrideMayUseTheFormerNameOfOnFailSetting() {
+    String text =
+        "package io.rulemaker.policies.observe; import io.rulemaker.rules.observe.*; rule r when"
+            + " FailedOperation( launched ) then insertLogical( new FailureReaction( \"stop\" ) );"
+            + " end";
+    assertTrue(lastRule(text).matches().contains("OnFailSetting"));
+  }
+
+  @Test
   void detectsIndirectDependenceOnPlacement() {
     for (String text :
         List.of(
@@ -98,15 +125,10 @@ class PolicySummaryTest {
     assertEquals(
         List.of(
             new Conclusion(
-                "OnFailDemand",
-                3,
-                "",
-                Map.of("operation", "stop", "onFail", "ignore"),
-                false,
-                true),
-            new Conclusion("QuorumDemand", 4, "", Map.of(), true, true),
-            new Conclusion("QuorumDemand", 5, "", Map.of("policy", "stop"), false, true),
-            new Conclusion("QuorumDemand", 5, "", Map.of(), true, true)),
+                "OnFailDemand", 3, Map.of("operation", "stop", "onFail", "ignore"), false, true),
+            new Conclusion("QuorumDemand", 4, Map.of(), true, true),
+            new Conclusion("QuorumDemand", 5, Map.of("policy", "stop"), false, true),
+            new Conclusion("QuorumDemand", 5, Map.of(), true, true)),
         rule.conclusions());
     assertTrue(rule.endangersData());
     assertEquals(Map.of("FailCount.node", Set.of("a", "b")), rule.selects());

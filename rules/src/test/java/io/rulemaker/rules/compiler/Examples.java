@@ -85,7 +85,7 @@ final class Examples {
             new NodeLost("n2", NOW_MS - 90_000),
             new NodeJoined("n2", NOW_MS - 30_000)));
     for (int i = 3; i > 0; i--) {
-      facts.add(new OperationFailed("a", "n2", "monitor", NOW_MS - i * 1000L, false));
+      facts.add(new OperationFailed("a", "n2", "monitor", 7, false, "", NOW_MS - i * 1000L, false));
     }
     return facts;
   }

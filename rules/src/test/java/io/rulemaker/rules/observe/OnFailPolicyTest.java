@@ -11,20 +11,20 @@ class OnFailPolicyTest extends PolicyTest {
   }
 
   /** Returns a failure of a managed resource in a cluster with fencing enabled. */
-  private static FailedOperation failed(String task, String onFail) {
-    return new FailedOperation(task, onFail, false, false, true, true);
+  private static OnFailSetting failed(String task, String onFail) {
+    return new OnFailSetting(task, onFail, false, false, true, true);
   }
 
-  private static FailedOperation inContainer(String onFail) {
-    return new FailedOperation("monitor", onFail, true, false, true, true);
+  private static OnFailSetting inContainer(String onFail) {
+    return new OnFailSetting("monitor", onFail, true, false, true, true);
   }
 
-  private static FailedOperation ofConnection(String onFail, boolean managed) {
-    return new FailedOperation("monitor", onFail, false, true, managed, true);
+  private static OnFailSetting ofConnection(String onFail, boolean managed) {
+    return new OnFailSetting("monitor", onFail, false, true, managed, true);
   }
 
-  private static FailedOperation withoutFencing(String task, String onFail) {
-    return new FailedOperation(task, onFail, false, false, true, false);
+  private static OnFailSetting withoutFencing(String task, String onFail) {
+    return new OnFailSetting(task, onFail, false, false, true, false);
   }
 
   @Test

@@ -49,7 +49,7 @@ class OverrideFactsTest {
         import io.rulemaker.rules.observe.*;
         rule "a failed resource is restarted" @EndangersData
         when
-            FailedOperation( onFail == "", task != "stop", !launched, !connectionLost )
+            OnFailSetting( onFail == "", task != "stop", !launched, !connectionLost )
             Subject( $r : resource )
             accumulate( ResourceMeta( resource == $r, name == "fragile" ); $fragile : count() )
         then

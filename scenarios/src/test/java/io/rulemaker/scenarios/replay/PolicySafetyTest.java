@@ -119,7 +119,7 @@ class PolicySafetyTest {
     String rules =
         """
         rule "a node where a resource does not stop is fenced"
-        when FailedOperation( onFail == "", task == "stop", fencingEnabled )
+        when OnFailSetting( onFail == "", task == "stop", fencingEnabled )
         then insertLogical( new FailureReaction( "IGNORE".toLowerCase() ) ); end
         """;
     String steps =

@@ -58,7 +58,7 @@ class ResponsibleRuleTest {
       import io.rulemaker.rules.observe.*;
 
       rule "a failed resource is restarted"
-      when FailedOperation( onFail == "", task != "stop", !launched, !connectionLost )
+      when OnFailSetting( onFail == "", task != "stop", !launched, !connectionLost )
       then insertLogical( new FailureReaction( "stop" ) ); end
       """;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.check.Vocabulary;
+import io.rulemaker.rules.observe.OnFailSetting;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -73,6 +74,7 @@ class VocabularyReferenceTest {
     for (Class<? extends Record> fact : Vocabulary.OVERRIDE_FACTS) {
       append(text, fact);
     }
+    append(text, OnFailSetting.class);
     text.append("## What rules conclude\n\n");
     for (Class<? extends Record> demand : Vocabulary.CONCLUSION_TYPES) {
       append(text, demand);
@@ -94,6 +96,11 @@ class VocabularyReferenceTest {
     for (Matcher shorter = constructors(name).matcher(source); shorter.find(); ) {
       text.append("`new ").append(name).append('(').append(names(shorter.group(1))).append(")`: ");
       text.append(Comment.before(shorter.group(), source).text()).append("\n\n");
+    }
+    Pattern options = Pattern.compile("public " + name + " (with\\w+)\\(([^)]*)\\)");
+    for (Matcher option = options.matcher(source); option.find(); ) {
+      text.append("`.").append(option.group(1)).append('(').append(names(option.group(2)));
+      text.append(")`: ").append(Comment.before(option.group(), source).text()).append("\n\n");
     }
   }
 

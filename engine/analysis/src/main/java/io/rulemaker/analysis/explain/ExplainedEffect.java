@@ -49,11 +49,11 @@ public record ExplainedEffect(String subject, String what, String because) {
     return list;
   }
 
-  /** Appends "required by RULE" for each rule that no reason mentions yet. */
+  /** Appends "decided by RULE" for each rule that no reason mentions yet. */
   private static void addRules(List<String> rules, List<String> reasons) {
     for (String rule : rules) {
       if (reasons.stream().noneMatch(reason -> reason.contains(ScoreSources.name(rule)))) {
-        reasons.add("required by " + rule);
+        reasons.add("decided by " + rule);
       }
     }
   }

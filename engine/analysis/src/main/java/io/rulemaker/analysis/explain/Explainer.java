@@ -2,7 +2,6 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.rules.BuiltInChange;
@@ -84,14 +83,14 @@ public final class Explainer {
     return placements().of(resource, node);
   }
 
-  /** Returns the custom rules that cause a resource to be stopped, demoted, moved or recovered. */
+  /** Returns the custom rules that decide the actions of a resource. */
   List<String> responsibleRules(Resource resource) {
-    return new ResponsibleRules(cluster, recording).of(resource);
+    return new ResponsibleRules(cluster, recording, outcome()).of(resource);
   }
 
   /** Returns the custom rules that request the fencing of a node. */
   List<String> responsibleRules(Node node) {
-    return new ResponsibleRules(cluster, recording).of(node);
+    return new ResponsibleRules(cluster, recording, outcome()).of(node);
   }
 
   /** Explains the restarts that a configuration change could avoid; empty if there are none. */
@@ -139,33 +138,58 @@ public final class Explainer {
             .collect(Collectors.joining(", "));
   }
 
-  /** Describes what decided the placement, and whether the start on that node is blocked. */
+  /** Describes what decided the node and the role, and whether the start is blocked. */
   private String describeChoice(Resource resource, Reason.Choice choice) {
+    String role = new RoleChangeExplainer(cluster, recording, outcome()).describe(resource);
+    if (!role.isEmpty()
+        && !resource.hasFailed()
+        && resource.seen.activeOn.contains(resource.placement.assigned())) {
+      return role;
+    }
     return new ChoiceExplainer(recording).sentence(resource, choice)
         + describeMainContribution(resource, choice)
-        + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "");
+        + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "")
+        + (role.isEmpty() ? "" : "; " + role);
   }
 
   /**
-   * Describes the largest score contribution in favor of the chosen node or against the runner-up.
-   * Returns an empty string if scores did not decide the choice.
+   * Describes the source that favors the chosen node most over the runner-up. Returns an empty
+   * string if scores did not decide the choice.
    */
   private String describeMainContribution(Resource resource, Reason.Choice choice) {
     if (choice == null || choice.by() != Criterion.SCORE || !choice.runnerUp().available()) {
       return "";
     }
-    Stream<Contribution> in =
-        contributions(resource, choice.node()).stream().filter(each -> each.score() > 0);
-    Stream<Contribution> against =
-        contributions(resource, choice.runnerUp()).stream().filter(each -> each.score() < 0);
-    return Stream.concat(in, against)
-        .max(Comparator.comparingInt(each -> Math.abs(each.score())))
+    List<Contribution> chosen = contributions(resource, choice.node());
+    List<Contribution> other = contributions(resource, choice.runnerUp());
+    return Stream.concat(
+            chosen.stream().filter(each -> each.score() > 0),
+            other.stream().filter(each -> each.score() < 0))
+        .filter(each -> !ScoreSources.isOffset(each.source()))
+        .max(
+            Comparator.comparingLong(
+                each -> sum(chosen, each.source()) - sum(other, each.source())))
         .map(
             each ->
-                ", mainly because of "
-                    + describeSource(each)
-                    + describeDependentPreference(resource, choice, each))
+                each.score() < 0 && ScoreSources.isInternal(each.source())
+                    ? ", mainly because " + describeBan(resource, choice.runnerUp(), each.source())
+                    : ", mainly because of "
+                        + describeSource(each)
+                        + describeDependentPreference(resource, choice, each))
         .orElse("");
+  }
+
+  private static long sum(List<Contribution> contributions, String source) {
+    return contributions.stream()
+        .filter(each -> each.source().equals(source))
+        .mapToLong(Contribution::score)
+        .sum();
+  }
+
+  private String describeBan(Resource resource, Node node, String source) {
+    return new BanExplainer(cluster)
+        .sentence(resource, node, source)
+        .replace("this node", node.name);
   }
 
   /**
@@ -176,7 +200,8 @@ public final class Explainer {
       Resource resource, Reason.Choice choice, Contribution passedOn) {
     Node node = passedOn.score() > 0 ? choice.node() : choice.runnerUp();
     return recording.of(resource, Reason.Colocated.class).stream()
-        .filter(each -> each.fromDependent() && each.by().id().equals(passedOn.source()))
+        .filter(
+            each -> each.fromDependent() && ScoreSources.name(each.by()).equals(passedOn.source()))
         .map(each -> each.by().dependent())
         .findFirst()
         .flatMap(
@@ -192,14 +217,14 @@ public final class Explainer {
   }
 
   private String describeSource(Contribution contribution) {
-    if (contribution.facts().isEmpty() || rules.isConstraint(contribution.source())) {
-      return "'" + contribution.source() + "'";
+    String source = contribution.source();
+    if (source.endsWith(".drl") && !rules.isConstraint(source)) {
+      return new Derivation(source, contribution.text()).toString();
     }
-    String rule =
-        ScoreSources.isRule(contribution.source())
-            ? contribution.source()
-            : new Derivation(contribution.source(), contribution.text()).toString();
-    return rule + " for " + String.join(", ", contribution.facts());
+    if (ScoreSources.isInternal(source) && contribution.score() < 0) {
+      return "a ban (" + contribution.text() + ")";
+    }
+    return ScoreSources.phrase(source);
   }
 
   /** Returns whether a resource will not be running on its chosen node after the transition. */
@@ -322,8 +347,7 @@ public final class Explainer {
           c.fromDependent()
               ? "dependent resource " + c.other() + preference
               : "colocation with " + c.other();
-      int delta = Math.abs(c.after()) >= Score.INFINITY ? c.after() : c.after() - c.before();
-      return new Contribution(delta, false, c.by().id(), text, List.of());
+      return new Contribution(c.change(), false, ScoreSources.name(c.by()), text, List.of());
     }
     return null;
   }
@@ -341,7 +365,7 @@ public final class Explainer {
             score,
             set,
             source,
-            rule.rule(),
+            "location constraint",
             new LocationRuleExplainer(cluster, resource, node).decidingConditions(source))
         : new Contribution(score, set, rule.file(), rule.rule(), rule.facts());
   }

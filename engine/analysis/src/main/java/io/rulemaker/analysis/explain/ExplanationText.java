@@ -65,14 +65,17 @@ public final class ExplanationText {
   private void contributions(List<Contribution> contributions, String indent) {
     for (Contribution contribution : contributions) {
       lines.add(indent + INDENT + INDENT + contribution(contribution));
-      contribution.facts().forEach(fact -> lines.add(indent + " ".repeat(18) + "for " + fact));
+      contribution.facts().forEach(fact -> lines.add(indent + " ".repeat(18) + "because " + fact));
     }
   }
 
   private static String contribution(Contribution c) {
     String score = Score.text(c.score());
     String signed = c.set() ? "=" + score : c.score() > 0 ? "+" + score : score;
-    return String.format("%10s  %s: %s", signed, c.source(), c.text());
+    // The names of the scheduler's own sources mean nothing to an operator.
+    boolean unnamed =
+        ScoreSources.isInternal(c.source()) && !c.source().equals(ScoreSources.PROMOTION_SCORE);
+    return String.format("%10s  %s%s", signed, unnamed ? "" : c.source() + ": ", c.text());
   }
 
   private void action(ActionExplanation a, String indent, boolean full) {

@@ -206,8 +206,11 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     Colocation by = reason.by();
     if (reason.fromDependent()) {
       obstacles.add(
-          "its dependent resource %s (constraint %s) cannot run on %s"
-              .formatted(by.dependent().id, by.id(), node.name));
+          "its dependent resource %s (%s) cannot run on %s"
+              .formatted(
+                  by.dependent().id,
+                  (by.explicit() ? "constraint " : "") + ScoreSources.name(by),
+                  node.name));
       collect(by.dependent(), node, visited, obstacles);
       return;
     }
@@ -281,7 +284,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     Set<String> names = new LinkedHashSet<>();
     for (Reason reason : recording.of(resource)) {
       if (reason instanceof Reason.Colocated c && c.node() == node && c.after() < c.before()) {
-        names.add("'" + c.by().id() + "'");
+        names.add(ScoreSources.phrase(ScoreSources.name(c.by())));
       } else if (reason instanceof Reason.Contribution c && c.node() == node && c.score() < 0) {
         List<String> conditions =
             new LocationRuleExplainer(cluster, resource, node).decidingConditions(c.source());

@@ -7,6 +7,7 @@ import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,10 +19,10 @@ import java.util.Set;
  * assignment is rolled back.
  */
 public final class PlacementReasons implements PlacementRecorder {
-  private record Entry(Resource resource, Reason reason) {}
+  private final Map<Resource, List<Reason>> journal = new HashMap<>();
 
-  private final List<Entry> journal = new ArrayList<>();
-  private final List<Integer> tentativeStartIndexes = new ArrayList<>();
+  /** For each part of an instance on trial, the number of reasons that it had before. */
+  private final Map<Resource, Integer> sizesBeforeTrial = new HashMap<>();
 
   /**
    * The node scores of each promotable clone and its descendants, saved before the promotion step
@@ -41,7 +42,7 @@ public final class PlacementReasons implements PlacementRecorder {
 
   /** Returns the reasons for a resource, oldest first. */
   List<Reason> of(Resource resource) {
-    return journal.stream().filter(entry -> entry.resource == resource).map(Entry::reason).toList();
+    return Collections.unmodifiableList(journal.getOrDefault(resource, List.of()));
   }
 
   /** Returns the reasons of one type for a resource, oldest first. */
@@ -101,20 +102,21 @@ public final class PlacementReasons implements PlacementRecorder {
   }
 
   @Override
-  public void trial(Resource instance, Node node) {
-    tentativeStartIndexes.add(journal.size());
+  public void trial(Resource instance) {
+    instance.subtree().forEach(part -> sizesBeforeTrial.put(part, of(part).size()));
   }
 
   @Override
   public void tentativePlacementEnded(Resource instance, boolean retained) {
-    int start = tentativeStartIndexes.remove(tentativeStartIndexes.size() - 1);
-    if (!retained) {
-      List<Entry> tail = journal.subList(start, journal.size());
-      tail.removeIf(entry -> entry.resource == instance || instance.isAncestorOf(entry.resource));
+    for (Resource part : instance.subtree()) {
+      List<Reason> reasons = journal.get(part);
+      if (!retained && reasons != null) {
+        reasons.subList(sizesBeforeTrial.get(part), reasons.size()).clear();
+      }
     }
   }
 
   private void add(Resource resource, Reason reason) {
-    journal.add(new Entry(resource, reason));
+    journal.computeIfAbsent(resource, key -> new ArrayList<>()).add(reason);
   }
 }

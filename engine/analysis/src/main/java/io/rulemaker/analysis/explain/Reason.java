@@ -34,6 +34,11 @@ public sealed interface Reason {
       return fromDependent ? by.dependent().id : by.primary().id;
     }
 
+    /** Returns the score that the colocation added. */
+    int change() {
+      return Math.abs(after) >= Score.INFINITY ? after : after - before;
+    }
+
     /** Returns whether the colocation banned the resource from the node. */
     boolean vetoes() {
       return before > -Score.INFINITY && after <= -Score.INFINITY;

@@ -3,32 +3,76 @@ package io.rulemaker.analysis.explain;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.act.QuorumVerdict;
+import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.demand.OnFailDemand;
+import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.demand.QuorumDemand;
 import io.rulemaker.rules.observe.FailureReaction;
 import io.rulemaker.rules.observe.QuorumPosture;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the custom rules that interrupt a resource or fence a node. Each rule is returned as {@code
- * rule "NAME" (FILE)}, followed by its reason if it gave one.
+ * Finds the custom rules that decide the actions of a resource or fence a node. Each rule is
+ * returned as {@code rule "NAME" (FILE)}, followed by its reason if it gave one.
  */
-record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
+record ResponsibleRules(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
 
-  /** Returns the rules that stop, demote, move or recover a resource. */
+  /** Returns the rules that start, stop, move, promote, demote or recover a resource. */
   List<String> of(Resource resource) {
-    Stream<String> interrupting = rules(conclusion -> interrupts(conclusion, resource)).stream();
-    return Stream.concat(evictions(resource), interrupting).distinct().toList();
+    Set<String> rules = new LinkedHashSet<>();
+    if (cluster.policies.user().isPresent() || !cluster.userConclusions.rules().isEmpty()) {
+      addPlacingRules(resource, new HashSet<>(), rules);
+      rules.addAll(rules(conclusion -> interrupts(conclusion, resource)));
+    }
+    return List.copyOf(rules);
+  }
+
+  /**
+   * Adds the rules that change the node or role of a resource, or of a resource that it follows.
+   */
+  private void addPlacingRules(Resource resource, Set<Resource> visited, Set<String> rules) {
+    if (!changes(resource) || !visited.add(resource)) {
+      return;
+    }
+    evictions(resource).forEach(rules::add);
+    Node node = resource.placement.assigned();
+    if (node != null && !resource.seen.activeOn.contains(node)) {
+      for (Node other : cluster.nodes) {
+        if (other != node && other.available() && resource.placement.allowed().contains(other)) {
+          rules.addAll(ScoreComparison.ofNodes(recording, resource, node, other).decidingRules());
+        }
+      }
+    }
+    rules.addAll(new RoleChangeExplainer(cluster, recording, outcome).decidingRules(resource));
+    for (Reason.Colocated c : recording.of(resource, Reason.Colocated.class)) {
+      boolean matters =
+          c.change() > 0 ? c.node() == node : !resource.seen.active() || leaves(resource, c.node());
+      if (matters && !c.fromDependent()) {
+        c.by().primary().primitives().forEach(each -> addPlacingRules(each, visited, rules));
+      }
+    }
+  }
+
+  /** Returns whether a primitive starts, stops, moves or changes its role. */
+  private static boolean changes(Resource resource) {
+    Node node = resource.placement.assigned();
+    return node == null
+        || !resource.seen.activeOn.contains(node)
+        || (resource.role() == Role.PROMOTED) != (resource.placement.nextRole() == Role.PROMOTED);
   }
 
   /** Returns the rules that request the fencing of a node. */
@@ -45,6 +89,10 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
     for (Reason reason : recording.of(resource)) {
       if (reason instanceof Reason.Contribution c && c.score() < 0 && leaves(resource, c.node())) {
         sources.add(c.source());
+      } else if (reason instanceof Reason.Colocated c
+          && c.change() < 0
+          && leaves(resource, c.node())) {
+        sources.add(c.by().id());
       } else if (reason instanceof Reason.PromotionContribution c && c.score() < 0) {
         if (isDemoted(resource) && resource.seen.activeOn.contains(c.node())) {
           sources.add(c.source());
@@ -69,6 +117,12 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
     if (conclusion instanceof FailureLimit limit) {
       return resource.hasFailed() && names(limit.resource(), resource);
     }
+    if (conclusion instanceof CapacityDemand demand) {
+      return names(demand.resource(), resource) && lacksCapacity(resource);
+    }
+    if (conclusion instanceof OrderDemand order) {
+      return names(order.then(), resource) && followsInterruption(resource, order.first());
+    }
     if (conclusion instanceof FailureReaction) {
       return resource.hasFailed() || resource.seen.activeOn.stream().anyMatch(Node::standbyOnFail);
     }
@@ -76,6 +130,22 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording) {
         && (conclusion instanceof QuorumDemand
             || conclusion instanceof QuorumPosture
             || conclusion instanceof QuorumVerdict);
+  }
+
+  private boolean lacksCapacity(Resource resource) {
+    return recording.of(resource, Reason.Contribution.class).stream()
+        .anyMatch(c -> c.source().equals(ScoreSources.NO_CAPACITY));
+  }
+
+  /**
+   * Returns whether a healthy resource could stay on its node, but the first one is interrupted.
+   */
+  private boolean followsInterruption(Resource resource, String first) {
+    return !resource.hasFailed()
+        && resource.seen.activeOn.contains(resource.placement.initiallyAssigned())
+        && ResourceNames.resolve(cluster, first).stream()
+            .flatMap(each -> each.primitives().stream())
+            .anyMatch(each -> each.hasFailed() || changes(each));
   }
 
   private static boolean names(String id, Resource resource) {

@@ -1,6 +1,10 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.edit.AgentEntries;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.place.NegativePreferences;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -25,6 +29,8 @@ final class ScoreSources {
   private static final Pattern CONSEQUENCE =
       Pattern.compile("node not available|removed instance|not allowed for .*");
 
+  private static final String GROUP = "group ";
+  private static final String PLACEMENT_OF = "the placement of ";
   private static final String NO_TICKET = "this site does not hold the ticket";
   private static final String UNHEALTHY = "the node's health attributes report a problem";
 
@@ -93,6 +99,34 @@ final class ScoreSources {
     return text > 0 ? source.substring(0, text - 2) : source;
   }
 
+  /**
+   * Names the origin of a colocation: its constraint or rule, or the group or container that
+   * implies it.
+   */
+  static String name(Colocation by) {
+    if (by.explicit()) {
+      return by.id();
+    }
+    return by.dependent().parent instanceof Group group && by.primary().parent == group
+        ? GROUP + InstanceIds.stripInstanceNumber(group.id)
+        : PLACEMENT_OF + by.primary().id;
+  }
+
+  /** Names a source within a sentence, after "because of". */
+  static String phrase(String source) {
+    if (source.equals(PROMOTION_SCORE) || source.equals(NO_PROMOTION_SCORE)) {
+      return "the promotion scores that its agent has set";
+    }
+    boolean isPhrase =
+        isRule(source) || source.startsWith(GROUP) || source.startsWith(PLACEMENT_OF);
+    return isPhrase ? source : "'" + source + "'";
+  }
+
+  /** Returns whether a source only keeps the penalties of custom rules from acting as bans. */
+  static boolean isOffset(String source) {
+    return source.equals(NegativePreferences.SOURCE);
+  }
+
   static boolean isRule(String source) {
     return source.startsWith("rule \"");
   }
@@ -108,6 +142,9 @@ final class ScoreSources {
     String known = SOURCE_DESCRIPTIONS.get(source);
     if (known != null) {
       return known;
+    }
+    if (isOffset(source)) {
+      return "added to every allowed node";
     }
     if (isConsequence(source)) {
       return "its clone cannot run on this node";

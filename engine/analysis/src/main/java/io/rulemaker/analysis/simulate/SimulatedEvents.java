@@ -4,6 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.status.EventRecorder;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Optional;
 
@@ -44,19 +45,26 @@ final class SimulatedEvents {
       return; // Injections.apply reports the error.
     }
     if (spec.exitCode() != ExitCode.OK) {
-      recorder.operationFailed(spec.resource(), spec.node(), spec.task());
+      recorder.operationFailed(
+          spec.resource(), spec.node(), spec.task(), new Failure(spec.exitCode()));
     }
   }
 
-  /** Records an action before its result is applied. */
-  void execute(GraphAction action, boolean succeeds) {
+  /** Records an action before its result is applied. The exit code is null if it succeeds. */
+  void execute(GraphAction action, Integer exitCode) {
     if (action.isFencing() && !"on".equals(action.meta().get("stonith_action"))) {
       recorder.nodeFenced(action.node());
-    } else if (action.isResourceOperation() && succeeds) {
+    } else if (action.isResourceOperation() && exitCode == null) {
       recorder.operationSucceeded(
           action.primitive().id(), action.node(), action.type(), action.meta());
     } else if (action.isResourceOperation()) {
-      recorder.operationFailed(action.primitive().id(), action.node(), action.task());
+      recorder.operationFailed(
+          action.primitive().id(), action.node(), action.task(), new Failure(exitCode));
     }
+  }
+
+  /** Records that all actions of a transition were executed. */
+  void complete() {
+    recorder.recoveryCompleted();
   }
 }

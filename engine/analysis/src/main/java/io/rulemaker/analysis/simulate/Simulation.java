@@ -218,11 +218,14 @@ public final class Simulation {
                   action.isResourceOperation()
                       ? failures.exitCodeFor(action, names.resource(action))
                       : null;
-              events.ifPresent(history -> history.execute(action, exitCode == null));
+              events.ifPresent(history -> history.execute(action, exitCode));
               return exitCode == null
                   ? effects.apply(action, clockSeconds)
                   : fail(action, exitCode, decision.cluster(), effects);
             });
+    if (outcome == TransitionRun.Outcome.COMPLETE) {
+      events.ifPresent(SimulatedEvents::complete);
+    }
     boolean valid = outcome != TransitionRun.Outcome.TERMINATED;
     if (!valid) {
       error("Transition failed: terminated");

@@ -109,7 +109,7 @@ class ExplainerTest {
     assertMentions(why, "will be restarted");
     assertMentions(why, "chose n1: its score 100 is higher than ");
     assertMentions(why, " on n2, mainly because of 'likes-n1'");
-    assertMentions(why, "+100  likes-n1: a location constraint with no role");
+    assertMentions(why, "+100  likes-n1: location constraint");
     assertMentions(why, "stop on n1 [A_stop_0]: done, the resource failed and is being recovered");
   }
 

@@ -8,6 +8,7 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.status.RecordedEvent;
+import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import io.rulemaker.scheduler.status.RecordedEvent.Type;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,6 +29,9 @@ public final class EventRecorder {
   /** The nodes on which an operation has failed since the last completed transition. */
   private final Set<String> recovering = new HashSet<>();
 
+  /** Whether a resource has stopped since the last completed transition. */
+  private boolean hasStopped;
+
   private long nowMs;
   private long recorded;
 
@@ -43,6 +47,9 @@ public final class EventRecorder {
     for (RecordedEvent entry : RecordedEvent.in(cib)) {
       if (entry.type() == Type.RECOVERY) {
         recovering.clear();
+        hasStopped = false;
+      } else if (entry.type() == Type.STOP) {
+        hasStopped = true;
       } else if (entry.type() == Type.FAILURE) {
         recovering.add(entry.node());
       }
@@ -148,9 +155,9 @@ public final class EventRecorder {
   }
 
   /** Records a failed operation. */
-  public void operationFailed(String resource, String node, String operation) {
+  public void operationFailed(String resource, String node, String operation, Failure failure) {
     recovering.add(node);
-    add(Type.FAILURE, node, resource, operation, false);
+    add(Type.FAILURE, node, resource, operation, false, failure);
   }
 
   /**
@@ -189,6 +196,7 @@ public final class EventRecorder {
       demoted(resource, node);
     }
     if (!isCleanup(resource, node, Task.START, Type.START)) {
+      hasStopped = true;
       add(Type.STOP, node, resource, "", recovering.contains(node));
     }
   }
@@ -222,8 +230,19 @@ public final class EventRecorder {
   }
 
   /**
-   * Records that a transition completed, so that later stops no longer count as failovers caused by
-   * earlier failures. Also removes expired and obsolete entries.
+   * Records that a transition completed. Later stops no longer count as failovers caused by earlier
+   * failures, and earlier stops no longer count as part of an interrupted restart or move.
+   */
+  public void recoveryCompleted() {
+    if (hasStopped || !recovering.isEmpty()) {
+      hasStopped = false;
+      recovering.clear();
+      add(Type.RECOVERY, "", "", "", false);
+    }
+  }
+
+  /**
+   * Calls {@link #recoveryCompleted}, and removes expired and obsolete entries.
    *
    * @param resources the ids of all resources, including clone instances
    * @param isNode tests whether a node exists
@@ -231,10 +250,7 @@ public final class EventRecorder {
    */
   public void transitionCompleted(
       Set<String> resources, Predicate<String> isNode, int maxEarlierEvents) {
-    if (!recovering.isEmpty()) {
-      recovering.clear();
-      add(Type.RECOVERY, "", "", "", false);
-    }
+    recoveryCompleted();
     history.prune(
         nowMs,
         entry ->
@@ -246,8 +262,14 @@ public final class EventRecorder {
   }
 
   private void add(Type type, String node, String resource, String detail, boolean failover) {
+    add(type, node, resource, detail, failover, null);
+  }
+
+  private void add(
+      Type type, String node, String resource, String detail, boolean failover, Failure failure) {
     long quorateTerm = Booleans.isTrue(cib.get("have-quorum")) ? term : 0;
-    history.add(new RecordedEvent(type, nowMs, node, resource, detail, failover, quorateTerm));
+    history.add(
+        new RecordedEvent(type, nowMs, node, resource, detail, failover, quorateTerm, failure));
     recorded++;
   }
 }

@@ -4,8 +4,8 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.observe.FailedOperation;
 import io.rulemaker.rules.observe.FailureReaction;
+import io.rulemaker.rules.observe.OnFailSetting;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OnFail;
@@ -113,8 +113,8 @@ public final class OperationSettings {
       Cluster cluster, Primitive resource, String task, long intervalMs, String onFail) {
     boolean startOrProbe =
         Task.of(task) == Task.START || (Task.of(task) == Task.MONITOR && intervalMs == 0);
-    FailedOperation failed =
-        new FailedOperation(
+    OnFailSetting failed =
+        new OnFailSetting(
             task,
             onFail,
             resource.launcher() != null,

@@ -71,12 +71,12 @@ public interface PlacementRecorder {
   default void chosen(Resource resource, Node node, Node runnerUp, Criterion by) {}
 
   /**
-   * Called when an instance is about to be tentatively assigned to its current node. The assignment
-   * may be undone (CL-19).
+   * Called before changes to an instance that may be undone, such as a tentative assignment to its
+   * current node (CL-19).
    */
-  default void trial(Resource instance, Node node) {}
+  default void trial(Resource instance) {}
 
-  /** Called when the tentative assignment announced by {@link #trial} is kept or undone. */
+  /** Called when the changes announced by {@link #trial} are kept or undone. */
   default void tentativePlacementEnded(Resource instance, boolean retained) {}
 
   /**

@@ -110,6 +110,20 @@ final class AssignmentRun implements AutoCloseable {
     return node;
   }
 
+  /** Calls {@link PlacementDependentConstraints#beforeInstance} if there are such constraints. */
+  void beforeInstance(Resource instance, List<Node> reserved) {
+    if (planned != null) {
+      planned.beforeInstance(instance, reserved);
+    }
+  }
+
+  /** Calls {@link PlacementDependentConstraints#afterInstances} if there are such constraints. */
+  void afterInstances(Clone clone) {
+    if (planned != null) {
+      planned.afterInstances(clone);
+    }
+  }
+
   private Node place(Resource resource, Node prefer, boolean last) {
     if (resource instanceof Primitive primitive) {
       return primitives.assign(primitive, prefer, last);

@@ -29,6 +29,7 @@ final class CloneAssignment {
     run.tables.ofTree(ScoreTables.CLONE, clone);
     StableMergeSort.sort(clone.instances, new InstanceOrder(run, clone));
     new InstancePlacement(run, clone, clone.settings.max()).placeAll();
+    run.afterInstances(clone);
     if (promotion != null) {
       new RoleSelection(run, clone, promotion).choose();
     }

@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.place.ColocationPreference;
@@ -26,6 +27,8 @@ import io.rulemaker.scheduler.request.FenceRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Applies rule conclusions to the working set. Conclusions refer to resources and nodes by name; an
@@ -34,20 +37,40 @@ import java.util.Map;
 final class ConclusionApplier {
   private final Cluster cluster;
 
+  /** The conclusions of custom rules, among which are those to apply. */
+  private final Conclusions custom;
+
+  /** The clone instance to which all conclusions are limited; null for no limit. */
+  private final Resource instance;
+
   ConclusionApplier(Cluster cluster) {
-    this.cluster = cluster;
+    this(cluster, cluster.userConclusions, null);
   }
 
-  /**
-   * Returns the resource that a conclusion names. Reports an error and returns null if the resource
-   * does not exist.
-   */
+  ConclusionApplier(Cluster cluster, Conclusions custom, Resource instance) {
+    this.cluster = cluster;
+    this.custom = custom;
+    this.instance = instance;
+  }
+
+  /** Like {@link #target}, but reports an error if the resource does not exist. */
   Resource resource(String source, String id) {
-    Resource resource = ResourceNames.target(cluster, id);
-    if (resource == null) {
+    if (ResourceNames.target(cluster, id) == null) {
       reportUnknown(source, "resource", id);
     }
-    return resource;
+    return target(id);
+  }
+
+  /** Returns the resource to which a conclusion about a name applies, or null if there is none. */
+  Resource target(String id) {
+    return withinInstance(ResourceNames.target(cluster, id));
+  }
+
+  private Resource withinInstance(Resource resource) {
+    if (instance == null || resource == null || instance.isAncestorOf(resource)) {
+      return resource;
+    }
+    return resource == instance || resource.isAncestorOf(instance) ? instance : null;
   }
 
   /**
@@ -60,7 +83,9 @@ final class ConclusionApplier {
       return List.of();
     }
     List<Resource> named = ResourceNames.resolve(cluster, id);
-    return named.get(0).parent instanceof Group ? named : List.of(resource);
+    return named.get(0).parent instanceof Group
+        ? named.stream().map(this::withinInstance).filter(Objects::nonNull).toList()
+        : List.of(resource);
   }
 
   /**
@@ -112,7 +137,7 @@ final class ConclusionApplier {
 
   /** Returns the custom rule that drew a conclusion, or null if it is a built-in rule. */
   private Derivation userRule(Object conclusion) {
-    Derivation rule = cluster.userConclusions.derivationOf(conclusion);
+    Derivation rule = custom.derivationOf(conclusion);
     return rule != null ? rule : cluster.changedRules.get(conclusion);
   }
 
@@ -139,15 +164,20 @@ final class ConclusionApplier {
 
   /** Adds a location preference (PL-7, PL-8). */
   void addLocation(LocationScore location) {
+    toPreference(location).ifPresent(this::add);
+  }
+
+  /** Resolves the names in a score. Returns empty if the score applies to nothing. */
+  Optional<LocationPreference> toPreference(LocationScore location) {
     checkProbes(location);
     String source = source(location, location.source());
     Resource resource = resource(source, location.resource());
-    boolean fromUser = cluster.userConclusions.derivationOf(location) != null;
+    boolean fromUser = custom.derivationOf(location) != null;
     if (resource != null && fromUser && location.role() == RoleFilter.PROMOTED) {
       resource = promotable(source, resource);
     }
     if (resource == null) {
-      return;
+      return Optional.empty();
     }
     Map<Node, Integer> scores = new LinkedHashMap<>();
     for (Map.Entry<String, Integer> score : location.scores().entrySet()) {
@@ -160,10 +190,12 @@ final class ConclusionApplier {
       // Custom rules often score every node, but a bundle node may run only its bundle's resources.
       scores.keySet().removeIf(Node::isBundleNode);
     }
-    if (!scores.isEmpty() || location.probes() == ProbeMode.EXCLUSIVE) {
-      Discovery discovery = Discovery.valueOf(location.probes().name());
-      add(new LocationPreference(source, resource, scores, toRole(location.role()), discovery));
+    if (scores.isEmpty() && location.probes() != ProbeMode.EXCLUSIVE) {
+      return Optional.empty();
     }
+    Discovery discovery = Discovery.valueOf(location.probes().name());
+    return Optional.of(
+        new LocationPreference(source, resource, scores, toRole(location.role()), discovery));
   }
 
   private void add(LocationPreference location) {

@@ -55,7 +55,16 @@ final class EventFacts {
       case NODE_LEFT -> new NodeLeft(node, at);
       case NODE_LOST -> new NodeLost(node, at);
       case NODE_FENCED -> new NodeFenced(node, at);
-      case FAILURE -> new OperationFailed(name, node, entry.detail(), at, implied);
+      case FAILURE ->
+          new OperationFailed(
+              name,
+              node,
+              entry.detail(),
+              entry.failure().exitCode(),
+              entry.failure().timedOut(),
+              entry.failure().exitReason(),
+              at,
+              implied);
       case START -> new ResourceStarted(name, node, at, implied);
       case STOP -> new ResourceStopped(name, node, at, implied);
       case PROMOTION -> new ResourcePromoted(name, node, at, implied);

@@ -4,6 +4,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,9 +71,7 @@ final class InstancePlacement {
     if (current == null || !canKeepCurrentNode(instance, current, optimum)) {
       return false;
     }
-    run.recorder.trial(instance, current);
     boolean retained = tryToKeep(instance, current);
-    run.recorder.tentativePlacementEnded(instance, retained);
     if (retained) {
       collective.placement.allowed().addCount(current, 1);
     }
@@ -81,7 +80,6 @@ final class InstancePlacement {
 
   private boolean canKeepCurrentNode(Resource instance, Node current, int optimum) {
     return !instance.hasFailed()
-        && instance.placement.allowed().isUsable(current)
         && current.baseScore() >= 0
         && collective.placement.allowed().count(current) < optimum;
   }
@@ -97,10 +95,16 @@ final class InstancePlacement {
     instance.subtree().forEach(part -> saved.put(part, part.placement.allowed().copy()));
     NodeTable scratch = collective.placement.allowed().copy();
     int room = max - assigned;
-    int reserved = 0;
+    List<Node> reserved = new ArrayList<>();
     while (true) {
-      banUnusable(instance, scratch);
-      Node chosen = run.assign(instance, current, false);
+      run.recorder.trial(instance);
+      run.beforeInstance(instance, reserved);
+      Node chosen = null;
+      if (instance.placement.allowed().isUsable(current)) {
+        banUnusable(instance, scratch);
+        chosen = run.assign(instance, current, false);
+      }
+      run.recorder.tentativePlacementEnded(instance, chosen == current);
       if (chosen == current) {
         return true;
       }
@@ -112,7 +116,8 @@ final class InstancePlacement {
       }
       scratch.addCount(chosen, 1);
       NodeAssigner.release(instance);
-      if (++reserved >= room) {
+      reserved.add(chosen);
+      if (reserved.size() >= room) {
         return false;
       }
     }
@@ -123,6 +128,7 @@ final class InstancePlacement {
       NodeScores.ban(run.cluster, instance, null, "clone:limit_reached");
       return;
     }
+    run.beforeInstance(instance, List.of());
     banUnusable(instance, collective.placement.allowed());
     Node node = run.assign(instance, null, true);
     if (node != null) {

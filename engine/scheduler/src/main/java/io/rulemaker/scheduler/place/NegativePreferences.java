@@ -24,8 +24,9 @@ import java.util.TreeMap;
  * <p>To avoid this, the absolute value of the resource's largest penalty is added to the score of
  * every node that would be allowed without the penalties. The ranking of those nodes is unchanged.
  */
-final class NegativePreferences {
-  private static final String SOURCE = "offset so that policy penalties do not ban the node";
+public final class NegativePreferences {
+  /** The score source of the compensation. */
+  public static final String SOURCE = "offset so that policy penalties do not ban the node";
 
   /** Sorts groups and clones before their children, whose scores include the parent's penalties. */
   private static final Comparator<Resource> OUTERMOST_FIRST =
@@ -38,10 +39,11 @@ final class NegativePreferences {
    * Compensates for the finite negative scores in {@code scores}, which must already have been
    * applied.
    */
-  static void compensateScores(Cluster cluster, List<LocationScore> scores) {
+  static void compensateScores(
+      Cluster cluster, List<LocationScore> scores, ConclusionApplier applier) {
     Map<Resource, Map<String, Integer>> penalties = new TreeMap<>(OUTERMOST_FIRST);
     for (LocationScore location : scores) {
-      Resource resource = ResourceNames.target(cluster, location.resource());
+      Resource resource = applier.target(location.resource());
       for (Map.Entry<String, Integer> entry : location.scores().entrySet()) {
         int score = entry.getValue();
         boolean penalty = score < 0 && score > -Score.INFINITY && location.role() == RoleFilter.ANY;

@@ -40,15 +40,20 @@ public final class NodeCriteria {
   public static void apply(Cluster cluster) {
     applyLocations(cluster);
     ShutdownLocking.apply(cluster);
-    apply(cluster, cluster.placeConclusions);
-    apply(cluster, cluster.userConclusions);
-    NegativePreferences.compensateScores(cluster, cluster.userConclusions.of(LocationScore.class));
+    ConclusionApplier applier = new ConclusionApplier(cluster);
+    apply(cluster, cluster.placeConclusions, applier);
+    applyCustom(cluster, cluster.userConclusions, applier);
     cluster.resources.forEach(resource -> restrictExclusive(cluster, resource));
   }
 
+  /** Applies the remaining conclusions of custom rules, after their location scores. */
+  static void applyCustom(Cluster cluster, Conclusions conclusions, ConclusionApplier applier) {
+    apply(cluster, conclusions, applier);
+    NegativePreferences.compensateScores(cluster, conclusions.of(LocationScore.class), applier);
+  }
+
   /** Applies stickiness and bans. */
-  static void apply(Cluster cluster, Conclusions conclusions) {
-    ConclusionApplier applier = new ConclusionApplier(cluster);
+  private static void apply(Cluster cluster, Conclusions conclusions, ConclusionApplier applier) {
     withoutRepeatedStickiness(cluster, conclusions)
         .forEach(stickiness -> applyStickiness(cluster, applier, stickiness));
     sorted(conclusions, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, applier, ban));

@@ -74,6 +74,13 @@ final class ResourceFacts {
         primitive.id, node.name, role(primitive, role), false, true, false, partOf, false);
   }
 
+  /** Returns the fact for a primitive that is inactive, but expected to start on a node. */
+  static Running starting(Primitive primitive, Node node, boolean failed) {
+    ResourceRole role = role(primitive, Role.STARTED);
+    List<String> partOf = ResourceNames.enclosing(primitive);
+    return new Running(primitive.id, node.name, role, failed, false, true, partOf, false);
+  }
+
   /** Returns the fact for a primitive's assigned node; empty if it will be stopped. */
   static List<Running> planned(Primitive primitive) {
     Node node = primitive.placement.assigned();

@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.place;
 
+import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.TimeDependence;
@@ -7,6 +9,7 @@ import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.ClusterNode;
 import io.rulemaker.rules.fact.ClusterOption;
+import io.rulemaker.rules.fact.LastPromotion;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.NodeAttribute;
 import io.rulemaker.rules.fact.NodeCapacity;
@@ -24,11 +27,16 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.status.InterruptedStops;
 import io.rulemaker.scheduler.status.LastKnownLocations;
 import io.rulemaker.scheduler.status.StatusReader;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Converts the state of a cluster to the facts that custom policies match. */
@@ -53,6 +61,7 @@ public final class UserFacts {
 
   private final boolean observed;
   private final LastKnownLocations lastKnown;
+  private final InterruptedStops interrupted;
   private final ResourceFacts failures;
   private final ConfigurationFacts configuration;
 
@@ -62,6 +71,7 @@ public final class UserFacts {
     this.cluster = cluster;
     this.observed = observed;
     this.lastKnown = new LastKnownLocations(cluster);
+    this.interrupted = new InterruptedStops(cluster);
     this.failures = observed ? new ResourceFacts(cluster) : null;
     this.configuration = new ConfigurationFacts(cluster, this::isUsedByPolicy, facts);
   }
@@ -107,23 +117,26 @@ public final class UserFacts {
     return List.copyOf(facts);
   }
 
-  /** Returns all facts except constraints, which the placement rules receive separately. */
+  /**
+   * Returns the facts for the built-in placement rules. Those rules receive the constraints
+   * separately, and must not take a resource that has already stopped for an active one.
+   */
   public static List<Object> withoutConstraints(Cluster cluster) {
-    return new UserFacts(cluster, cluster.policies, true, true).collectCommon();
+    return new UserFacts(cluster, cluster.policies, true, true).collectCommon(false);
   }
 
   private List<Object> collect() {
-    collectCommon();
+    collectCommon(isUsedByPolicy(Running.class));
     if (observed && (all || CONSTRAINTS.stream().anyMatch(this::isUsedByPolicy))) {
       facts.addAll(PlaceFacts.constraints(cluster));
     }
     return facts;
   }
 
-  private List<Object> collectCommon() {
+  private List<Object> collectCommon(boolean withInterrupted) {
     addClusterFacts();
     cluster.nodes.forEach(this::addNode);
-    cluster.resources.forEach(this::addTree);
+    cluster.resources.forEach(top -> addTree(top, withInterrupted));
     if (observed && isUsedByPolicy(NodeCapacity.class)) {
       facts.addAll(new CapacityFacts(cluster).facts());
     }
@@ -180,7 +193,7 @@ public final class UserFacts {
     return node.isGuest() ? NodeKind.GUEST : NodeKind.REMOTE;
   }
 
-  private void addTree(Resource top) {
+  private void addTree(Resource top, boolean withInterrupted) {
     top.subtree().forEach(configuration::add);
     if (!observed) {
       return;
@@ -189,7 +202,10 @@ public final class UserFacts {
     for (Primitive primitive : top.primitives()) {
       facts.addAll(
           isLost(primitive) ? awaitingFencing(primitive) : ResourceFacts.running(primitive));
-      addHistoryFacts(primitive);
+      addHistoryFacts(primitive, withInterrupted);
+    }
+    if (top.isCollective() && isUsedByPolicy(LastPromotion.class)) {
+      facts.addAll(lastPromotions(top));
     }
     facts.addAll(failures.failuresOfParts(top));
     if (top.isCollective()) {
@@ -211,10 +227,15 @@ public final class UserFacts {
         .toList();
   }
 
-  private void addHistoryFacts(Primitive primitive) {
+  private void addHistoryFacts(Primitive primitive, boolean withInterrupted) {
     Node lost = primitive.seen.active() ? null : lastKnown.findLostHost(primitive);
     if (lost != null) {
       facts.add(ResourceFacts.lost(primitive, lost, lastKnown.lostRole(primitive, lost)));
+    } else if (withInterrupted && !primitive.seen.active()) {
+      Node last = interrupted.claim(primitive);
+      if (last != null) {
+        facts.add(ResourceFacts.starting(primitive, last, interrupted.hasFailed(primitive, last)));
+      }
     }
     LastKnownLocations.StateChange start =
         isUsedByPolicy(LastStart.class) ? lastKnown.lastStart(primitive) : null;
@@ -222,6 +243,36 @@ public final class UserFacts {
       long ago = Math.max(0, cluster.now - start.since());
       facts.add(new LastStart(primitive.id, start.node().name, ago));
     }
+  }
+
+  /** Returns one fact for each promotable primitive that was ever promoted, the oldest first. */
+  private List<LastPromotion> lastPromotions(Resource top) {
+    Map<String, List<Primitive>> instances = new LinkedHashMap<>();
+    for (Primitive primitive : top.primitives()) {
+      if (primitive.isInPromotableClone()) {
+        String name = primitive.isUnique() ? primitive.id : stripInstanceNumber(primitive.id);
+        instances.computeIfAbsent(name, key -> new ArrayList<>()).add(primitive);
+      }
+    }
+    Map<LastPromotion, Long> times = new LinkedHashMap<>();
+    instances.forEach(
+        (name, parts) -> {
+          LastKnownLocations.StateChange last = lastKnown.lastPromotion(parts.get(0));
+          // An instance whose promotion failed has the promoted role, but was never the primary.
+          List<Node> primaries =
+              parts.stream()
+                  .filter(part -> part.role() == Role.PROMOTED && !part.hasFailed())
+                  .flatMap(part -> part.seen.activeOn.stream())
+                  .toList();
+          if (!primaries.isEmpty() && (last == null || !primaries.contains(last.node()))) {
+            times.put(new LastPromotion(name, primaries.get(0).name, false), Long.MAX_VALUE);
+          } else if (last != null) {
+            times.put(
+                new LastPromotion(name, last.node().name, false),
+                primaries.isEmpty() ? last.since() : Long.MAX_VALUE);
+          }
+        });
+    return times.keySet().stream().sorted(Comparator.comparing(times::get)).toList();
   }
 
   private boolean isUsedByPolicy(Class<? extends Record> fact) {

@@ -38,6 +38,7 @@ public final class LastKnownLocations {
   private Map<String, Map<Node, StateChange>> changes;
 
   private Map<String, StateChange> starts;
+  private final Map<String, StateChange> promotions = new HashMap<>();
   private final Map<String, Node> lostWhilePromoted = new HashMap<>();
 
   /** The time at which each node last joined, in epoch seconds. */
@@ -94,7 +95,7 @@ public final class LastKnownLocations {
   }
 
   /** Returns the id under which the operation and event histories record a resource. */
-  private static String name(Primitive resource) {
+  static String name(Primitive resource) {
     return resource.isUnique()
         ? resource.historyId()
         : InstanceIds.stripInstanceNumber(resource.id);
@@ -108,6 +109,15 @@ public final class LastKnownLocations {
   public StateChange lastStart(Primitive resource) {
     read();
     return starts.get(name(resource));
+  }
+
+  /**
+   * Returns the node and time at which a resource was last known to be promoted, or null if it
+   * never was. Anonymous instances share this record.
+   */
+  public StateChange lastPromotion(Primitive resource) {
+    read();
+    return promotions.get(name(resource));
   }
 
   private void read() {
@@ -142,6 +152,10 @@ public final class LastKnownLocations {
     if (event.type() == Type.RESOURCE_LOST && event.detail().equals(Role.PROMOTED.name())) {
       lostWhilePromoted.put(event.resource(), node);
     }
+    // A demotion also identifies a primary that the cluster found promoted.
+    if (node != null && (event.type() == Type.PROMOTION || event.type() == Type.DEMOTION)) {
+      promotions.put(event.resource(), new StateChange(node, event.timeMs() / 1000, true));
+    }
     if (event.type() == Type.NODE_JOINED) {
       joins.put(node, event.timeMs() / 1000);
     } else if (node != null && (active || event.type() == Type.STOP)) {
@@ -163,6 +177,8 @@ public final class LastKnownLocations {
       add(history.id, change);
       if (operation.is(Task.START) || operation.is(Task.MIGRATE_FROM)) {
         starts.merge(history.id, change, StateChange::later);
+      } else if (operation.is(Task.PROMOTE)) {
+        promotions.merge(history.id, change, StateChange::later);
       }
     }
   }

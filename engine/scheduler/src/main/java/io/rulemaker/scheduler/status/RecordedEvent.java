@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Integers;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  *     for RESOURCE_LOST if the resource was promoted; otherwise empty
  * @param failover whether a failure or the loss of a node caused a stop, demotion or move
  * @param term the term of the leader that recorded the entry; 0 if that leader had no quorum
+ * @param failure how the operation of a FAILURE ended; null for the other types
  */
 public record RecordedEvent(
     Type type,
@@ -29,7 +31,8 @@ public record RecordedEvent(
     String resource,
     String detail,
     boolean failover,
-    long term) {
+    long term,
+    Failure failure) {
   /** The name of the element that holds the event history in the status section. */
   public static final String SECTION = "events";
 
@@ -41,6 +44,43 @@ public record RecordedEvent(
 
   private static final Map<String, Type> TYPES =
       Arrays.stream(Type.values()).collect(Collectors.toMap(Type::text, Function.identity()));
+
+  /**
+   * How a failed operation ended.
+   *
+   * @param exitCode the agent's exit code, or {@link ExitCode#UNKNOWN}
+   * @param exitReason the agent's explanation, which is shortened to keep the status small; may be
+   *     empty
+   */
+  public record Failure(int exitCode, boolean timedOut, String exitReason) {
+    private static final int MAX_REASON_CODE_POINTS = 200;
+
+    public Failure {
+      if (exitReason.codePointCount(0, exitReason.length()) > MAX_REASON_CODE_POINTS) {
+        exitReason =
+            exitReason.substring(0, exitReason.offsetByCodePoints(0, MAX_REASON_CODE_POINTS));
+      }
+    }
+
+    /** Creates the failure of an agent that exited in time and gave no reason. */
+    public Failure(int exitCode) {
+      this(exitCode, false, "");
+    }
+
+    private static Failure of(Element event) {
+      return new Failure(
+          Integers.parse(event.get("rc-code"), ExitCode.UNKNOWN),
+          Booleans.isTrue(event.get("timed-out")),
+          event.get("exit-reason", ""));
+    }
+
+    private Element addTo(Element event) {
+      return event
+          .set("rc-code", Integer.toString(exitCode))
+          .set("timed-out", timedOut ? "true" : null)
+          .set("exit-reason", exitReason.isEmpty() ? null : exitReason);
+    }
+  }
 
   /** The type of an event. */
   public enum Type {
@@ -57,7 +97,7 @@ public record RecordedEvent(
     RESOURCE_LOST,
     /** A promoted resource was demoted, or its node was lost. */
     DEMOTION,
-    /** The cluster finished reacting to all earlier failures. */
+    /** The cluster completed a transition after a failure or a stop. */
     RECOVERY;
 
     /** Returns whether policies can match this type. The other types help detect failovers. */
@@ -95,14 +135,16 @@ public record RecordedEvent(
   }
 
   private static RecordedEvent of(Element element) {
+    Type type = TYPES.get(element.get("type"));
     return new RecordedEvent(
-        TYPES.get(element.get("type")),
+        type,
         timeOf(element),
         element.get("node", ""),
         element.get("resource", ""),
         element.get("detail", ""),
         Booleans.isTrue(element.get("failover")),
-        Integers.parse(element.get("term")).orElse(0));
+        Integers.parse(element.get("term")).orElse(0),
+        type == Type.FAILURE ? Failure.of(element) : null);
   }
 
   /** Returns the time of an {@code <event>} element in ms, which also identifies it. */
@@ -112,14 +154,16 @@ public record RecordedEvent(
 
   /** Returns this entry as an {@code <event>} element. */
   public Element toElement() {
-    return new Element("event")
-        .set("type", type.text())
-        .set("time", Long.toString(timeMs))
-        .set("node", node.isEmpty() ? null : node)
-        .set("resource", resource.isEmpty() ? null : resource)
-        .set("detail", detail.isEmpty() ? null : detail)
-        .set("failover", failover ? "true" : null)
-        .set("term", Long.toString(term));
+    Element event =
+        new Element("event")
+            .set("type", type.text())
+            .set("time", Long.toString(timeMs))
+            .set("node", node.isEmpty() ? null : node)
+            .set("resource", resource.isEmpty() ? null : resource)
+            .set("detail", detail.isEmpty() ? null : detail)
+            .set("failover", failover ? "true" : null)
+            .set("term", Long.toString(term));
+    return failure == null ? event : failure.addTo(event);
   }
 
   /** Returns the resource or, for a node event, the node that the entry is about. */
@@ -129,6 +173,6 @@ public record RecordedEvent(
 
   /** Returns a copy with a different time. */
   public RecordedEvent at(long otherMs) {
-    return new RecordedEvent(type, otherMs, node, resource, detail, failover, term);
+    return new RecordedEvent(type, otherMs, node, resource, detail, failover, term, failure);
   }
 }

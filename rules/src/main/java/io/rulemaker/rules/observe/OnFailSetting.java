@@ -1,7 +1,10 @@
 package io.rulemaker.rules.observe;
 
 /**
- * Describes a failed operation without naming its resource or node.
+ * The settings of an operation from which the built-in {@code on-fail} rules conclude how to react
+ * if it fails. It does not mean that anything has failed; actual failures are {@code
+ * OperationFailed} events. Only overrides in the package {@code io.rulemaker.policies.observe} can
+ * match it.
  *
  * @param task the operation name
  * @param onFail its {@code on-fail} in lower case; empty if no valid value is configured
@@ -11,7 +14,7 @@ package io.rulemaker.rules.observe;
  * @param managed whether the cluster manages the resource
  * @param fencingEnabled the option {@code stonith-enabled}
  */
-public record FailedOperation(
+public record OnFailSetting(
     String task,
     String onFail,
     boolean launched,
