@@ -17,6 +17,10 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.event.ClusterEvent;
 import io.rulemaker.rules.fact.DecisionTime;
+import io.rulemaker.rules.fact.ResourceRole;
+import io.rulemaker.rules.fact.Running;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scheduler.place.ClockFacts;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -28,12 +32,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A file of policy test cases. Each case has a {@code name}, input facts ({@code given}), expected
- * conclusions ({@code expect}) and forbidden conclusion types ({@code never}). Only the fields
- * listed in an expected conclusion are compared. A case can set the {@code time} of the decision,
- * and an event can specify how long {@code ago} it happened.
+ * conclusions ({@code expect}) and forbidden conclusions ({@code never}). Only the fields listed in
+ * a conclusion are compared. A case can set the {@code time} of the decision, and an event can
+ * specify how long {@code ago} it happened.
  */
 public final class PolicyTestFile {
   private static final ObjectMapper FACTS = new ObjectMapper();
@@ -48,7 +54,11 @@ public final class PolicyTestFile {
   private final Case[] cases;
 
   private record Case(
-      String name, String time, List<JsonNode> given, List<JsonNode> expect, List<String> never) {}
+      String name,
+      String time,
+      List<JsonNode> given,
+      List<JsonNode> expect,
+      List<JsonNode> never) {}
 
   private PolicyTestFile(YamlFile yaml) throws YamlException {
     this.yaml = yaml;
@@ -94,22 +104,56 @@ public final class PolicyTestFile {
     }
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < test.expect().size(); i++) {
-      String item = at + "/expect/" + i;
-      Map.Entry<String, JsonNode> entry = onlyEntry(item, test.expect().get(i));
-      List<?> concluded = conclusions.of(conclusionType(item, entry.getKey()));
-      if (concluded.stream()
-          .noneMatch(fact -> matchesExpected(entry.getValue(), FACTS.valueToTree(fact)))) {
-        failures.add(
-            "expected " + entry.getKey() + " " + entry.getValue() + ", concluded " + concluded);
+      Wanted wanted = wanted(at + "/expect/" + i, test.expect().get(i));
+      List<?> concluded = conclusions.of(wanted.type());
+      if (concluded.stream().noneMatch(wanted::matches)) {
+        failures.add("expected " + wanted + ", concluded " + concluded);
       }
     }
-    for (String never : test.never()) {
-      List<?> concluded = conclusions.of(conclusionType(at + "/never", never));
+    for (int i = 0; i < test.never().size(); i++) {
+      Wanted never = wanted(at + "/never/" + i, test.never().get(i));
+      List<?> concluded = conclusions.of(never.type()).stream().filter(never::matches).toList();
       if (!concluded.isEmpty()) {
         failures.add("expected no " + never + ", concluded " + concluded);
       }
     }
     return new Outcome(name, failures, conclusions.rules());
+  }
+
+  /**
+   * Reads an item of {@code expect} or {@code never}. Rejects a component or value that no
+   * conclusion can have, because {@code never} would accept it without checking anything.
+   */
+  private Wanted wanted(String at, JsonNode item) throws YamlException {
+    if (item.isTextual()) {
+      return new Wanted(conclusionType(at, item.asText()), FACTS.createObjectNode());
+    }
+    Map.Entry<String, JsonNode> entry = onlyEntry(at, item);
+    Class<? extends Record> type = conclusionType(at, entry.getKey());
+    Map<String, Class<?>> components = new TreeMap<>();
+    Stream.of(type.getRecordComponents())
+        .forEach(each -> components.put(each.getName(), each.getType()));
+    if (type == LocationScore.class) {
+      components.putAll(Map.of("node", String.class, "score", int.class));
+    }
+    for (Map.Entry<String, JsonNode> value : entry.getValue().properties()) {
+      if (!components.containsKey(value.getKey())) {
+        throw yaml.error(at, YamlFile.unknown("component", value.getKey(), components.keySet()));
+      }
+      try {
+        FACTS.treeToValue(value.getValue(), components.get(value.getKey()));
+      } catch (JsonProcessingException e) {
+        throw invalidValue(at, entry.getKey(), value.getKey(), value.getValue());
+      }
+    }
+    return new Wanted(type, entry.getValue());
+  }
+
+  private YamlException invalidValue(String at, String type, String component, JsonNode value) {
+    return yaml.error(
+        at,
+        "invalid value '%s' for '%s' of %s; see docs/reference/vocabulary.md"
+            .formatted(value.asText(), component, type));
   }
 
   private List<Object> facts(Case test, String at) throws YamlException {
@@ -122,7 +166,7 @@ public final class PolicyTestFile {
     if (timed && !facts.contains(time)) {
       facts.add(time);
     }
-    return facts;
+    return GivenFacts.withImplied(facts);
   }
 
   /** Returns the time of a case, from its {@code time} key or its {@code DecisionTime} fact. */
@@ -207,6 +251,9 @@ public final class PolicyTestFile {
         values.put(component.getName(), "");
       }
     }
+    if (type == Running.class) {
+      values.put("role", ResourceRole.STARTED.name());
+    }
     values.setAll((ObjectNode) entry.getValue());
     if (ClusterEvent.class.isAssignableFrom(type)) {
       setTimestamp(at, values, nowMs);
@@ -221,10 +268,7 @@ public final class PolicyTestFile {
           e instanceof JsonMappingException where && !where.getPath().isEmpty()
               ? where.getPath().get(0).getFieldName()
               : "";
-      throw yaml.error(
-          at,
-          "invalid value '%s' for '%s' of %s; see docs/reference/vocabulary.md"
-              .formatted(values.path(component).asText(), component, entry.getKey()));
+      throw invalidValue(at, entry.getKey(), component, values.path(component));
     }
   }
 
@@ -238,26 +282,46 @@ public final class PolicyTestFile {
   }
 
   private Class<? extends Record> type(String at, String name) throws YamlException {
-    return Vocabulary.ofBuiltInRules(name)
+    // Tests of overrides may still use the former name of OnFailSetting.
+    return Vocabulary.ofBuiltInRules(name.equals("FailedOperation") ? "OnFailSetting" : name)
         .orElseThrow(
             () ->
                 yaml.error(at, "unknown record '" + name + "'; see docs/reference/vocabulary.md"));
   }
 
-  /**
-   * Returns whether every field of {@code expected} has the same value in {@code actual}. Nested
-   * objects and lists must match exactly.
-   */
-  private static boolean matchesExpected(JsonNode expected, JsonNode actual) {
-    for (Map.Entry<String, JsonNode> component : expected.properties()) {
-      JsonNode wanted = component.getValue();
-      JsonNode value = actual.get(component.getKey());
-      if (value == null
-          || !value.asText().equals(wanted.asText())
-          || value.isContainerNode() && !value.toString().equals(wanted.toString())) {
-        return false;
+  /** A conclusion in {@code expect} or {@code never}, with the values that it must have. */
+  private record Wanted(Class<? extends Record> type, JsonNode values) {
+    boolean matches(Object conclusion) {
+      ObjectNode actual = FACTS.valueToTree(conclusion);
+      if (conclusion instanceof LocationScore location && !location.scores().isEmpty()) {
+        return location.scores().entrySet().stream()
+            .anyMatch(
+                each -> hasValues(actual.put("node", each.getKey()).put("score", each.getValue())));
       }
+      if (conclusion instanceof NodeBan ban && ban.node().isEmpty()) {
+        // This ban applies to every node.
+        actual.put("node", values.path("node").asText());
+      }
+      return hasValues(actual);
     }
-    return true;
+
+    /** Compares the listed components. Nested objects and lists must match exactly. */
+    private boolean hasValues(JsonNode actual) {
+      for (Map.Entry<String, JsonNode> component : values.properties()) {
+        JsonNode wanted = component.getValue();
+        JsonNode value = actual.get(component.getKey());
+        if (value == null
+            || !value.asText().equals(wanted.asText())
+            || (value.isContainerNode() && !value.toString().equals(wanted.toString()))) {
+          return false;
+        }
+      }
+      return true;
+    }
+
+    @Override
+    public String toString() {
+      return type.getSimpleName() + (values.isEmpty() ? "" : " " + values);
+    }
   }
 }

@@ -34,6 +34,8 @@ class PolicyTestFileTest {
           given: [NodeLost: n1]              | 'NodeLost' must be a mapping of its components
           expect: [FencingHold: n9]          | 'FencingHold' must be a mapping of its components
           expect: [FencingHold: [node: n9]]  | 'FencingHold' must be a mapping of its components
+          expect: [NodeBan: {nod: n1}]       | unknown component 'nod' (did you mean 'node'?)
+          expect: [LocationScore: {role: x}] | invalid value 'x' for 'role' of LocationScore
           time: noon                         | invalid time 'noon'
           given: [NodeLost: {ago: soon}]     | invalid value 'soon' for 'ago'
           given: [NodeLost: {ago: 200h}]     | invalid value '200h' for 'ago'
@@ -77,5 +79,52 @@ class PolicyTestFileTest {
     assertEquals(
         List.of(List.of(), List.of()),
         PolicyTestFile.read(file).run(policies).stream().map(Outcome::failures).toList());
+  }
+
+  private List<Integer> failureCounts(String policy, String cases) throws Exception {
+    Path file = Files.writeString(directory.resolve("tests.yaml"), cases);
+    PolicySet policies = PolicySet.of(List.of(new PolicySource("site.drl", policy)));
+    return PolicyTestFile.read(file).run(policies).stream()
+        .map(outcome -> outcome.failures().size())
+        .toList();
+  }
+
+  @Test
+  void forbidsOnlyConclusionsWithTheListedValues() throws Exception {
+    String policy =
+        PolicyReplay.rule("ClusterNode( $n : name )", "LocationScore( \"web\", $n, 5, \"\" )");
+    String cases =
+        """
+        - given: [ClusterNode: {name: n1}]
+          never: [LocationScore: {node: n2}, LocationScore: {node: n1, score: 6}]
+        - given: [ClusterNode: {name: n1}]
+          never: [LocationScore: {node: n1}, LocationScore: {score: 5}, LocationScore]
+        """;
+    assertEquals(List.of(0, 3), failureCounts(policy, cases));
+  }
+
+  @Test
+  void findsGivenFactsUnderTheNamesOfTheirClone() throws Exception {
+    String policy =
+        PolicyReplay.rule(
+            """
+            Running( resource == "db-clone", $n : node, role == ResourceRole.STARTED )
+            FailCount( resource == "db", count == 2 )
+            ResourceMeta( resource == "db", name == "tier" )
+            OperationFailed( resource == "db-clone", timedOut )
+            accumulate( Running(); $all : count(); $all == 1 )
+            """,
+            "NodeBan( \"web\", \"\", $n )");
+    String cases =
+        """
+        - given:
+            - ConfiguredResource: {id: "db:0", parent: db-clone}
+            - ResourceMeta: {resource: db-clone, name: tier, value: 1}
+            - Running: {resource: "db:0", node: n1}
+            - FailCount: {resource: "db:0", node: n1, count: 2}
+            - OperationFailed: {resource: db, node: n1, timedOut: true}
+          expect: [NodeBan: {node: n2, source: n1}]
+        """;
+    assertEquals(List.of(0), failureCounts(policy, cases));
   }
 }
