@@ -10,3 +10,10 @@
     - NodeUptime: {node: n2, seconds: 30}
     - ConfiguredResource: {id: a}
   never: [LocationScore]
+- name: a primary that is being restarted keeps its node
+  given:
+    - NodeUptime: {node: n1, seconds: 60}
+    - NodeUptime: {node: n2, seconds: 6000}
+    - ConfiguredResource: {id: db-clone, kind: CLONE}
+    - LastPromotion: {resource: db-clone, node: n1}
+  never: [LocationScore]
