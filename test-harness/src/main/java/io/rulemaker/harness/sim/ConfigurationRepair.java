@@ -30,6 +30,7 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
           "enable-startup-probes",
           "stonith-max-attempts",
           "stonith-enabled",
+          "stonith-watchdog-timeout",
           "witness");
 
   /** Returns whether a CIB, including its status, has nothing left to undo. */
