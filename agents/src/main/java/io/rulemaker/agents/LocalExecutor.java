@@ -192,6 +192,10 @@ public final class LocalExecutor {
       return;
     }
     boolean starts = requested.is(Task.START);
+    if (requested.agent().isRemoteConnection()) {
+      outbox.add(() -> locked(() -> whenDone.accept(action, withoutConnection(requested))));
+      return;
+    }
     boolean probesDefinition = requested.probes() && !requested.lacksDefinition();
     if (!(starts || probesDefinition) || !started.differsFromStart(requested)) {
       callAgent(action, started.effectiveRequest(requested), whenDone);
@@ -213,6 +217,14 @@ public final class LocalExecutor {
             whenDone.accept(starts ? action : done, result);
           }
         });
+  }
+
+  /** Answers an operation on the connection to a guest node, which can never be started. */
+  private static OperationResult withoutConnection(OperationRequest request) {
+    return request.type().isActivating()
+        ? OperationResult.failed(
+            ExitCode.ERROR, ExecutionStatus.ERROR, "guest nodes are not supported")
+        : OperationResult.done(request.is(Task.MONITOR) ? ExitCode.NOT_RUNNING : ExitCode.OK);
   }
 
   private void callAgent(

@@ -94,9 +94,6 @@ class WireFormatTest {
         new Event.TicketChanged("site-a", true, null),
         new Event.HistoryCleared(null, "web1", true),
         new Event.FailureReported("db", "web1"),
-        new Event.RemoteJoined("box1"),
-        new Event.RemoteLeft("box1"),
-        new Event.RemoteLost("box1", true),
         new Event.ClockStepped(),
         new Event.HoldersChanged(
             List.of(new Holder("web3", Holder.Contact.LEFT, "db", false)), true),
@@ -171,9 +168,9 @@ class WireFormatTest {
         new MemberMessage.ReplicateResponse(129, 4, null),
         new MemberMessage.CheckPoliciesResponse(129, 5, "site.drl:3: unknown fact"),
         new MemberMessage.Resync(129),
-        new MemberMessage.RegisterExecutor(129, "box1#1", 7, 9, List.of("web"), HOLDS),
-        new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", true, false),
-        new MemberMessage.ExecutorProbed(129, "box1#1"),
+        new MemberMessage.RegisterExecutor(
+            129, "box1#1", true, 7, List.of(), List.of("web"), HOLDS),
+        new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", true, false, true),
         new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
         new MemberMessage.ForwardResponse(5, new Reply.Done("web3 is confirmed down")),
         new MemberMessage.Report(
@@ -423,7 +420,7 @@ class WireFormatTest {
             {"schema":1,"sender":"x1","number":1,
              "body":{"is":"RegisterExecutor","term":64,"instance":"x1#1"}}""");
     assertEquals(
-        new MemberMessage.RegisterExecutor(64, "x1#1", 0, 0, List.of(), List.of()),
+        new MemberMessage.RegisterExecutor(64, "x1#1", false, 0, List.of(), List.of(), List.of()),
         wire.read(executor).orElseThrow().message());
   }
 

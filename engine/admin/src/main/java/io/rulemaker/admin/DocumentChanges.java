@@ -315,11 +315,11 @@ public final class DocumentChanges {
     return context ->
         context.edit(
             (edit, state) -> {
-              long resources = countResources(edit.result());
+              int resources = edit.result().childrenOf("resources").size();
               overwrite(edit, replacement.create(state));
               ConsoleSettings.keep(state.cib().child("configuration"), edit.result());
               if (resources > 0
-                  && countResources(edit.result()) == 0
+                  && edit.result().childrenOf("resources").isEmpty()
                   && !context.options().force()
                   && !context.options().dryRun()) {
                 throw INVALID_CONFIGURATION.exception(
@@ -346,12 +346,6 @@ public final class DocumentChanges {
         || !Objects.equals(original.get(CibVersion.WRITTEN), current.get(CibVersion.WRITTEN))) {
       throw TRY_AGAIN.exception("Another client has changed the configuration in the meantime.");
     }
-  }
-
-  private static long countResources(Element configuration) {
-    return configuration.childrenOf("resources").stream()
-        .filter(resource -> !Housekeeping.isExecutorConnection(resource, configuration))
-        .count();
   }
 
   /** Returns a configuration that keeps the policies but has all other sections empty. */

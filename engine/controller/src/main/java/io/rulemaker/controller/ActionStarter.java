@@ -51,7 +51,11 @@ final class ActionStarter {
       return;
     }
     switch (action.type()) {
-      case DO_SHUTDOWN -> controller.allowToLeave(action.node());
+      case DO_SHUTDOWN -> {
+        if (cib.isMember(action.node())) { // An awaited executor may be running unknown resources.
+          controller.allowToLeave(action.node());
+        }
+      }
       case CLEAR_FAILCOUNT -> clearFailures(action);
       case LRM_DELETE -> cib.status().removeResourceHistory(state(action), action.primitive().id());
       default -> step.add(new Effect.Note("skipped unknown action '" + action.key() + "'"));
@@ -80,7 +84,7 @@ final class ActionStarter {
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
     long longestMs = longestTimeoutMs(request.resource());
-    if (!action.executor().equals(action.node()) && longestMs > request.timeoutMs()) {
+    if (cib.isExecutor(action.node()) && longestMs > request.timeoutMs()) {
       request = request.withLongestTimeout(longestMs);
     }
     boolean deactivates = action.is(Task.STOP) || action.is(Task.DEMOTE);

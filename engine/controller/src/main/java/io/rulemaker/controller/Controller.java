@@ -17,7 +17,6 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.transition.GraphAction;
-import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -377,11 +376,7 @@ public final class Controller {
     decision = result;
     settings = new Settings(new Options(decision.properties(), (problem, remedy) -> {}));
     transitions++;
-    TransitionGraph graph = decision.graph();
-    if (isRetryForUnexecutedActions) {
-      graph = ConnectionCycles.removeFrom(graph, decision.nodes().values());
-    }
-    transition = new TransitionRun(ExtraOrderings.addTo(graph, cib), settings.limits());
+    transition = new TransitionRun(ExtraOrderings.addTo(decision.graph()), settings.limits());
     records =
         new OperationHistoryWriter(
             cib, new ActionNames(decision.resourceNames()), problem -> step.add(new Note(problem)));

@@ -16,10 +16,9 @@ public sealed interface Effect extends Message {
   /**
    * Requests an agent operation.
    *
-   * @param term the term of the dispatching leader; an executor that has seen a higher term rejects
-   *     the request
-   * @param node the node whose executor runs the operation; for a remote node, the node that holds
-   *     its connection
+   * @param term the term of the dispatching leader; a node that has seen a higher term rejects the
+   *     request
+   * @param node the node that runs the operation
    */
   record PerformOperation(TransitionKey key, long term, String node, OperationRequest request)
       implements Effect {

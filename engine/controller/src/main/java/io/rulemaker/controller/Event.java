@@ -22,12 +22,14 @@ public sealed interface Event extends Message {
    * is based on a partial update (L-6, L-33).
    *
    * @param leader the node whose controller receives this event
-   * @param joined nodes that are now members and whose executors respond
+   * @param joined members and executors that now accept actions
    * @param lost nodes that disappeared and may still be running their resources
    * @param left nodes that stopped their resources and left
    * @param quorate whether the members now have quorum
    * @param histories the {@code node_state} of each joined node that still has its operation
    *     history. It replaces the node's recorded state. Joined nodes without a history are probed.
+   * @param awaited executors that may be up, and have not registered with this leader yet
+   * @param executors the nodes in the other lists that are executors rather than members
    */
   record MembershipChanged(
       String leader,
@@ -35,7 +37,9 @@ public sealed interface Event extends Message {
       List<String> lost,
       List<String> left,
       boolean quorate,
-      List<Element> histories)
+      List<Element> histories,
+      List<String> awaited,
+      List<String> executors)
       implements Event {
     public MembershipChanged {
       Require.name(leader, "leader");
@@ -43,6 +47,19 @@ public sealed interface Event extends Message {
       lost = Require.all(lost, "lost");
       left = Require.all(left, "left");
       histories = Require.copyOrEmpty(histories, "histories");
+      awaited = Require.copyOrEmpty(awaited, "awaited");
+      executors = Require.copyOrEmpty(executors, "executors");
+    }
+
+    /** Creates a change that does not distinguish executors from members. */
+    public MembershipChanged(
+        String leader,
+        List<String> joined,
+        List<String> lost,
+        List<String> left,
+        boolean quorate,
+        List<Element> histories) {
+      this(leader, joined, lost, left, quorate, histories, List.of(), List.of());
     }
 
     /** Creates a change in which no joined node has retained its history. */
@@ -68,7 +85,7 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An executor reports the result of an action, or a changed result of a recurring operation.
+   * A node reports the result of an action, or a changed result of a recurring operation.
    *
    * @param key the key of the action that requested the operation
    * @param node the node on which it ran
@@ -228,40 +245,6 @@ public sealed interface Event extends Message {
   record FailureReported(String resource, String node) implements Event {
     public FailureReported {
       Require.name(resource, "resource");
-      Require.name(node, "node");
-    }
-  }
-
-  /**
-   * An executor started or reconnected. The controller probes the executor and clears the failures
-   * of its connection resource, which has the same name as the node.
-   */
-  record RemoteJoined(String node) implements Event {
-    public RemoteJoined {
-      Require.name(node, "node");
-    }
-  }
-
-  /**
-   * An executor is unreachable: its connection resource cannot be started anywhere, and its actions
-   * get no response. The event itself triggers no decision. A decision follows when the monitor of
-   * the connection resource fails.
-   *
-   * @param unknown true if the executor has not been probed since it joined, and so may be running
-   *     unknown resources
-   */
-  record RemoteLost(String node, boolean unknown) implements Event {
-    public RemoteLost {
-      Require.name(node, "node");
-    }
-  }
-
-  /**
-   * An executor is no longer expected to be online, because its connection was stopped or the
-   * executor is absent.
-   */
-  record RemoteLeft(String node) implements Event {
-    public RemoteLeft {
       Require.name(node, "node");
     }
   }

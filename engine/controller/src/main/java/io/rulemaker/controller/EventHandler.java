@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect.Note;
 import io.rulemaker.controller.status.EventRecorder;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.status.RecordedEvent.Failure;
 import java.time.Instant;
@@ -47,18 +48,6 @@ final class EventHandler {
       controller.abortAndDecide(DecisionCauses.of(e));
     } else if (event instanceof Event.FailureReported e) {
       reportFailure(e, step);
-    } else if (event instanceof Event.RemoteJoined e) {
-      results.abandon(e.node());
-      history.nodeJoined(e.node());
-      cib.remoteJoined(e.node());
-      controller.abortAndDecide("executor " + e.node() + " joined");
-    } else if (event instanceof Event.RemoteLost e) {
-      results.abandon(e.node());
-      recordDeparture(e.node());
-      cib.remoteLost(e.node(), e.unknown(), step.nowSeconds());
-    } else if (event instanceof Event.RemoteLeft e) {
-      results.abandon(e.node());
-      controller.abortAndDecide("executor " + e.node() + " left");
     } else if (event instanceof Event.OperationFinished e) {
       results.handleOperation(e, step);
     } else if (event instanceof Event.FencingFinished e) {
@@ -99,17 +88,14 @@ final class EventHandler {
     }
   }
 
-  private void recordDeparture(String executor) {
-    if (cib.isShuttingDown(executor)) {
-      history.nodeLeft(executor);
-    } else {
-      history.nodeLost(executor);
-    }
-  }
-
   private void changeMembership(Event.MembershipChanged event, Step step) {
     // Update the quorum flag first, because each entry of the event history records it.
     boolean quorumChanged = cib.setQuorate(event.quorate());
+    cib.syncExecutors();
+event.executors().forEach(cib::addExecutor);
+    for (String node : event.awaited()) {
+      cib.markNodeAwaited(node, step.nowSeconds());
+    }
     for (String node : event.lost()) {
       results.abandon(node);
       history.nodeLost(node);
@@ -124,6 +110,7 @@ final class EventHandler {
     }
     for (String node : event.joined()) {
       results.abandon(node);
+      ExecutorNodes.mark(cib.nodeState(node), event.executors().contains(node));
       boolean joined = join(node, event.historyOf(node), step);
       controller.abortAndDecide(joined ? node + " joined" : event.leader() + BECAME_LEADER);
     }
@@ -138,7 +125,7 @@ final class EventHandler {
     }
   }
 
-  /** Adds a member. Returns false if it was already a member under the previous leader. */
+  /** Adds a node. Returns false if it was already up under the previous leader. */
   private boolean join(String node, Element retained, Step step) {
     if (retained == null && history.isPresent(node)) {
       history.nodeLost(node); // The node restarted before a leader noticed its absence.

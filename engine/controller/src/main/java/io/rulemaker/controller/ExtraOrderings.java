@@ -1,9 +1,7 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph;
@@ -24,8 +22,6 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A promotion waits for the probes of its resource. Otherwise, clearing the history of a
  *       promoted instance could cause a second promotion before the probe rediscovers the first.
- *   <li>A promotion waits for the connection to an executor on which a probe has failed, because
- *       the failed instance may be promoted. The transition is then aborted to recover it first.
  *   <li>The deletion of a clone instance's history waits for its stop. Otherwise, if the stop does
  *       not run, the instance is probed and deleted again in an endless loop.
  * </ul>
@@ -33,19 +29,15 @@ import java.util.stream.Stream;
 final class ExtraOrderings {
   private final Map<Integer, Synapse> synapses = new HashMap<>();
   private final Map<String, List<GraphAction>> probesAndStops = new HashMap<>();
-  private final List<GraphAction> connections = new ArrayList<>();
-  private final WorkingCib cib;
 
-  private ExtraOrderings(WorkingCib cib) {
-    this.cib = cib;
-  }
+  private ExtraOrderings() {}
 
   /** Returns a graph with the additional dependencies, except those that would form a cycle. */
-  static TransitionGraph addTo(TransitionGraph graph, WorkingCib cib) {
+  static TransitionGraph addTo(TransitionGraph graph) {
     if (graph.synapses().stream().noneMatch(ExtraOrderings::mayWait)) {
       return graph;
     }
-    ExtraOrderings orderings = new ExtraOrderings(cib);
+    ExtraOrderings orderings = new ExtraOrderings();
     graph.synapses().forEach(orderings::index);
     return new TransitionGraph(
         graph.options(), graph.synapses().stream().map(orderings::extend).toList());
@@ -59,7 +51,7 @@ final class ExtraOrderings {
   private List<GraphAction> prerequisites(GraphAction action) {
     Stream<GraphAction> related = probesAndStops.getOrDefault(resource(action), List.of()).stream();
     return action.is(Task.PROMOTE)
-        ? Stream.concat(related.filter(GraphAction::isProbe), connections.stream()).toList()
+        ? related.filter(GraphAction::isProbe).toList()
         : related.filter(each -> each.is(Task.STOP) && each.node().equals(action.node())).toList();
   }
 
@@ -71,14 +63,7 @@ final class ExtraOrderings {
     }
     if (action.isProbe() || action.is(Task.STOP)) {
       probesAndStops.computeIfAbsent(resource(action), id -> new ArrayList<>()).add(action);
-    } else if (action.is(Task.START) && isExecutorWithFailedProbe(resource(action))) {
-      connections.add(action);
     }
-  }
-
-  private boolean isExecutorWithFailedProbe(String name) {
-    Element state = cib.status().find(name);
-    return state != null && StatusDocument.isExecutor(state) && cib.hasFailedProbe(name);
   }
 
   /** Returns the ID of an action's primitive, without the number of a unique clone instance. */

@@ -24,25 +24,6 @@ public final class FailCountAttributes {
     this.policies = policies;
   }
 
-  /** Records that a resource cannot be started on a node, so that no start is attempted. */
-  static void markStartImpossible(Element nodeState, String resource, long nowSeconds) {
-    String operation = resource + "#start_0";
-    StatusDocument.setTransientAttribute(nodeState, COUNT + operation, "INFINITY");
-    StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
-  }
-
-  /** Returns whether a resource is recorded as unable to start on a node. */
-  private static boolean isStartImpossible(Element nodeState, String resource) {
-    String count = StatusDocument.transientAttribute(nodeState, COUNT + resource + "#start_0");
-    return Score.text(Score.INFINITY).equals(count);
-  }
-
-  /** Returns whether a leader has marked an executor as lost, which prevents connecting to it. */
-  public static boolean isMarkedLost(Element cib, String executor) {
-    return StatusDocument.statesOf(cib).stream()
-        .anyMatch(state -> isStartImpossible(state, executor));
-  }
-
   /** Records a failed operation; the policies determine how much the fail count increases. */
   void count(
       Element nodeState, OperationRequest request, boolean startFailureIsFatal, long nowSeconds) {
@@ -90,7 +71,7 @@ public final class FailCountAttributes {
   /**
    * Clears the failures of a resource on a node, together with the last result of the failed
    * operation. Removing that result makes the next decision reschedule the operation. Otherwise a
-   * persistent failure would go unnoticed, because executors report only changed results.
+   * persistent failure would go unnoticed, because nodes report only changed results.
    *
    * @return whether a failure was recorded
    */

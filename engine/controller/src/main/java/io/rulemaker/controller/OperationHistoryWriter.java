@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Writes the results that executors report into the CIB status (L-20). */
+/** Writes the results that nodes report into the CIB status (L-20). */
 final class OperationHistoryWriter {
   private static final Set<Task> TASKS_WITHOUT_PENDING_ENTRY =
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
@@ -72,7 +72,7 @@ final class OperationHistoryWriter {
     cib.statusChanged();
   }
 
-  /** Records the result of an action, using the request that the executor actually ran. */
+  /** Records the result of an action, using the request that the node actually ran. */
   void recordResult(GraphAction action, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
     Element state = history.nodeState(action);
@@ -157,26 +157,6 @@ final class OperationHistoryWriter {
         }
         cib.statusChanged();
         return;
-      }
-    }
-    if (event.result().wasUndelivered()) {
-      rollBackInSavedHistories(cib, cib.status().operations(state, request.resource()), key);
-    }
-  }
-
-  /**
-   * Rolls back an undelivered action whose pending entry a later action has replaced. If that
-   * action is rolled back too, it would otherwise restore an entry that stays pending forever.
-   */
-  private static void rollBackInSavedHistories(
-      WorkingCib cib, List<Element> entries, TransitionKey key) {
-    for (Element entry : entries) {
-      TransitionKey own = TransitionKey.fromTransitionMagic(entry.get("transition-magic"));
-      Element before = HistoryWriter.isPending(entry) ? cib.savedHistory(own) : null;
-      if (before != null && key.equals(own)) {
-        restoreReplacedEntry(entry.parent(), entry, cib.takeSavedHistory(key));
-      } else if (before != null) {
-        rollBackInSavedHistories(cib, List.copyOf(before.children("lrm_rsc_op")), key);
       }
     }
   }

@@ -16,7 +16,7 @@ import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Processes the results that executors and fencers report (L-14, L-15, L-18). */
+/** Processes the results of operations and fencing actions (L-14, L-15, L-18). */
 final class ResultProcessor {
   private final Controller controller;
   private final WorkingCib cib;
@@ -86,42 +86,11 @@ final class ResultProcessor {
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
       controller.transition().confirm(action.id());
-      if (action.is(Task.STOP) && isRemoteNode(request.resource())) {
-        connectionStopped(request.resource());
-      } else if (action.is(Task.START) && isRemoteNode(request.resource())) {
-        connectionStarted(request.resource());
-      }
       return;
     }
     countFailure(request, step);
     controller.transition().fail(action.id());
     controller.requestDecision(DecisionCauses.of(request, result));
-  }
-
-  /**
-   * Requests a decision that stops the deleted resources of an executor. Without fencing, the
-   * scheduler ignores the history of a disconnected executor, and probes only configured resources.
-   * It also recovers a resource whose probe has failed only once the executor is connected.
-   */
-  private void connectionStarted(String executor) {
-    if (!controller.decision().fencingEnabled() && cib.hasOrphanedHistory(executor)) {
-      controller.requestDecision("executor " + executor + " may be running deleted resources");
-    }
-    if (cib.hasFailedProbe(executor)) {
-      controller.abortAndDecide("executor " + executor + " has failed resources");
-    }
-  }
-
-  /**
-   * Discards the history of a lost executor if there is no fencing to do that. Its resources now
-   * count as stopped, but the history would make them active again if a returning member still
-   * reported the connection as started.
-   */
-  private void connectionStopped(String executor) {
-    if (!controller.decision().fencingEnabled()
-        && FailCountAttributes.isMarkedLost(cib.element(), executor)) {
-      cib.forget(executor);
-    }
   }
 
   /**
@@ -135,9 +104,6 @@ final class ResultProcessor {
       controller
           .history()
           .operationSucceeded(request.resource(), request.node(), request.type(), request.meta());
-      if (request.is(Task.START) && isRemoteNode(request.resource())) {
-        controller.history().nodeJoined(request.resource());
-      }
     } else if (!request.is(Task.NOTIFY)
         && !request.is(Task.CANCEL)
         && (!request.probes() || OperationHistoryWriter.isProbeFailure(result.exitCode()))) {
@@ -164,10 +130,7 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     boolean bookkeeping = request.is(Task.CANCEL) || request.is(Task.DELETE);
     boolean cancelled = event.result().status() == ExecutionStatus.CANCELLED;
-    // Accept the rejection of an action on a remote node even if the member that held the
-    // connection was lost. Otherwise the action would stay pending.
-    boolean rejectedRemote = wasRejected(event.result()) && !request.node().equals(event.node());
-    if (!(cib.isMember(event.node()) || rejectedRemote) || bookkeeping || cancelled) {
+    if (!cib.isMember(event.node()) || bookkeeping || cancelled) {
       return;
     }
     if (wasRejected(event.result())) {
@@ -228,7 +191,7 @@ final class ResultProcessor {
   void handleFencing(FencingFinished event, Step step) {
     GraphAction action = controller.actionInFlight(event.key());
     if (action == null) {
-      handleExternalFencing(event, step);
+      handleExternalFencing(event);
     } else if (event.result().succeeded()) {
       failedFencings.remove(action.node());
       recordFencing(action, step);
@@ -238,13 +201,12 @@ final class ResultProcessor {
     }
   }
 
-  private void handleExternalFencing(FencingFinished event, Step step) {
+  private void handleExternalFencing(FencingFinished event) {
     if (event.confirmsTargetDown()) {
       String target = event.request().target();
       abandon(target);
       controller.history().nodeFenced(target);
       cib.markNodeDown(cib.nodeState(target));
-      markRemoteFenced(target, step);
       controller.abortAndDecide(target + " was fenced");
     }
   }
@@ -261,20 +223,6 @@ final class ResultProcessor {
     controller.history().nodeFenced(action.node());
     cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
     action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
-    markRemoteFenced(action.node(), step);
-  }
-
-  /** Marks a remote node as fenced, to distinguish it from one that was never seen. */
-  private void markRemoteFenced(String name, Step step) {
-    if (isRemoteNode(name)) {
-      cib.nodeState(name).set("node_fenced", Long.toString(step.nowSeconds()));
-    }
-  }
-
-  /** Returns whether the named node is a remote node; always false before the first decision. */
-  private boolean isRemoteNode(String name) {
-    var node = controller.decision() == null ? null : controller.decision().node(name);
-    return node != null && node.remoteNode();
   }
 
   private void fencingFailed(GraphAction action, FencingResult result, Step step) {

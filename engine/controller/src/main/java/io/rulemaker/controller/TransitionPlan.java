@@ -38,7 +38,6 @@ import java.util.Set;
  *     if none does within {@link WakeUp#HORIZON_SECONDS}
  * @param nodes the nodes, by name in lower case
  * @param resourceNames the ids and history ids of all resources
- * @param activeResources the ids of the resources that are active before the transition
  * @param activeInstances the history ids of the primitives that are active or still need a stop, by
  *     node
  * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
@@ -58,7 +57,6 @@ public record TransitionPlan(
     long wakeUpAt,
     Map<String, ObservedNode> nodes,
     Set<String> resourceNames,
-    Set<String> activeResources,
     Map<String, Set<String>> activeInstances,
     Set<String> unfencedResources,
     List<Problem> problems,
@@ -68,15 +66,12 @@ public record TransitionPlan(
   /**
    * A node as the scheduler saw it.
    *
-   * @param remoteNode whether it is a remote node, rather than a cluster node or a guest
-   * @param hasConnection whether a resource connects the cluster to it
+   * @param remote whether it is an executor or a guest node, rather than a member
    */
-  public record ObservedNode(
-      String name, boolean remoteNode, boolean hasConnection, boolean online, boolean unclean) {
+  public record ObservedNode(String name, boolean remote, boolean online, boolean unclean) {
 
     private static ObservedNode of(Node node) {
-      return new ObservedNode(
-          node.name, node.isRemoteNode(), node.connection() != null, node.online(), node.unclean());
+      return new ObservedNode(node.name, node.remote, node.online(), node.unclean());
     }
   }
 
@@ -90,13 +85,6 @@ public record TransitionPlan(
     for (Node node : cluster.nodes) {
       nodes.computeIfAbsent(key(node.name), name -> ObservedNode.of(cluster.nodes.named(name)));
     }
-    Set<String> active = new HashSet<>();
-    cluster.resourcesById.forEach(
-        (id, resource) -> {
-          if (!resource.seen.activeOn.isEmpty()) {
-            active.add(id);
-          }
-        });
     TimeDependence dependence = TimeDependence.of(cluster.policies);
     return new TransitionPlan(
         decision.graph(),
@@ -119,7 +107,6 @@ public record TransitionPlan(
         WakeUp.after(decision, dependence),
         nodes,
         ActionNames.resourceNames(cluster),
-        active,
         activeInstances(cluster),
         unfencedResources(cluster),
         List.copyOf(cluster.problems),

@@ -1,17 +1,15 @@
 package io.rulemaker.controller;
 
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.Integers;
-import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.status.HistoryEffects;
-import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -65,11 +63,6 @@ final class WorkingCib {
     savedHistories.put(key, history.copy());
   }
 
-  /** Returns the history saved before an action, or null if there is none. */
-  Element savedHistory(TransitionKey key) {
-    return savedHistories.get(key);
-  }
-
   /** Removes and returns the history saved before an action, or null if there is none. */
   Element takeSavedHistory(TransitionKey key) {
     return savedHistories.remove(key);
@@ -104,9 +97,11 @@ final class WorkingCib {
         // Drop the removed node's state, or the node would stay in the status output and be fenced
         // repeatedly.
         status.drop(node);
-      }
-    }
-  }
+      } }
+// A preview on a recorded Pacemaker cluster must keep its remote nodes.
+if ("rulemaker".equals(NameValueBlocks.get(cib.child("configuration").getOrCreateChild("crm_config"), "cluster_property_set", "cluster-infrastructure"))) {
+syncExecutors();
+}}
 
   /**
    * Updates node states to the currently configured node IDs, for example after an import. With an
@@ -134,6 +129,45 @@ final class WorkingCib {
         status.drop(name);
       }
     }
+  }
+
+  /**
+   * Gives each remote node in the configuration the state of an executor, and removes the states of
+   * deleted executors that are down.
+   */
+  void syncExecutors() {
+    Element configuration = cib.child("configuration");
+    Set<String> names = new LinkedHashSet<>();
+    configuration.childrenOf("nodes", "node").stream()
+        .filter(node -> "remote".equals(node.get("type")))
+        .forEach(node -> names.add(node.get("uname", node.id())));
+    configuration.childrenOf("resources").stream()
+        .filter(each -> ExecutorNodes.isConnection(each) && status.configuredId(each.id()) == null)
+        .forEach(connection -> names.add(connection.id()));
+    names.remove(null);
+    names.stream().filter(name -> !isExecutor(name)).forEach(this::addExecutor);
+    for (Element state : StatusDocument.statesOf(cib)) {
+      String name = state.get("uname");
+      if (ExecutorNodes.isExecutor(state)
+          && !names.contains(name)
+          && expectedDown(name)
+          && !isMember(name)) {
+        status.drop(name);
+      }
+    }
+  }
+
+  /** Marks a node as an executor. One that was never seen counts as down, and is not fenced. */
+  void addExecutor(String node) {
+    Element state = ExecutorNodes.mark(nodeState(node), true);
+    if (!state.has("join")) {
+      state.set("in_ccm", "0").set("crmd", "0").set("join", "down").set("expected", "down");
+    }
+  }
+
+  boolean isExecutor(String node) {
+    Element state = status.find(node);
+    return state != null && ExecutorNodes.isExecutor(state);
   }
 
   private static Set<String> nodes(Element configuration) {
@@ -186,13 +220,16 @@ final class WorkingCib {
     return status.nodeState(node);
   }
 
-  /** Returns the state of a member, adding the member to the configuration if it is new. */
+  /**
+   * Returns the state of a member or an executor. A new member is added to the configuration, and a
+   * new executor is scheduled once the leader has committed its entry.
+   */
   private Element member(String node) {
-    return status.resolveNodeState(node);
+    return isExecutor(node) ? nodeState(node) : status.resolveNodeState(node);
   }
 
   /**
-   * Records that a node is a member.
+   * Records that a member or an executor accepts actions.
    *
    * @param history the state that the node retained; null if it has none, in which case it is
    *     probed
@@ -200,7 +237,7 @@ final class WorkingCib {
    */
   boolean join(String node, Element history, long nowSeconds) {
     Element state = member(node);
-    boolean previouslySeen = state.has("in_ccm");
+    boolean previouslySeen = state.has("in_ccm") && !"pending".equals(state.get("join"));
     keepingLocks(
         state,
         () -> {
@@ -218,26 +255,6 @@ final class WorkingCib {
     return !wasMember;
   }
 
-  /**
-   * Records that an executor has joined. Discards its history and clears the failures of its
-   * connection resource.
-   */
-  void remoteJoined(String node) {
-    keepingLocks(status.nodeState(node, node), () -> resetRemoteState(node));
-    clearHistory(new Event.HistoryCleared(node, null, true));
-    status.nodeStates().forEach(each -> FailCountAttributes.clear(each, node));
-  }
-
-  private Element resetRemoteState(String node) {
-    Element state = status.nodeState(node, node);
-    status.forget(state);
-    state.set("expected", null); // The node may have been fenced earlier, but it is no longer down.
-    if (state.has("node_fenced")) {
-      state.set("node_fenced", "0");
-    }
-    return state;
-  }
-
   /** Keeps a node's shutdown locks across a change that discards or replaces its history. */
   private void keepingLocks(Element state, Runnable change) {
     List<Element> locks = LockedHistories.of(state);
@@ -247,30 +264,13 @@ final class WorkingCib {
         .forEach(lock -> LockedHistories.restore(status, state, lock));
   }
 
-  /** Discards the operation history and the transient attributes of a node. */
-  void forget(String node) {
-    status.forget(nodeState(node));
-    statusChanged();
-  }
-
-  /**
-   * Records that an executor is unreachable by marking its connection as failed on every member.
-   * Its resources can then be recovered without waiting for each member to try to connect.
-   *
-   * @param unknown whether the executor's resources are unknown; if so, its history is discarded
-   *     and it is fenced
-   */
-  void remoteLost(String node, boolean unknown, long nowSeconds) {
-    if (unknown) {
-      LostExecutors.mark(resetRemoteState(node));
-    } else if (!expectedDown(node)) {
-      LostExecutors.markIfPossiblyActive(status, node, isShuttingDown(node));
+  /** Records that an executor may be up. It keeps its history until it joins or is lost. */
+  void markNodeAwaited(String node, long nowSeconds) {
+    Element state = nodeState(node);
+    if (!isMember(node)) {
+      state.set("in_ccm", Long.toString(nowSeconds)).set("crmd", Long.toString(nowSeconds));
     }
-    for (Element state : status.nodeStates()) {
-      if ("member".equals(state.get("join"))) {
-        FailCountAttributes.markStartImpossible(state, node, nowSeconds);
-      }
-    }
+    state.set("join", "pending").set("expected", "member");
     statusChanged();
   }
 
@@ -306,12 +306,6 @@ final class WorkingCib {
     return state != null && "down".equals(state.get("expected"));
   }
 
-  boolean isShuttingDown(String node) {
-    Element state = status.find(node);
-    String since = state == null ? null : StatusDocument.transientAttribute(state, "shutdown");
-    return since != null && !since.equals("0");
-  }
-
   boolean isMember(String node) {
     Element state = status.find(node);
     return state != null && "member".equals(state.get("join"));
@@ -341,26 +335,6 @@ final class WorkingCib {
   void clearHistory(Event.HistoryCleared event) {
     cleaner.clear(event);
     statusChanged();
-  }
-
-  /** Returns whether a node has the history of a resource that is no longer configured. */
-  boolean hasOrphanedHistory(String node) {
-    Element state = status.find(node);
-    return state != null
-        && StatusDocument.historiesOf(state).stream()
-            .anyMatch(history -> !cleaner.isConfigured(history.id()));
-  }
-
-  /** Returns whether the latest probe of a resource on a node left the resource's role unknown. */
-  boolean hasFailedProbe(String node) {
-    Element state = status.find(node);
-    return state != null
-        && StatusDocument.historiesOf(state).stream()
-            .map(history -> history.child("lrm_rsc_op", "id", history.id() + "_last_0"))
-            .filter(entry -> entry != null && !HistoryWriter.isPending(entry))
-            .filter(entry -> Task.of(entry.get("operation", "")) == Task.MONITOR)
-            .map(entry -> Integers.parse(entry.get("rc-code"), ExitCode.ERROR))
-            .anyMatch(OperationHistoryWriter::isProbeFailure);
   }
 
   boolean isConfigured(String instance) {

@@ -9,9 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The messages exchanged between members. Requests to executors and fencers ({@code
- * PerformOperation}, {@code FenceNode}, {@code LetLeave}) are sent unwrapped. Sender and receiver
- * share the elements in a message, so neither may modify them or attach them to a document.
+ * The messages exchanged between members. Actions ({@code PerformOperation}, {@code FenceNode},
+ * {@code LetLeave}) are sent unwrapped. Sender and receiver share the elements in a message, so
+ * neither may modify them or attach them to a document.
  */
 public sealed interface MemberMessage extends Message {
 
@@ -19,6 +19,7 @@ public sealed interface MemberMessage extends Message {
   static boolean isAllowedFromExecutor(Message message) {
     return message instanceof Report
         || message instanceof RegisterExecutor
+        || message instanceof LeaveRequest
         || message instanceof ForwardRequest;
   }
 
@@ -70,9 +71,8 @@ public sealed interface MemberMessage extends Message {
    * @param statusNumber the number of the last update in that copy
    * @param status its copy of the status if the candidate may lack it; null otherwise
    * @param acknowledged the number of its last report known to be acknowledged by a leader
-   * @param reports the unacknowledged reports of its executor and fencer, oldest first
-   * @param pendingActions the keys of the actions pending on its executor; null if sent by an older
-   *     release
+   * @param reports its unacknowledged reports, oldest first
+   * @param pendingActions the keys of the actions pending on it; null if sent by an older release
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    * @param holds the resources that may be active on it, after all of its reports
    */
@@ -346,9 +346,10 @@ public sealed interface MemberMessage extends Message {
 
     /** Returns whether the report concerns only the given node. */
     public boolean isAbout(String node) {
-      return event instanceof Event.OperationFinished end && end.request().node().equals(node)
-          || event instanceof Event.AttributeChanged change && change.node().equals(node)
-          || event instanceof Event.RemoteJoined joined && joined.node().equals(node);
+      return event instanceof Event.OperationFinished end
+              && end.request().node().equals(node)
+              && end.node().equals(node)
+          || event instanceof Event.AttributeChanged change && change.node().equals(node);
     }
   }
 
@@ -384,27 +385,30 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Registers an executor with a leader. The executor has already persisted this leader's term.
+   * Registers an executor with a leader, as a {@link VoteResponse} does for a member. The executor
+   * has already persisted this leader's term.
    *
    * @param instance distinguishes this run of its service from earlier ones
-   * @param acknowledged the number of its last report known to be acknowledged by a leader; it
-   *     retains only later reports
-   * @param lastReport the number of its last report; the executor will resend all reports after
-   *     {@code acknowledged}
+   * @param leaving whether it was asked to shut down
+   * @param acknowledged the number of its last report known to be acknowledged by a leader
+   * @param reports its unacknowledged reports, oldest first
    * @param busyResources the resources that have pending actions on the executor
    * @param holds the resources that may be active on the executor, after all of its reports
    */
   record RegisterExecutor(
       long term,
       String instance,
+      boolean leaving,
       long acknowledged,
-      long lastReport,
+      List<Report> reports,
       List<String> busyResources,
       List<Hold> holds)
       implements MemberMessage {
+
     public RegisterExecutor {
       Require.term(term, "term");
       Require.name(instance, "instance");
+      reports = Require.copyOrEmpty(reports, "reports");
       busyResources = Require.copyOrEmpty(busyResources, "busyResources");
       holds = Require.copyOrEmpty(holds, "holds");
     }
@@ -418,6 +422,7 @@ public sealed interface MemberMessage extends Message {
    * @param reportsLost whether the executor's earlier reports were lost, so that it must probe the
    *     resources that it started
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
+   * @param probed whether the executor has been probed for every resource that may run on it
    */
   record RegisterExecutorResponse(
       long term,
@@ -425,19 +430,10 @@ public sealed interface MemberMessage extends Message {
       long acknowledged,
       String noQuorumPolicy,
       boolean reportsLost,
-      Boolean storageFencing)
+      Boolean storageFencing,
+      boolean probed)
       implements MemberMessage {
     public RegisterExecutorResponse {
-      Require.name(instance, "instance");
-    }
-  }
-
-  /**
-   * Notifies an executor that it has been probed for every resource that may run on it. From then
-   * on, the executor knows which resources are active from the results of its own actions.
-   */
-  record ExecutorProbed(long term, String instance) implements MemberMessage {
-    public ExecutorProbed {
       Require.name(instance, "instance");
     }
   }

@@ -72,10 +72,10 @@ public sealed interface MemberOutput {
     }
   }
 
-  /** Makes the local executor reject actions from all terms lower than the given term. */
+  /** Makes this node reject actions from all terms lower than the given term. */
   record AdvanceTerm(long term) implements MemberOutput {}
 
-  /** Dispatches an action to the local executor, which also checks the term. */
+  /** Dispatches an action to the local {@code LocalExecutor}, which also checks the term. */
   record Perform(Effect.PerformOperation action) implements MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {
@@ -115,8 +115,7 @@ public sealed interface MemberOutput {
   record CancelTimer(String timer) implements MemberOutput {}
 
   /**
-   * Shuts down this node: the executor rejects all actions, the link is closed, and the service
-   * exits.
+   * Shuts down this node: all actions are rejected, the link is closed, and the service exits.
    *
    * @param clean whether its resources have stopped; if not, the service must exit immediately
    * @param fenced whether the node was fenced; if so, the service must not restart automatically

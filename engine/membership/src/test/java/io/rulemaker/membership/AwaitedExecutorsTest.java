@@ -18,24 +18,19 @@ class AwaitedExecutorsTest {
   private static final String PLACES =
       """
       <constraints><rsc_location id="l" rsc="db" score="100" node="x"/>
-      <rsc_location id="l-x" rsc="x" score="200" node="HOST"/>
-      <rsc_location id="l-y" rsc="y" score="200" node="HOST"/></constraints>
+      </constraints>
       """;
 
   /**
-   * Returns a cluster with members a, b and c, and executors x and y connected to c. The resource
-   * db runs on x.
+   * Returns a cluster with members a, b and c, and executors x and y. The resource db runs on x.
    */
   private static ScriptedCluster cluster(boolean startupFencing) {
-    return cluster(startupFencing, "c");
-  }
 
-  private static ScriptedCluster cluster(boolean startupFencing, String host) {
     String options =
         "<nvpair id=\"o-9\" name=\"startup-fencing\" value=\"" + startupFencing + "\"/>";
     String cib =
         ScriptedCluster.cib(true)
-            .replace("<constraints/>", PLACES.replace("HOST", host))
+            .replace("<constraints/>", PLACES)
             .replace("</cluster_property_set>", options + "</cluster_property_set>");
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
     cluster.addExecutor("x");
@@ -71,20 +66,18 @@ class AwaitedExecutorsTest {
 
   @Test
   void doesNotFenceExecutorThatReconnectsWithinGracePeriod() {
-    for (String host : List.of("a", "c")) {
-      ScriptedCluster cluster = cluster(true, host);
-      failOver(cluster, "x", "y");
-      long starts = performed(cluster, "start", "db");
-      cluster.run(ScriptedCluster.LEASE_MS / 2);
-      cluster.heal();
-      cluster.settle();
-      cluster.run(5_000);
-      assertTrue(isFenced(cluster, "a"));
-      assertFalse(isFenced(cluster, "x") || isFenced(cluster, "y"), cluster.fenced.toString());
-      assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
-      assertEquals(starts, performed(cluster, "start", "db"));
-      assertEquals(0, performed(cluster, "stop", "db"));
-    }
+    ScriptedCluster cluster = cluster(true);
+    failOver(cluster, "x", "y");
+    long starts = performed(cluster, "start", "db");
+    cluster.run(ScriptedCluster.LEASE_MS / 2);
+    cluster.heal();
+    cluster.settle();
+    cluster.run(5_000);
+    assertTrue(isFenced(cluster, "a"));
+    assertFalse(isFenced(cluster, "x") || isFenced(cluster, "y"), cluster.fenced.toString());
+    assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
+    assertEquals(starts, performed(cluster, "start", "db"));
+    assertEquals(0, performed(cluster, "stop", "db"));
   }
 
   @Test
@@ -151,7 +144,7 @@ class AwaitedExecutorsTest {
   /** The leader keeps making decisions while it waits for an executor. */
   @Test
   void fencesLostMemberImmediatelyWhileWaitingForExecutor() {
-    ScriptedCluster cluster = cluster(true, "a");
+    ScriptedCluster cluster = cluster(true);
     cluster.partition(List.of("x"), List.of("a", "b", "c", "y"));
     restartAllMembers(cluster);
     cluster.until(() -> cluster.machine("a").state().leader() != null);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.StatusDocument;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -116,23 +117,9 @@ class CutOffTest {
     assertFalse(cib.contains("fail-count-x"), cib);
   }
 
-  /**
-   * Returns whether the last recorded operation on the executor's connection is a successful start.
-   */
   private static boolean isConnected(ScriptedCluster cluster, String executor) {
-    boolean[] connected = new boolean[1];
-    cluster
-        .machine("a")
-        .state()
-        .cib()
-        .child("status")
-        .walk(
-            entry ->
-                connected[0] |=
-                    entry.is("lrm_rsc_op")
-                        && entry.id().equals(executor + "_last_0")
-                        && "start".equals(entry.get("operation"))
-                        && "0".equals(entry.get("rc-code")));
-    return connected[0];
+    return StatusDocument.stateOf(cluster.machine("a").state().cib(), executor)
+        .filter(state -> "member".equals(state.get("join")))
+        .isPresent();
   }
 }

@@ -2,13 +2,13 @@ package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationResult;
@@ -44,8 +44,8 @@ class ExecutorAloneTest {
     PerformOperation stop = x.dispatch("stop", "db");
     x.complete(stop, ExitCode.OK);
     x.receive(stop);
-    x.permitLeave();
-    assertNotNull(x.left);
+    x.probed().isolate().requestShutdown();
+    assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -108,8 +108,13 @@ class ExecutorAloneTest {
     x.acceptLeader(LoneExecutor.TERM + 64);
     x.complete(x.next(), ExitCode.OK);
     assertEquals(List.of(), x.requested());
-    assertNotEquals("x#1", x.instance(), "a new instance makes the leader probe the local changes");
-    assertTrue(x.startedProbeRequested, "resources that are no longer configured are probed too");
+    x.sent.clear();
+    x.receiveHeartbeat(LoneExecutor.TERM + 128);
+    List<MemberMessage.Report> reports =
+        x.sent(MemberMessage.RegisterExecutor.class).get(0).reports();
+    Event.OperationFinished last =
+        (Event.OperationFinished) reports.get(reports.size() - 1).event();
+    assertEquals("db_stop_0", last.request().key(), "the leader learns of the local stop");
   }
 
   @Test
@@ -146,7 +151,9 @@ class ExecutorAloneTest {
   @Test
   void ignoresProbeConfirmationMeantForAnotherServiceInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
-    x.receive(new MemberMessage.ExecutorProbed(LoneExecutor.TERM, "x#0"));
+    x.receive(
+        new MemberMessage.RegisterExecutorResponse(
+            LoneExecutor.TERM, "x#0", 0, null, false, false, true));
     x.isolate();
     x.requestShutdown();
     assertFalse(x.left.clean(), x.left.reason());
@@ -185,23 +192,28 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void stopsResourceWhoseStartCompletesAfterPermissionToLeave() {
-    LoneExecutor x = new LoneExecutor("stop");
-    PerformOperation start = x.dispatch("start", "db");
-    x.permitLeave();
-    assertNull(x.left);
-    x.complete(start, ExitCode.OK);
-    x.complete(x.next(), ExitCode.OK);
-    assertTrue(x.left.clean(), x.left.reason());
-  }
+  void namesWhatItLeavesRunningAndAcceptsNoFurtherActions() {
+    LoneExecutor x = new LoneExecutor("stop").runs("db");
+    PerformOperation earlier = x.dispatch("monitor", "ip");
+    x.complete(earlier, ExitCode.NOT_RUNNING);
 
-  @Test
-  void ignoresInconclusiveProbeWhenLeaderPermitsLeaving() {
-    LoneExecutor x = new LoneExecutor("stop");
-    x.complete(x.dispatch("monitor", "db"), TIMED_OUT);
     x.permitLeave();
+    x.receive(
+        new PerformOperation(
+            new TransitionKey(9, 1, 0, "a"),
+            LoneExecutor.TERM,
+            "x",
+            earlier.request().withTask("start")));
+
     assertEquals(List.of(), x.requested());
-    assertTrue(x.left.clean(), x.left.reason());
+    assertEquals(
+        List.of("db"),
+        x.sent(MemberMessage.LeaveRequest.class).get(0).holds().stream()
+            .map(Hold::resource)
+            .toList());
+    assertNull(x.left, "the leader must first record what is left running");
+    x.confirmLeave();
+    assertTrue(x.left.clean() && x.left.reason().endsWith("here: db"), x.left.reason());
   }
 
   @Test
@@ -214,7 +226,7 @@ class ExecutorAloneTest {
     x.sent.clear();
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false));
+            LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false, false));
     Command command = new Command.SubmitEvent(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
@@ -236,7 +248,7 @@ class ExecutorAloneTest {
     assertFalse(x.startedProbeRequested);
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.TERM + 64, x.instance(), 1, "ignore", true, false));
+            LoneExecutor.TERM + 64, x.instance(), 1, "ignore", true, false, false));
     assertTrue(x.startedProbeRequested);
   }
 }

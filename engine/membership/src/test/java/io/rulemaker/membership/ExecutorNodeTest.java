@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests executors, which are scheduled as remote nodes and follow the leader of a quorate partition
- * (L-38).
- */
+/** Tests executors, which have no vote and follow the leader of a quorate partition (L-38). */
 class ExecutorNodeTest {
   private static final String ONLY_EXECUTORS =
       """
@@ -53,7 +50,7 @@ class ExecutorNodeTest {
    */
   @Test
   void registersExecutorThatHasHigherTermThanLeader() {
-    ScriptedCluster cluster = cluster(true);
+    ScriptedCluster cluster = cluster(false);
     Machine executor = host(cluster);
     MemberDocument stored = executor.disk();
     executor.powerOff();
@@ -72,6 +69,13 @@ class ExecutorNodeTest {
   private static Machine other(ScriptedCluster cluster, Machine executor) {
     return cluster.machine(executor.name.equals("x") ? "y" : "x");
   }
+
+/** Restarts the service of an executor, which rejoins because it cannot be fenced. */
+private static void restartService(ScriptedCluster cluster, Machine executor) {
+cluster.fencingWorks(false);
+executor.kill();
+executor.start();
+}
 
   /** Queries the cluster state through an executor, which forwards the request to the leader. */
   private static Reply.State state(Machine executor) {
@@ -133,57 +137,6 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void doesNotRestartRecoveredResourceWhenMemberWithStaleConnectionReturns() {
-    ScriptedCluster cluster = cluster(false);
-    Machine host = host(cluster);
-    Machine member = cluster.machine(memberConnectedTo(cluster, host));
-    member.pause(true);
-    cluster.settle();
-    host.powerOff();
-    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
-    cluster.settle();
-    cluster.performed.clear();
-
-    member.pause(false);
-    cluster.settle();
-
-    assertEquals(List.of(), performed(cluster, "stop"));
-    assertEquals(Set.of(other(cluster, host).name), cluster.nodesOf("db"));
-  }
-
-  /** Without fencing, the scheduler reads an executor's history only once it is connected. */
-  @Test
-  void stopsResourceThatWasDeletedBeforeConnectionToItsExecutorStarted() {
-    ScriptedCluster cluster = cluster(false);
-    Machine host = host(cluster);
-    Machine leader = cluster.machine("a");
-    Element withoutDb = leader.state().cib().child("configuration").copy();
-    withoutDb.child("resources").removeChildren(resource -> resource.id().equals("db"));
-    withoutDb.child("constraints").removeChildren(constraint -> true);
-    cluster.partition(List.of(host.name), List.of("a", "b", "c"));
-    cluster.settle();
-    cluster.setProperty("stop-all-resources", "true");
-    cluster.settle();
-    cluster.heal();
-    cluster.settle();
-    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
-
-    leader.answer(new Command.ChangeConfiguration(null, withoutDb, "delete db", "the test"));
-    cluster.settle();
-
-    assertEquals(Set.of(), cluster.nodesOf("db"));
-  }
-
-  private static String memberConnectedTo(ScriptedCluster cluster, Machine executor) {
-    return cluster.performed.stream()
-        .filter(action -> action.request().resource().equals(executor.name))
-        .filter(action -> action.request().task().equals("start"))
-        .reduce((earlier, later) -> later)
-        .orElseThrow()
-        .node();
-  }
-
-  @Test
   void doesNotRestartResourcesAfterLeaderFailover() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
@@ -237,12 +190,10 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void probesRestartedExecutor() {
-    ScriptedCluster cluster = cluster(false);
+  void probesRestartedExecutor() { ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.performed.clear();
-    host.kill();
-    host.start();
+    restartService(cluster, host);
     cluster.settle();
     cluster.run(5_000);
     assertEquals(Set.of(host.name), cluster.nodesOf("db"), cluster.describe());
@@ -357,8 +308,7 @@ class ExecutorNodeTest {
   void shutsDownGracefullyWithoutLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
-    host.kill(); // After the restart, a probe finds the running resource.
-    host.start();
+    restartService(cluster, host); // After the restart, a probe finds the running resource.
     cluster.settle();
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS / 2);
@@ -391,12 +341,11 @@ class ExecutorNodeTest {
     cluster.startAll();
     cluster.settle();
     cluster.until(() -> x.running().contains("db"));
-    x.kill();
     cluster
         .virtual
         .actualState()
         .place("x", "web", Service.RUNNING); // Simulate that web was started on x.
-    x.start();
+    restartService(cluster, x);
     cluster.performed.clear();
     cluster.until(() -> performedOn(cluster, "x").size() == 1);
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
@@ -505,12 +454,9 @@ class ExecutorNodeTest {
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
     cluster.fencingWorks(false);
     cluster.machine("b").diskWorks(false);
-    cluster.performed.clear();
-    x.start();
-    cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::probesXOnB));
-    cluster.run(15);
     // Cut the links to b, so that b does not learn what runs on x.
     List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b"));
+    x.start();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
     assertEquals("a b c x y", cluster.machine("c").disk().cib().get("nodes-up"));
@@ -533,9 +479,5 @@ class ExecutorNodeTest {
     cluster.machine("b").answer(new Command.FenceNow("x", "off"));
     cluster.settle();
     assertEquals(Set.of("y"), cluster.nodesOf("db"), cluster.describe());
-  }
-
-  private static boolean probesXOnB(PerformOperation action) {
-    return action.node().equals("b") && action.request().key().equals("x_monitor_0");
   }
 }

@@ -30,9 +30,9 @@ class ExecutorPromotionTest {
       </constraints>
       """;
 
-  /** The failed probe hides that the instance is promoted, and precedes the connection's start. */
+  /** The failed probe hides that the instance is promoted. */
   @Test
-  void promotionWaitsForRecoveryOfFailedInstanceOnUnconnectedExecutor() {
+  void promotionWaitsForRecoveryOfFailedInstanceOnExecutor() {
     String cib =
         ScriptedCluster.cib(true)
             .replace("<resources>", RESOURCES)
@@ -47,7 +47,7 @@ class ExecutorPromotionTest {
     cluster.settle();
     assertEquals(Set.of("x"), actual.promotedNodesOf("sql"));
 
-    cluster.virtual.setDecisionDuration(100); // The probe ends before the connection starts.
+    cluster.virtual.setDecisionDuration(100); // The probe ends during a decision.
     actual.arm(new AgentFault("sql", "x", "probe", ExitCode.ERROR, false, "", 1));
     MEMBERS.forEach(member -> cluster.machine(member).kill());
     MEMBERS.forEach(member -> cluster.machine(member).start());

@@ -44,7 +44,7 @@ class FencedExecutorTest {
     assertEquals(List.of("off " + host.name), fencings());
   }
 
-  /** The executor's connection fails while the fencing is still in progress. */
+  /** The executor is lost while the fencing is still in progress. */
   @Test
   void fencesOnceWhenLossDetectionPrecedesConfirmation() {
     begin();
@@ -94,10 +94,7 @@ class FencedExecutorTest {
     assertEquals(Set.of(host.name), cluster.nodesOf("db"), "db is still running there");
   }
 
-  /**
-   * Reboots the executor so quickly that it rejoins before the members detect its loss or the fence
-   * device reports success.
-   */
+  /** Reboots the executor so quickly that it rejoins before the fence device reports success. */
   private static long rebootUnnoticed() {
     begin();
     other.powerOff();
@@ -109,7 +106,7 @@ class FencedExecutorTest {
       cluster.run(1);
     }
     host.start();
-    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(host.name)));
+    cluster.until(() -> host.answer(new Command.Query()) instanceof Reply.State);
     assertNull(cluster.machine("b").reply(request));
     assertEquals(List.of("reboot " + host.name), fencings());
     return request;

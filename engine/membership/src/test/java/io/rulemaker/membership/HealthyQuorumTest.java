@@ -306,40 +306,20 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void movesResourcesToAndFromAnExecutorWhileItsConnectionMigrates() throws Exception {
+  void movesResourcesToAndFromAnExecutor() throws Exception {
     executors = List.of("x1");
     start(
         3,
         DEVICE
             + DB_ON_N2
             + "primitive app Dummy\nlocation edge app 100: x1\norder app-first app db\n");
-    String holder =
-        cluster.leader().state().cib().child("status").children("node_state").stream()
-            .filter(state -> holdsConnection(state, "x1"))
-            .findFirst()
-            .orElseThrow()
-            .get("uname");
 
     change(
-        new ConfigurationEdit(cluster.leader().state().cib())
-            .move("db", "x1")
-            .move("app", "n2")
-            .ban("x1", holder));
+        new ConfigurationEdit(cluster.leader().state().cib()).move("db", "x1").move("app", "n2"));
     cluster.pass(30_000);
 
     assertEquals(Set.of("x1"), cluster.actualState().nodesOf("db"));
     assertEquals(Set.of("n2"), cluster.actualState().nodesOf("app"));
-  }
-
-  private static boolean holdsConnection(Element nodeState, String executor) {
-    List<Element> monitors = new ArrayList<>();
-    nodeState.walk(
-        entry -> {
-          if (entry.get("operation_key", "").matches(executor + "_monitor_[1-9].*")) {
-            monitors.add(entry);
-          }
-        });
-    return !monitors.isEmpty();
   }
 
   private void setBatchLimit(String value) {

@@ -37,7 +37,8 @@ class ImplausibleTermTest {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (int bits = 30; bits < 50; bits++) {
       Message registration =
-          new MemberMessage.RegisterExecutor(1L << bits, "x#1", 0, 0, List.of(), List.of());
+          new MemberMessage.RegisterExecutor(
+              1L << bits, "x#1", false, 0, List.of(), List.of(), List.of());
       cluster
           .machine(cluster.machine("a").state().leader())
           .step(new MemberInput.MessageReceived("x", registration));

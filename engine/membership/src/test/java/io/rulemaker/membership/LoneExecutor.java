@@ -63,7 +63,7 @@ final class LoneExecutor {
     acceptLeader(TERM);
     receive(
         new MemberMessage.RegisterExecutorResponse(
-            TERM, node.instance(), 1, noQuorumPolicy, false, false));
+            TERM, INSTANCE, 0, noQuorumPolicy, false, false, false));
   }
 
   /** Delivers a view and heartbeats from the leader in the given term. */
@@ -93,12 +93,13 @@ final class LoneExecutor {
   }
 
   String instance() {
-    return node.instance();
+    return INSTANCE;
   }
 
   /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
-    receive(new MemberMessage.ExecutorProbed(TERM, node.instance()));
+    receive(
+        new MemberMessage.RegisterExecutorResponse(TERM, INSTANCE, 0, null, false, false, true));
     return this;
   }
 
@@ -116,7 +117,7 @@ final class LoneExecutor {
             0,
             "x",
             Map.of(),
-            Map.of(),
+            Map.of("promoted_max", "1"),
             20_000,
             0);
     receive(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), TERM, "x", request));
@@ -160,6 +161,14 @@ final class LoneExecutor {
 
   void permitLeave() {
     receive(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), TERM, "x"));
+  }
+
+  void confirmLeave() {
+    receive(new MemberMessage.LeaveResponse(TERM, INSTANCE));
+  }
+
+  <T> List<T> sent(Class<T> type) {
+    return sent.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /** Returns the requested actions, each as {@code TASK RESOURCE}. */

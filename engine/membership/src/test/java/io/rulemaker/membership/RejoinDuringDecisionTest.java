@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import java.util.List;
 import java.util.Set;
@@ -33,15 +32,12 @@ class RejoinDuringDecisionTest {
     startWithDbOn("x", false);
 
     cluster.virtual.setDecisionDuration(DECISION_MS);
-    cluster.partition(List.of("x"), MEMBERS);
-    // The first decision only stops the connection. The second one starts db on a member.
-    cluster.until(() -> cluster.performed.stream().anyMatch(this::stopsConnection));
+    awaitDecisionAfter(() -> cluster.partition(List.of("x"), MEMBERS));
     cluster.heal();
 
     assertRunsOnlyOn("x");
   }
 
-  /** The rejoin discards the history that shows db as active on the executor. */
   @Test
   void fencesExecutorThatRejoinsAndIsLostAgainDuringOneDecision() {
     startWithDbOn("x", true);
@@ -78,10 +74,6 @@ class RejoinDuringDecisionTest {
     cluster.startAll();
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of(node)));
     cluster.settle();
-  }
-
-  private boolean stopsConnection(PerformOperation action) {
-    return action.request().key().equals("x_stop_0");
   }
 
   /** Waits until the leader has begun the decision that an event causes. */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.LostExecutors;
+import io.rulemaker.controller.status.StatusDocument;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,13 +84,12 @@ class UnfencedExecutorTest {
     loseExecutor();
     submit(new Event.HistoryCleared(null, "x", false));
     submit(new Event.HistoryCleared(null, null, false));
-    cluster.run(10_000); // Each member tries to connect to the executor.
 
     assertRecoveredOnlyAfterFencing();
   }
 
   @ParameterizedTest
-  @CsvSource({"x, nodes", "x, resources", "c, nodes"})
+  @CsvSource({"x, nodes", "c, nodes"})
   void entriesOfLostNodeCannotBeDeletedUntilItIsDown(String node, String section) {
     cluster.machine(node).kill();
     cluster.until(() -> !cluster.fenced.isEmpty());
@@ -115,11 +114,12 @@ class UnfencedExecutorTest {
     cluster.machine("a").pause(false);
     cluster.settle();
 
-    assertFalse(LostExecutors.isMarked(cluster.machine("b").state().cib(), "x"));
+    assertFalse(
+        StatusDocument.isLost(
+            StatusDocument.stateOf(cluster.machine("b").state().cib(), "x").orElseThrow()));
     assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
   }
 
-  /** The probes on the executor must not keep its connection monitor from starting. */
   @Test
   void detectsLossOfExecutorWhileItsProbesExhaustBatchLimit() {
     cluster.fencingWorks(true);

@@ -367,7 +367,6 @@ public final class NodeService {
 
   private void onView(ClusterView view) {
     watchdog.join();
-    worker.onView(view);
     String status = "Disconnected from the brokers; reconnecting";
     if (!view.cutOff()) {
       // Log only while connected, because the bus itself logs that this node is isolated.

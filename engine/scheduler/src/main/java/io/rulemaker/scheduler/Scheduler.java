@@ -4,6 +4,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.act.RemoteConnections;
 import io.rulemaker.scheduler.act.ResourceActions;
 import io.rulemaker.scheduler.config.ConfigurationReader;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.fence.FencingActions;
 import io.rulemaker.scheduler.graph.GraphBuilder;
 import io.rulemaker.scheduler.model.Cluster;
@@ -130,6 +131,7 @@ public final class Scheduler {
 
   private static Decision plan(
       Cluster cluster, ScoreListener scores, Function<Cluster, TransitionGraph> graphBuilder) {
+    ExecutorNodes.hideConnections(cluster);
     Constraints.read(cluster);
     NodeCriteria.apply(cluster);
     ImplicitOrderings.add(cluster);

@@ -4,7 +4,6 @@ import io.rulemaker.agents.LocalExecutor;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -14,7 +13,6 @@ import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.FencingConfiguration;
 import io.rulemaker.fencing.LocalFencer;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
@@ -23,7 +21,6 @@ final class ActionRunner {
   private final SimulatedMachine machine;
   private final SimulatedProcess process;
   private final Consumer<Event> results;
-  private final ConnectionAgent connections;
   private final LocalExecutor executor;
   private final LocalFencer fencer;
 
@@ -36,7 +33,6 @@ final class ActionRunner {
     this.results = results;
     MemberDocument stored = machine.disk().durable();
     this.configuration = stored == null ? null : stored.cib();
-    this.connections = new ConnectionAgent(process);
     this.executor =
         new LocalExecutor(
             this::runAgent,
@@ -55,23 +51,20 @@ final class ActionRunner {
     return fencer;
   }
 
-  ConnectionAgent connections() {
-    return connections;
-  }
-
   void setConfiguration(Element cib) {
     configuration = cib;
   }
 
   private void runAgent(OperationRequest request, Consumer<OperationResult> whenDone) {
-    Executor agents = request.agent().isRemoteConnection() ? connections : machine.agents();
-    agents.perform(
-        request,
-        result -> {
-          // A paused service notices the end of the agent late.
-          long beganMs = machine.nowMs() - result.execTimeMs();
-          process.runWhenIdle(() -> whenDone.accept(result.after(machine.nowMs() - beganMs)));
-        });
+    machine
+        .agents()
+        .perform(
+            request,
+            result -> {
+              // A paused service notices the end of the agent late.
+              long beganMs = machine.nowMs() - result.execTimeMs();
+              process.runWhenIdle(() -> whenDone.accept(result.after(machine.nowMs() - beganMs)));
+            });
   }
 
   /**

@@ -154,7 +154,6 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             tickWatchdog();
           }
           viewMembers = view.members();
-          actions.connections().see(viewMembers);
           step(new MemberInput.ViewChanged(view));
         });
   }
@@ -323,7 +322,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     if (!action.equals(peerMessage)) {
       notifySent(action);
     }
-    String executorInstance = member instanceof ExecutorNode node ? node.instance() : null;
+    String executorInstance = member instanceof ExecutorNode ? instance : null;
     cluster.notifyWatchers(watcher -> watcher.ordered(executorInstance, action));
     actions.executor().perform(action);
   }
@@ -360,12 +359,6 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Returns the production objects that hold the state of this service, to measure their size. */
   public List<Object> productionObjects() {
-    return Arrays.asList(
-        member,
-        decider.session(),
-        actions.executor(),
-        actions.fencer(),
-        actions.connections(),
-        clients);
+    return Arrays.asList(member, decider.session(), actions.executor(), actions.fencer(), clients);
   }
 }

@@ -16,7 +16,6 @@ import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Scheduler;
@@ -184,7 +183,6 @@ final class BenchNetwork implements AutoCloseable {
     final ExecutorService thread;
     final Set<String> running = ConcurrentHashMap.newKeySet();
     final Map<Long, Consumer<Reply>> pendingRequests = new HashMap<>();
-    final ConnectionAgent connections = new ConnectionAgent(taskTimer());
     final LocalExecutor executor;
     private final MemberChannel channel;
     private final SchedulerSession scheduler =
@@ -200,14 +198,7 @@ final class BenchNetwork implements AutoCloseable {
       this.participant = participant;
       this.thread = participant instanceof ExecutorNode ? executorThread : memberThread;
       this.channel = channels == null ? null : channels.apply(name);
-      Executor agents =
-          (request, whenDone) -> {
-            if (request.agent().isRemoteConnection()) {
-              connections.perform(request, whenDone);
-            } else {
-              whenDone.accept(result(request));
-            }
-          };
+      Executor agents = (request, whenDone) -> whenDone.accept(result(request));
       this.executor =
           new LocalExecutor(
               agents,
@@ -266,7 +257,6 @@ final class BenchNetwork implements AutoCloseable {
       thread.execute(
           () -> {
             seen = view.members();
-            connections.see(seen);
             step(new MemberInput.ViewChanged(view));
           });
     }
@@ -307,7 +297,7 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.AdvanceTerm advance) {
         executor.advanceTerm(advance.term());
       } else if (output instanceof MemberOutput.Perform perform) {
-        if (leads && ConnectionAgent.hasSideEffects(perform.action().request())) {
+        if (leads && !perform.action().request().probes()) {
           channel.confirm(() -> executor.perform(perform.action()));
         } else {
           executor.perform(perform.action());

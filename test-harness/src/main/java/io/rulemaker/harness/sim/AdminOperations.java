@@ -101,11 +101,11 @@ final class AdminOperations {
       define("MemberChanges.leave", 2, t -> MemberChanges.leave(t.node()));
   static final AdminOperation DELETE_NODE =
       define("NodeChanges.delete", 2, t -> NodeChanges.delete(t.nodes()));
-  static final AdminOperation DELETE_CONNECTION =
+  static final AdminOperation DELETE_EXECUTOR =
       define(
-          "ConfigurationChanges.delete connection",
+          "NodeChanges.delete executor",
           6,
-          t -> t.machine().votes() ? null : ConfigurationChanges.delete(t.nodes()),
+          t -> t.machine().votes() ? null : NodeChanges.delete(t.nodes()),
           DELETE_NODE);
 
   /** The caller must keep the machine off until the command can no longer take effect. */

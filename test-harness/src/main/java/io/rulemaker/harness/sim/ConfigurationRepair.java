@@ -72,7 +72,6 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
         .getOrCreateChild("constraints")
         .removeChildren(each -> each.id().startsWith("cli-") || each.has("resource-discovery"));
     restoreFenceDevice(edit);
-    cluster.executors().forEach(executor -> completeExecutor(edit, executor.name()));
   }
 
   private void restoreFenceDevice(ConfigurationEdit edit) {
@@ -80,27 +79,6 @@ record ConfigurationRepair(VirtualCluster cluster, Element initial) {
         CibQueries.section(initial, "resources").child("primitive", "class", "stonith");
     if (device != null && edit.tree().findResource(device.id()) == null) {
       edit.result().getOrCreateChild("resources").add(device.copy());
-    }
-  }
-
-  /** Adds an executor's node or connection. If both are missing, the leader must add them. */
-  private static void completeExecutor(ConfigurationEdit edit, String name) {
-    boolean hasNode = edit.tree().findNode(name) != null;
-    boolean hasConnection = edit.tree().findResource(name) != null;
-    if (hasConnection && !hasNode) {
-      edit.result()
-          .getOrCreateChild("nodes")
-          .add("node", name)
-          .set("uname", name)
-          .set("type", "remote");
-    } else if (hasNode && !hasConnection) {
-      Element connection = edit.result().getOrCreateChild("resources").add("primitive", name);
-      connection.set("class", "ocf").set("provider", "pacemaker").set("type", "remote");
-      connection
-          .getOrCreateChild("operations")
-          .add("op", name + "-monitor-1s")
-          .set("name", "monitor")
-          .set("interval", "1s");
     }
   }
 

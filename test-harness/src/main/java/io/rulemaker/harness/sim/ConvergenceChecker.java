@@ -170,7 +170,7 @@ final class ConvergenceChecker {
         return executor.name() + " receives no state from the leader";
       }
       if (!CibQueries.hasNode(leading().cib(), executor.name())) {
-        return executor.name() + " has no connection resource";
+        return executor.name() + " is not in the configuration";
       }
     }
     return null;

@@ -7,7 +7,7 @@ import static io.rulemaker.harness.sim.AdminOperations.CLEAN_UP;
 import static io.rulemaker.harness.sim.AdminOperations.CLUSTER_MAINTENANCE;
 import static io.rulemaker.harness.sim.AdminOperations.CONFIRM_DOWN;
 import static io.rulemaker.harness.sim.AdminOperations.DELETE;
-import static io.rulemaker.harness.sim.AdminOperations.DELETE_CONNECTION;
+import static io.rulemaker.harness.sim.AdminOperations.DELETE_EXECUTOR;
 import static io.rulemaker.harness.sim.AdminOperations.DELETE_NODE;
 import static io.rulemaker.harness.sim.AdminOperations.DISABLE_PROBES;
 import static io.rulemaker.harness.sim.AdminOperations.LEAVE;
@@ -79,7 +79,7 @@ final class OperatorSession {
           SET_SHUTDOWN,
           SET_SHUTDOWN,
           DELETE_NODE,
-          DELETE_CONNECTION,
+          DELETE_EXECUTOR,
           DELETE,
           RESTORE);
 
@@ -261,7 +261,7 @@ final class OperatorSession {
     repeat(1, 3, random.pick(List.of(ERASING, ERASING, RESTRUCTURING, WEIGHTED)));
     if (random.percent(30)) {
       confirmDown();
-      repeat(0, 1, List.of(DELETE_NODE, DELETE_CONNECTION));
+      repeat(0, 1, List.of(DELETE_NODE, DELETE_EXECUTOR));
     }
   }
 

@@ -236,10 +236,9 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
-      // Do not forget the earlier nodes of connections and fence devices, which may still be active
-      // on those nodes.
-      boolean connection = request.agent().toString().equals("ocf:pacemaker:remote");
-      if (isSingleton(request) && !connection) {
+      // Do not forget the earlier nodes of clones and fence devices, which may still be active
+      // there.
+      if (isSingleton(request)) {
         nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));
       }
       nodes.add(request.node());

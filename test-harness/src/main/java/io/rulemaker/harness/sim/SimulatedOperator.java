@@ -214,7 +214,6 @@ final class SimulatedOperator {
     queryState(
         state -> {
           List<String> resources = new ArrayList<>(CibQueries.movableResources(state.cib()));
-          cluster.executors().forEach(executor -> resources.remove(executor.name()));
           if (resources.size() > 1) {
             String resource = random.pick(resources);
             change(state, "delete " + resource, edit -> edit.delete(resource));

@@ -61,7 +61,7 @@ final class SoakConfiguration {
     Element configuration = current.copy();
     configuration
         .child("resources")
-        .removeChildren(each -> !each.is("primitive") || !CibQueries.isConnection(each));
+        .removeChildren(any -> true);
     configuration.getOrCreateChild("constraints").removeChildren(any -> true);
     for (Element properties : configuration.childrenOf("crm_config")) {
       properties.removeChildren(pair -> pair.get("name", "").startsWith(CibQueries.MARKER_PREFIX));

@@ -172,7 +172,7 @@ final class StatusChecker {
   private void checkHealth(StatusView view, long sinceMs) {
     boolean ok = Health.check(view.state(), () -> view).text().equals("ok");
     for (var node : view.cluster().nodes) {
-      boolean assumedUp = !node.remote && (node.online() || !node.active.isEmpty());
+      boolean assumedUp = node.online() || !node.active.isEmpty();
       if (assumedUp && isOff(node.name, sinceMs) && (ok || view.summary().healthy())) {
         throw violation(view.state(), "health is ok, but " + node.name + " is off and unfenced");
       }

@@ -41,11 +41,8 @@ record Targets(
     return random.percent(70) ? node() : null;
   }
 
-  /** Returns the service, its group or clone, or sometimes the connection to the node. */
+  /** Returns the service, or its group or clone. */
   String resource() {
-    if (!machine.votes() && random.percent(15)) {
-      return node();
-    }
     return random.percent(50) ? service : topLevelResource();
   }
 

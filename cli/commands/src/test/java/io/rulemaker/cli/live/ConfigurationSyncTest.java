@@ -100,7 +100,6 @@ class ConfigurationSyncTest extends LiveConnectionTest {
         """
         <configuration>
           <nodes><node id="e1" uname="e1" type="remote"/></nodes>
-          <resources><primitive id="e1" class="ocf" provider="pacemaker" type="remote"/></resources>
         </configuration>""");
     ok("property", "set", "batch-limit=3");
     write("0.crm", "property batch-limit=3");

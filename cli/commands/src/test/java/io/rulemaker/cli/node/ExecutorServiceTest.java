@@ -283,35 +283,19 @@ class ExecutorServiceTest {
     return state != null && state.settled();
   }
 
-  /** Returns whether an executor's connection resource is configured. */
+  /** Returns whether an executor has a node entry. */
   private static boolean isConfigured(TestNode member, String executor) {
     Reply.State state = member.state();
     return state != null
         && state.settled()
-        && state.cib().child("configuration").child("resources").children("primitive").stream()
-            .anyMatch(primitive -> executor.equals(primitive.id()));
+        && state.cib().child("configuration").childrenOf("nodes", "node").stream().anyMatch(node -> executor.equals(node.get("uname")));
   }
 
-  /** Returns whether the CIB shows an executor's connection resource started on a member. */
-  private static boolean connected(TestNode member, String executor) {
-    Reply.State state = member.state();
-    if (state == null || !state.settled()) {
-      return false;
-    }
-    boolean[] active = new boolean[1];
-    for (Element node : state.cib().child("status").children("node_state")) {
-      if ("member".equals(node.get("join"))) {
-        node.walk(
-            entry ->
-                active[0] |=
-                    entry.is("lrm_rsc_op")
-                        && entry.id().equals(executor + "_last_0")
-                        && "start".equals(entry.get("operation"))
-                        && "0".equals(entry.get("rc-code")));
-      }
-    }
-    return active[0];
-  }
+/** Returns whether the status shows that an executor has joined. */
+private static boolean connected(TestNode member, String executor) {
+Reply.State state = member.state();
+return state != null && state.settled() && state.cib().childrenOf("status", "node_state").stream().anyMatch(node -> executor.equals(node.get("uname")) && "member".equals(node.get("join")));
+}
 
   /** Returns the log lines about resource starts on an executor. */
   private static String starts(TestNode node) {

@@ -11,6 +11,7 @@ import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,8 @@ public final class Cibs {
 
   /** Returns the scheduler's view of a CIB at a given time, in seconds since the epoch. */
   public static Cluster observe(Element cib, PolicySet policies, long nowSeconds) {
-    return new Scheduler(policies).observe(new ClusterSnapshot(upgraded(cib), nowSeconds));
+    return ExecutorNodes.showConnections(
+        new Scheduler(policies).observe(new ClusterSnapshot(upgraded(cib), nowSeconds)));
   }
 
   /** Returns the configured nodes. */

@@ -1,7 +1,7 @@
 package io.rulemaker.admin.status;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -22,7 +22,7 @@ public final class IntegrationStates {
   public static Map<String, String> of(Element cib) {
     Map<String, String> states = new LinkedHashMap<>();
     cib.getOrCreateChild("status").children("node_state").stream()
-        .filter(node -> !StatusDocument.isExecutor(node))
+        .filter(node -> !ExecutorNodes.isExecutor(node))
         .flatMap(member -> member.descendants("private_attributes").stream())
         .flatMap(attributes -> attributes.children("nvpair").stream())
         .filter(pair -> pair.get("name", "").startsWith(ATTRIBUTE_PREFIX))

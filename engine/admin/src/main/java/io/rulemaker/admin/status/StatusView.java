@@ -10,11 +10,10 @@ import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Booleans;
-import io.rulemaker.controller.FailCountAttributes;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.EnumSet;
@@ -66,24 +65,14 @@ public record StatusView(Reply.State state, Cluster cluster) {
     Uncertainty recorded = uncertainty(state);
     Set<String> nodes = new TreeSet<>(recorded.nodes());
     cluster.nodes.stream()
-        .filter(node -> node.online() ? isUnreachableExecutor(node) : node.unclean())
+        .filter(node -> !node.online() && node.unclean())
         .forEach(node -> nodes.add(node.name));
     boolean live = !state.members().isEmpty();
     return new Uncertainty(
         recorded.stale(), nodes, live ? HiddenFailure.in(cluster) : Set.of(), recorded.holders());
   }
 
-  /**
-   * Executors report only to a leader that has quorum. A lost executor stays online until the
-   * monitor of its connection fails.
-   */
-  private boolean isUnreachableExecutor(Node node) {
-    return node.isRemoteNode()
-        && !state.members().isEmpty()
-        && (!state.quorate() || FailCountAttributes.isMarkedLost(state.cib(), node.name));
-  }
-
-  /** Like {@link #uncertainty()}, but cheap, because it considers only members. */
+  /** Like {@link #uncertainty()}, but cheap, because it does not read the configuration. */
   public static Uncertainty uncertainty(Reply.State state) {
     if (state.members().isEmpty() || state.cib() == null) {
       // The status comes from a file.
@@ -93,9 +82,11 @@ public record StatusView(Reply.State state, Cluster cluster) {
     Element status = state.cib().child("status");
     for (Element node : status == null ? List.<Element>of() : status.children("node_state")) {
       String name = node.get("uname", "");
-      boolean connected = "member".equals(node.get("join")) && state.members().contains(name);
-      boolean member = !Booleans.isTrue(node.get("remote_node"));
-      if (member && !connected && "member".equals(node.get("expected"))) {
+      // Executors report only to a leader that has quorum.
+      boolean reachable =
+          ExecutorNodes.isExecutor(node) ? state.quorate() : state.members().contains(name);
+      boolean connected = reachable && "member".equals(node.get("join"));
+      if (!connected && "member".equals(node.get("expected"))) {
         nodes.add(name);
       }
     }

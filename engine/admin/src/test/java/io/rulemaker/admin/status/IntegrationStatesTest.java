@@ -24,7 +24,7 @@ class IntegrationStatesTest {
   @Test
   void ignoresDeliveryProgressReportedByExecutor() {
     record("member", "3-7-0/").set("join", "member");
-    record("executor", "999-0-0/").set("remote_node", "true");
+    record("executor", "999-0-0/").set("executor", "true");
 
     assertEquals(Map.of("pager", "3-7-0/"), IntegrationStates.of(cib));
   }

@@ -39,9 +39,6 @@ final class ServiceTracker {
     executors.add(node);
   }
 
-  boolean isExecutor(String node) {
-    return executors.contains(node);
-  }
 
   /** Records that the cluster has not been observed since the given time. */
   void unobserved(long sinceMs) {

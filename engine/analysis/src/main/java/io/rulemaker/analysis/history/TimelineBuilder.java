@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.history;
 
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.analysis.history.ServiceStates.Instance;
 import io.rulemaker.analysis.history.ServiceStates.State;
 import io.rulemaker.analysis.survive.ServiceLocations;
@@ -181,13 +182,12 @@ public final class TimelineBuilder {
     String node = state.get("uname", "");
     // A new leader's CIB has states only for absent members; the others join in its first step.
     boolean member = hasJoined(state) && isAfterFirstStep(beginning);
-    if (StatusDocument.isExecutor(state)) {
+    if (ExecutorNodes.isExecutor(state)) {
       services.addExecutor(node);
     }
-    boolean executor = services.isExecutor(node);
     if ("down".equals(state.get("expected"))) {
       services.shutDownUnobserved(node, beginning.atMs());
-    } else if (member || (executor && !FailCountAttributes.isMarkedLost(beginning.cib(), node))) {
+    } else if (member) {
       services.restore(node, state, gapMs, beginning.atMs());
     }
   }
@@ -195,7 +195,8 @@ public final class TimelineBuilder {
   /** Records which services should run from now on, so that a requested stop is not an outage. */
   private void configured(long atMs, Element configuration) {
     Element cib = new Element("cib");
-    cib.add(configuration.copy());
+    // The connection to an executor is not a service.
+cib.add(configuration.copy()).children("resources").forEach(resources -> resources.removeChildren(ExecutorNodes::isConnection));
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
@@ -245,11 +246,6 @@ public final class TimelineBuilder {
       membershipChanged(atMs, change);
     } else if (event instanceof Event.ConfigurationChanged change) {
       configured(atMs, change.configuration());
-    } else if (event instanceof Event.RemoteLost lost) {
-      lost(atMs, lost.node());
-    } else if (event instanceof Event.RemoteJoined joined) {
-      services.addExecutor(joined.node());
-      joined(atMs, joined.node(), null);
     } else if (event instanceof Event.OperationFinished end) {
       operation(atMs, end.request(), end.result());
     } else if (event instanceof Event.FencingFinished end) {
@@ -258,6 +254,7 @@ public final class TimelineBuilder {
   }
 
   private void membershipChanged(long atMs, Event.MembershipChanged change) {
+change.executors().forEach(services::addExecutor);
     change.lost().forEach(node -> lost(atMs, node));
     change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
     for (String node : change.left()) {

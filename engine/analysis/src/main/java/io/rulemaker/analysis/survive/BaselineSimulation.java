@@ -81,7 +81,7 @@ record BaselineSimulation(
             document.set("have-quorum", "1");
           }
           idle.nodes.stream()
-              .filter(node -> down && !node.remote)
+              .filter(node -> down && !node.dependsOnConnection())
               .forEach(node -> request.injections().nodesUp().add(node.name));
           for (Element constraint : document.descendants("rsc_ticket")) {
             request.injections().ticketsGranted().add(constraint.get("ticket", ""));

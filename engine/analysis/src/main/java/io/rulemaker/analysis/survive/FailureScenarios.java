@@ -39,6 +39,9 @@ record FailureScenarios(
     List<FailureCase> failures = new ArrayList<>();
     List<String> nodes = votes.nodes();
     nodes.forEach(node -> failures.add(powerFailure("node " + node, Set.of(node))));
+    cluster.nodes.stream()
+        .filter(node -> node.isExecutor() && node.online())
+        .forEach(node -> failures.add(powerFailure("node " + node.name, Set.of(node.name))));
     nodes.forEach(node -> failures.add(standby(node)));
     if (facts.links() < 2) {
       failures.addAll(fenceRaces());

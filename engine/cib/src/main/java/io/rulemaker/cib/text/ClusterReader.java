@@ -7,6 +7,7 @@ import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.AgentProviders;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -162,8 +163,19 @@ public final class ClusterReader {
         cib.getOrCreateChild("configuration").getOrCreateChild("nodes").children("node")) {
       if (!"remote".equals(node.get("type"))) {
         cib.child("status").add(member(node));
+      } else if (!isDefinedByResource(cib, node.get("uname", ""))) {
+        cib.child("status").add(member(node).set("remote_node", "true").set("executor", "true"));
       }
     }
+  }
+
+  /** Returns whether a remote node has a connection or is a guest. Otherwise it is an executor. */
+  private static boolean isDefinedByResource(Element cib, String node) {
+    return cib.child("configuration").descendants("primitive").stream()
+        .anyMatch(
+            each ->
+                node.equals(each.id())
+                    || node.equals(NameValueBlocks.get(each, "meta_attributes", "remote-node")));
   }
 
   private static Element member(Element node) {

@@ -30,7 +30,7 @@ public record AgentId(String standard, String provider, String type) {
     return standard.equals("stonith");
   }
 
-  /** Returns whether this is the agent of the connection to a remote node or an executor. */
+  /** Returns whether this is the agent of the connection to a remote node. */
   public boolean isRemoteConnection() {
     return "ocf".equals(standard) && "pacemaker".equals(provider) && "remote".equals(type);
   }

@@ -1,8 +1,6 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Booleans;
-import io.rulemaker.scheduler.status.StatusReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,15 +63,9 @@ public final class StatusDocument {
     return statesOf(cib).stream().filter(state -> node.equals(state.get("uname"))).findFirst();
   }
 
-  /** Returns whether a node state belongs to an executor rather than a member. */
-  public static boolean isExecutor(Element nodeState) {
-    return !nodeState.has("join") || Booleans.isTrue(nodeState.get("remote_node"));
-  }
-
   /** Returns whether a member or an executor was lost, and is not confirmed down. */
   public static boolean isLost(Element nodeState) {
-    return nodeState.has(StatusReader.NODE_LOST)
-        || ("down".equals(nodeState.get("join")) && "member".equals(nodeState.get("expected")));
+    return "down".equals(nodeState.get("join")) && "member".equals(nodeState.get("expected"));
   }
 
   /** Returns the resource histories in a node's state. */
@@ -257,7 +249,6 @@ public final class StatusDocument {
     for (String tag : List.of("lrm", "transient_attributes")) {
       nodeState.children(tag).forEach(Element::detach);
     }
-    nodeState.set(StatusReader.NODE_LOST, null);
     histories.remove(nodeState);
   }
 

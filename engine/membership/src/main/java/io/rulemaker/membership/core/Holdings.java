@@ -39,9 +39,9 @@ public final class Holdings {
     holds.forEach(this::add);
   }
 
-  /** Returns whether an operation is on a service, and not on a fence device or a connection. */
+  /** Returns whether an operation is on a service, and not on a fence device. */
   public static boolean concernsService(OperationRequest request) {
-    return !request.agent().isFenceDevice() && !request.agent().isRemoteConnection();
+    return !request.agent().isFenceDevice();
   }
 
   /** Adds the resources that an earlier service instance started, in an unknown role. */
@@ -187,6 +187,15 @@ public final class Holdings {
 
   public boolean isEmpty() {
     return held.isEmpty() && unfinished.isEmpty();
+  }
+
+  /** Describes what a graceful shutdown leaves running, for the log. */
+  public String describeShutdown() {
+    List<String> resources = all().stream().map(Hold::resource).distinct().toList();
+    return resources.isEmpty()
+        ? "all local resources have stopped"
+        : "resources that are unmanaged or blocked may still be running here: "
+            + String.join(", ", resources);
   }
 
   /** Returns all holds. An instance has an additional hold for each unfinished activation. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** The actions that this member's own executor and fencer have not finished yet. */
+/** The actions that this member has not finished yet. */
 public final class LocalActions {
   private final Outbox out;
   private final MemberView view;
@@ -34,7 +34,7 @@ public final class LocalActions {
     this.replica = replica;
   }
 
-  /** Passes an action to the executor, unless it is a duplicate. */
+  /** Passes an action to the resource agents, unless it is a duplicate. */
   public void perform(PerformOperation action) {
     if (received.isNew(action)) {
       pendingKeys.add(action.key().toString());

@@ -21,6 +21,7 @@ import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.status.EventReplica;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -56,9 +57,6 @@ public final class Takeover {
   private final List<ReportAck> acknowledgedReports = new ArrayList<>();
   private final List<String> lost = new ArrayList<>();
   private final List<String> left = new ArrayList<>();
-  private final List<String> registeredExecutors = new ArrayList<>();
-  private final List<String> lostExecutors = new ArrayList<>();
-  private final Set<String> forgotten = new HashSet<>();
   private final List<String> assumedDown = new ArrayList<>();
   private final MemberDocument document;
   private final boolean startupFencing;
@@ -163,7 +161,7 @@ public final class Takeover {
         (name, copy) -> {
           if (quorum.mayHaveGainedQuorumAlone(name, newest.term())) {
             lost.add(name); // The status predates its return, and may still show it as down.
-          } else if ("member".equals(copy.head().get("join"))) {
+          } else if (List.of("member", "pending").contains(copy.head().get("join", ""))) {
             ("down".equals(copy.head().get("expected")) ? left : lost).add(name);
           }
         });
@@ -178,7 +176,7 @@ public final class Takeover {
     }
     // The node is an executor or a removed member. A removed member can appear in the status of a
     // minority that did not know of the removal.
-    boolean removedMember = !Booleans.isTrue(copy.head().get("remote_node"));
+    boolean removedMember = !ExecutorNodes.isExecutor(copy.head());
     return source == newestQuorate && !(removedMember && irrelevant);
   }
 
@@ -190,20 +188,10 @@ public final class Takeover {
    */
   private void findRegisteredNodes() {
     for (String name : PossiblyActiveNodes.of(document.cib())) {
-      if (!view.isMember(name)) {
-        registeredExecutors.add(name);
-      }
-      if (!view.isMember(name) && !view.executors().contains(name)) {
-        lostExecutors.add(name);
-        if (startupFencing) {
-          // The status may show that the executor left, even though it rejoined later. Drop its
-          // entry so that it counts as never seen and is fenced.
-          forgotten.add(name);
-        }
-      }
-      if (view.isMember(name) && !follows(name)) {
+      if (!follows(name)) {
         left.remove(name);
-        List<String> category = assumesMissingNodesDown() ? assumedDown : lost;
+        List<String> category =
+            view.isMember(name) && assumesMissingNodesDown() ? assumedDown : lost;
         if (!category.contains(name)) {
           category.add(name);
         }
@@ -215,19 +203,21 @@ public final class Takeover {
     return sources.stream().anyMatch(source -> source.term() > 0);
   }
 
-  /** Returns the unreachable members that may be running resources. */
+  /** Returns the unreachable members and the executors that may be running resources. */
   public List<String> lost() {
     return lost;
   }
 
   /**
-   * Returns the unreachable members that are not known to be down, however long ago they were lost.
+   * Returns the nodes that do not follow and are not known to be down, however long ago they were
+   * lost.
    */
-  public Set<String> unconfirmedMembers() {
+  public Set<String> unconfirmedNodes() {
     Set<String> names = new HashSet<>(lost);
     absent.forEach(
         (name, copy) -> {
-          if (view.isMember(name) && "member".equals(copy.head().get("expected"))) {
+          if ((view.isMember(name) || ExecutorNodes.isExecutor(copy.head()))
+              && "member".equals(copy.head().get("expected"))) {
             names.add(name);
           }
         });
@@ -237,24 +227,6 @@ public final class Takeover {
   /** Returns whether a missing node counts as down, as {@code startup-fencing=false} requests. */
   public boolean assumesMissingNodesDown() {
     return !hasStatus() && !startupFencing;
-  }
-
-  /** Returns the unreachable executors that may be running resources. */
-  public List<String> lostExecutors() {
-    return lostExecutors;
-  }
-
-  /**
-   * Returns the executors that were online under earlier leaders, whether or not they are connected
-   * now.
-   */
-  public List<String> registeredExecutors() {
-    return registeredExecutors;
-  }
-
-  /** Returns whether to fence a previously online executor that is lost before it is probed. */
-  public boolean startupFencing() {
-    return startupFencing;
   }
 
   /**
@@ -304,14 +276,7 @@ public final class Takeover {
     cib.children("status").forEach(Element::detach);
     StatusReplica.applyRoot(newest.root(), cib).writeTo(cib);
     Element status = cib.add(new Element("status"));
-    for (NodeSnapshot copy : absent.values()) {
-      if (!forgotten.contains(copy.name())) {
-        status.add(
-            view.isMember(copy.name())
-                ? StatusReplica.stateOf(copy)
-                : UndeliveredActions.without(copy, key -> false));
-      }
-    }
+    absent.values().forEach(copy -> status.add(StatusReplica.stateOf(copy)));
     for (NodeSnapshot copy : newestQuorate.nodes()) {
       // A member that returns from a graceful shutdown has no status of its own.
       if (follows(copy.name()) && "down".equals(copy.head().get("join"))) {
@@ -346,17 +311,12 @@ public final class Takeover {
     return new Event.MembershipChanged(self.name(), joined, lost, left, quorate, histories);
   }
 
-  /** Returns, for each executor, the last report that an earlier leader acknowledged. */
-  public List<ReportAck> acknowledgedExecutorReports() {
-    return newestQuorate.acknowledgements().stream()
-        .filter(each -> !view.isMember(each.node()))
-        .toList();
-  }
-
   /** Returns the last report of each follower and executor that a leader has acknowledged. */
   public List<ReportAck> acknowledgedReports() {
     List<ReportAck> all = new ArrayList<>(acknowledgedReports);
-    all.addAll(acknowledgedExecutorReports());
+    newestQuorate.acknowledgements().stream()
+        .filter(each -> !view.isMember(each.node()))
+        .forEach(all::add);
     all.add(new ReportAck(self.name(), self.instance(), localReports.acknowledged()));
     votes.forEach(
         (node, vote) -> all.add(new ReportAck(node, vote.instance(), vote.acknowledged())));

@@ -1,13 +1,18 @@
 package io.rulemaker.membership.executor;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
@@ -15,6 +20,7 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.KnownMembers;
@@ -22,7 +28,6 @@ import io.rulemaker.membership.core.Lease;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.TermFilter;
-import io.rulemaker.membership.executor.LocalResources.Shutdown;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 
@@ -57,18 +62,27 @@ public final class ExecutorNode implements Participant {
   private final LocalResources resources;
 
   private final ClientRequests requests;
-  private Reports reports;
-  private String instance;
+  private final Reports reports;
+  private final String instance;
   private List<String> view = List.of();
-  private String leader;
+  
+/** The members whose last heartbeat announced no quorum. */
+private final Set<String> minorityLeaders = new HashSet<>();
+
+private String leader;
   private boolean registered;
   private long registrationDueMs = Long.MIN_VALUE;
   private boolean promiseFailed;
-  private boolean dismissed;
+
+  /** Whether this node has asked its leader to release it, and accepts no further actions. */
+  private boolean departing;
+
+  /** Whether a leader has probed every resource since this node's Rulemaker service started. */
+  private boolean probed;
+
   private String noQuorumPolicy = "stop";
   private long nowMs;
   private long wallOffsetMs;
-  private int runs;
   private boolean stopped;
 
   /**
@@ -99,8 +113,9 @@ public final class ExecutorNode implements Participant {
     long promised = document == null ? 0 : document.promised();
     this.disk =
         new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
-    this.resources = new LocalResources(settings.node(), disk, out);
-    beginNewInstance();
+    this.instance = settings.instance();
+    this.reports = new Reports(settings.node(), instance);
+    this.resources = new LocalResources(settings.node(), instance, disk, out);
   }
 
   /** Returns whether an executor's stored document, which may be null, records storage fencing. */
@@ -112,23 +127,6 @@ public final class ExecutorNode implements Participant {
 
   private static Element stored(boolean storageFencing) {
     return storageFencing ? new Element("cib").set(STORAGE_FENCING, "true") : new Element("cib");
-  }
-
-  /**
-   * Switches to a new instance name, so that the leader treats this node as restarted and probes
-   * its resources again.
-   */
-  private void beginNewInstance() {
-    instance = settings.instance() + (runs++ == 0 ? "" : "~" + runs);
-    reports = new Reports(settings.node(), instance);
-    reports.add(new Event.RemoteJoined(settings.node()), null, nowMs);
-    resources.beginNewInstance(instance);
-    registered = false;
-  }
-
-  /** Returns the instance name by which leaders currently identify this node. */
-  public String instance() {
-    return instance;
   }
 
   @Override
@@ -183,16 +181,23 @@ public final class ExecutorNode implements Participant {
       disk.complete(failure.writeId(), failure.reason())
           .forEach(callback -> callback.done(failure.reason()));
     } else if (input instanceof MemberInput.ResourcesInherited inherited) {
-      resources.holdings().inherit(inherited.started());
+      resources.inherit(inherited.started());
     } else if (input instanceof MemberInput.LocalEvent local) {
       handleLocalEvent(local.dated(nowMs + wallOffsetMs));
     } else if (input instanceof MemberInput.ClockStepped step) {
       setWallOffsetMs(step.offsetMs());
     } else if (input instanceof MemberInput.ClientRequest client) {
       handleClientRequest(client.request(), client.command());
-    } else if (input instanceof MemberInput.TimerFired fired
-        && fired.timer().equals(ISOLATION_TIMER)) {
+    } else if (input instanceof MemberInput.TimerFired fired) {
+      handleTimer(fired.timer());
+    }
+  }
+
+  private void handleTimer(String name) {
+    if (name.equals(ISOLATION_TIMER)) {
       applyNoQuorumPolicy();
+    } else if (name.equals(Timers.LEAVE_REQUEST) && departing) {
+      depart(", but no leader confirmed the shutdown");
     }
   }
 
@@ -209,6 +214,9 @@ public final class ExecutorNode implements Participant {
     registrationDueMs = Long.MIN_VALUE;
     registered = false;
     requests.handleLeaderLoss();
+    if (departing) {
+      depart(", and the leader was lost");
+    }
   }
 
   private void handleMessage(String sender, Message message) {
@@ -228,30 +236,40 @@ public final class ExecutorNode implements Participant {
       if (fenced.instance().equals(instance)) {
         leave(MemberOutput.Leave.FENCED);
       }
+    } else if (message instanceof PerformOperation action) {
+      handleAction(sender, action);
     } else if (!sender.equals(leader)) {
-      return; // Accept actions and responses only from the leader.
+      return; // Accept responses only from the leader.
     } else if (message instanceof MemberMessage.RegisterExecutorResponse response) {
       handleRegistrationResponse(response);
-    } else if (message instanceof MemberMessage.ExecutorProbed response) {
-      if (response.term() == disk.promised() && response.instance().equals(instance)) {
-        resources.probed();
-      }
-    } else if (message instanceof PerformOperation action) {
-      handleAction(action);
     } else if (message instanceof MemberMessage.ForwardResponse response) {
       relay(response);
     } else if (message instanceof MemberMessage.Resign) {
       handleLeaderLoss();
     } else if (message instanceof Effect.LetLeave permission
         && permission.term() == disk.promised()) {
-      if (!dismissed) {
-        dismissed = true;
-        resources.shutDown(
-            // Stop any resources that the leader did not track or could not stop.
-            Shutdown.STOP_ALL);
+      if (registered && !departing) {
+        departing = true;
+        out.timer(Timers.LEAVE_REQUEST, 2 * lease.timeout().ms());
       }
-      leaveWhenEmpty();
+      repeatLeaveRequest();
+    } else if (message instanceof MemberMessage.LeaveResponse response
+        && departing
+        && response.instance().equals(instance)) {
+      depart("");
     }
+  }
+
+  private void repeatLeaveRequest() {
+    if (departing) {
+      out.send(
+          leader,
+          new MemberMessage.LeaveRequest(disk.promised(), instance, resources.holdings().all()));
+    }
+  }
+
+  private void depart(String circumstance) {
+    leave(true, resources.holdings().describeShutdown() + circumstance);
   }
 
   private void relay(MemberMessage.ForwardResponse response) {
@@ -265,17 +283,17 @@ public final class ExecutorNode implements Participant {
             && command.requestsShutdownOf(settings.node());
   }
 
+  /** Exits without a leader once every held resource has been stopped, or has failed to stop. */
   private void leaveWhenEmpty() {
-    if (!dismissed && !leavingWithoutLeader) {
+    if (!leavingWithoutLeader || !resources.busy().isEmpty()) {
       return;
     }
-    if (!resources.stuck().isEmpty()) {
-      leave(false, resources.stuck() + " cannot be stopped");
-    } else if (resources.empty() && dismissed) {
-      leave(true, "all local resources have stopped");
-    } else if (resources.isConfirmedEmpty()) {
+    List<String> stuck = resources.holdings().all().stream().map(Hold::resource).toList();
+    if (!stuck.isEmpty()) {
+      leave(false, stuck + " cannot be stopped");
+    } else if (probed) {
       leave(true, "no quorate leader is connected, and no resources are running");
-    } else if (resources.empty()) {
+    } else {
       leave(
           false,
           "no quorate leader is connected, and resources that were not probed may be running");
@@ -296,7 +314,12 @@ public final class ExecutorNode implements Participant {
    * leader can have quorum.
    */
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
-    if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
+    if (heartbeat.quorate()) {
+minorityLeaders.remove(sender);
+} else {
+minorityLeaders.add(sender);
+}
+if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
         // This node has already accepted a higher term than the sender's, but has no leader in that
         // term. Report the term so that the sender starts a re-election.
@@ -305,16 +328,14 @@ public final class ExecutorNode implements Participant {
       return;
     }
     if (!sender.equals(leader) || heartbeat.term() > disk.promised()) {
+      departing = false; // The permission to leave came from the previous leader.
       handleLeaderLoss();
       leader = sender;
-      dismissed = false; // The permission to leave came from the previous leader.
     }
     lease.use(new FailureTimeout(heartbeat.leaseMs()), nowMs);
     lastHeartbeatMs = nowMs;
     leavingWithoutLeader = false;
-    if (!dismissed) {
-      resources.resumeControl();
-    }
+    resources.resumeControl();
     out.timer(ISOLATION_TIMER, timeoutMs);
     if (heartbeat.term() > disk.promised()) {
       disk.promise(heartbeat.term(), this::handlePromiseStored);
@@ -329,6 +350,7 @@ public final class ExecutorNode implements Participant {
         registerExecutor();
       }
     } else {
+      repeatLeaveRequest();
       reports.dueForResend(nowMs, heartbeat.leaseMs() / 2).forEach(each -> out.send(sender, each));
     }
   }
@@ -358,11 +380,6 @@ public final class ExecutorNode implements Participant {
         "an executor registers only in the term on its disk",
         disk.promised(),
         disk.durable().promised());
-    if (resources.hasLocalChanges()) {
-      beginNewInstance();
-      // The leader's regular probes do not cover resources deleted from the configuration.
-      out.add(new MemberOutput.ProbeStarted(instance));
-    }
     registrationDueMs = nowMs + lease.timeout().ms() / 2;
     out.send(leader, registration(disk.promised()));
   }
@@ -371,8 +388,9 @@ public final class ExecutorNode implements Participant {
     return new MemberMessage.RegisterExecutor(
         term,
         instance,
+        leaving,
         reports.acknowledged(),
-        reports.last(),
+        reports.unacknowledged(),
         resources.busy(),
         resources.holdings().all());
   }
@@ -381,6 +399,7 @@ public final class ExecutorNode implements Participant {
     if (response.term() != disk.promised() || !response.instance().equals(instance)) {
       return;
     }
+    probed |= response.probed();
     noQuorumPolicy = response.noQuorumPolicy() == null ? noQuorumPolicy : response.noQuorumPolicy();
     if (response.storageFencing() != null
         && response.storageFencing() != usesStorageFencing(disk.durable())) {
@@ -395,8 +414,8 @@ public final class ExecutorNode implements Participant {
     if (!registered) {
       registered = true;
       reports.unacknowledged().forEach(each -> out.send(leader, each));
-      // Repeat the shutdown request, because an earlier leader may not have replicated it.
-      if (leaving && !dismissed) {
+      // Repeat the shutdown request, in case this node has missed the permission to leave.
+      if (leaving) {
         Event request = new Event.ShutdownRequested(settings.node());
         out.send(
             leader,
@@ -406,10 +425,21 @@ public final class ExecutorNode implements Participant {
     }
   }
 
-  private void handleAction(PerformOperation action) {
-    // Ignore actions from another term or for another node; no leader is waiting for them.
-    if (acceptsLeaderTerm(action.term()) && action.request().node().equals(settings.node())) {
-      resources.perform(action);
+  /**
+   * Performs or rejects an action. Without a response, its sender would wait until it times out.
+   */
+  private void handleAction(String sender, PerformOperation action) {
+    if (action.term() < disk.durable().promised() && minorityLeaders.contains(sender)) {
+// The higher term tells the sender that this node follows another leader.
+out.send(sender, registration(disk.durable().promised()));
+    } else if (acceptsLeaderTerm(action.term())
+        && action.request().node().equals(settings.node())
+        && !departing) {
+      if (sender.equals(leader)) {
+        resources.perform(action);
+      } else {
+        reports.add(action.finished(OperationResult.missed()), null, nowMs);
+      }
     }
   }
 
@@ -435,8 +465,8 @@ public final class ExecutorNode implements Participant {
         "No quorate leader has been connected for %d s; applying no-quorum-policy '%s'"
             .formatted(timeoutMs / 1000, noQuorumPolicy));
     switch (noQuorumPolicy) {
-      case "stop" -> resources.stopAllLocalResources();
-      case "demote" -> resources.shutDown(Shutdown.DEMOTE);
+      case "stop" -> resources.shutDown(Task.STOP);
+      case "demote" -> resources.shutDown(Task.DEMOTE);
       case "suicide", "fence" ->
           leave(
               false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
@@ -465,14 +495,12 @@ public final class ExecutorNode implements Participant {
     leaving = true;
     if (!leavingWithoutLeader) {
       leavingWithoutLeader = true;
-      resources.stopAllLocalResources();
+      resources.shutDown(Task.STOP);
       leaveWhenEmpty();
     }
   }
 
   private void leave(boolean clean, String reason) {
-    Invariant.check(
-        !clean || resources.empty(), "an executor exits cleanly only if it runs nothing");
     leave(new MemberOutput.Leave(clean, reason));
   }
 

@@ -14,15 +14,12 @@ import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
-import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -33,18 +30,11 @@ public final class FencingCoordinator {
 
   private final LocalNode self;
   private final Outbox out;
-  private final MemberView view;
   private final Disk disk;
   private final LocalActions localActions;
   private final List<PendingFencing> running = new ArrayList<>();
   private final FencingHistory history;
   private final Quarantine quarantine = new Quarantine();
-
-  /** The service instance that was last fenced, by executor name. */
-  private final Map<String, String> fenced = new HashMap<>();
-
-  /** The executors that were fenced and have not registered since. */
-  private final Set<String> down = new HashSet<>();
 
   /** The last failed fencing request, by target. Removed when the target is fenced or restarts. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
@@ -54,7 +44,6 @@ public final class FencingCoordinator {
   public FencingCoordinator(MemberContext member, List<Fencing> before) {
     this.self = member.self();
     this.out = member.out();
-    this.view = member.view();
     this.disk = member.disk();
     this.localActions = member.localActions();
     this.history = new FencingHistory(self, disk, before);
@@ -254,12 +243,6 @@ public final class FencingCoordinator {
     } else if (!request.unfences() && !fencing.targetRestarted) {
       lastFailed.put(request.target(), request);
     }
-    if (fencing.confirmsTargetDown(result) && !view.isMember(fencing.target())) {
-      fenced.put(fencing.target(), fencing.targetInstance);
-      if (!fencing.targetRestarted) {
-        down.add(fencing.target());
-      }
-    }
     return fencing;
   }
 
@@ -296,7 +279,6 @@ public final class FencingCoordinator {
    * instances do not apply to the new instance.
    */
   public void recordInstanceUp(String node, String instance) {
-    down.remove(node);
     lastFailed.remove(node);
     markOutdated(node);
     for (PendingFencing fencing : running) {
@@ -315,20 +297,6 @@ public final class FencingCoordinator {
   /** Returns whether this leader has outlived its own fencing, as it does with storage fencing. */
   public boolean isSelfFenced() {
     return selfFenced;
-  }
-
-  /** Returns whether this executor instance was fenced, so that its messages are outdated. */
-  public boolean wasFenced(String executor, String instance) {
-    return instance.equals(fenced.get(executor));
-  }
-
-  /**
-   * Returns whether an executor was fenced and has not registered since. Fencing makes the
-   * executor's connection resource fail, and that failure must not cause a second fencing. Always
-   * false for members.
-   */
-  public boolean isDown(String executor) {
-    return down.contains(executor);
   }
 
   /** Returns whether a report belongs to a fencing in progress. */
@@ -396,9 +364,6 @@ public final class FencingCoordinator {
     List<PendingFencing> ended =
         running.stream().filter(fencing -> fencing.target().equals(target)).toList();
     running.removeAll(ended);
-    if (!view.isMember(target)) {
-      down.add(target);
-    }
     lastFailed.remove(target);
     history.confirmed(target);
     return ended;

@@ -1,87 +1,126 @@
 package io.rulemaker.membership.leader;
 
-import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.TransitionPlan.ObservedNode;
+import io.rulemaker.membership.MemberMessage.RegisterExecutorResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
+import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
-/** Confirms executors' registrations and acknowledges their reports. */
+/**
+ * Tells executors what members read from their copy of the CIB: which of their reports were
+ * processed, and the settings that they need without a leader.
+ */
 final class Acknowledgements {
+
   private static final String TIMER = "acknowledgements";
 
   private final LocalNode self;
   private final Outbox out;
-  private final long term;
+  private final Term term;
   private final LeaderController control;
   private final StatusPublisher publisher;
-  private final RegisteredExecutors registered;
-  private final Set<String> due = new LinkedHashSet<>();
+
+  /** The last response to each executor. */
+  private final Map<String, RegisterExecutorResponse> sent = new TreeMap<>();
 
   /** The executors that were asked to probe their resources but may have missed that request. */
   private final Set<String> executorsToReprobe = new HashSet<>();
 
+  private boolean scheduled;
+
+  /** Whether the last transition has completed, and with it all probes that were missing. */
+  private boolean complete;
+
   Acknowledgements(LeaderContext leader) {
     this.self = leader.member().self();
     this.out = leader.member().out();
-    this.term = leader.term().number();
+    this.term = leader.term();
     this.control = leader.control();
     this.publisher = leader.publisher();
-    this.registered = leader.registered();
   }
 
-  /**
-   * Schedules an acknowledgement for the next batch. The delay is shorter than half a lease period,
-   * so it does not cause the executor to resend its report.
-   */
-  void scheduleAcknowledgement(String node) {
+  /** Follows the transitions. Each one may change the settings, or complete the probes. */
+  void observe(Effect effect) {
+    if (effect instanceof Effect.Decided) {
+      complete = false;
+    } else if (effect instanceof Effect.TransitionEnded ended) {
+      complete = ended.outcome() == Outcome.COMPLETE;
+      schedule();
+    }
+  }
+
+  /** Acknowledges an executor's report in the next batch. */
+  void recordReport(String node) {
     // A report proves that the executor received the probe request.
     executorsToReprobe.remove(node);
-    if (due.isEmpty()) {
+    schedule();
+  }
+
+  /** Schedules a batch. The delay is too short to make an executor resend its reports. */
+  private void schedule() {
+    if (!scheduled && !sent.isEmpty()) {
+      scheduled = true;
       out.timer(TIMER, self.leaseMs() / 8);
     }
-    due.add(node);
   }
 
   /**
-   * Sends an acknowledgement immediately.
+   * Responds to an executor immediately.
    *
-   * @param reprobe whether the executor's status was discarded. The executor then probes the
-   *     resources it started, because regular probes miss resources that are no longer configured.
+   * @param reprobe whether its status was discarded. The executor then probes the resources that it
+   *     started, because regular probes miss resources that are no longer configured.
    */
   void send(String node, boolean reprobe) {
-    due.remove(node);
     if (reprobe) {
       executorsToReprobe.add(node);
     }
-    String instance = registered.instance(node);
-    long processed = publisher.lastProcessedReport(node, instance);
-    out.send(
-        node,
-        new MemberMessage.RegisterExecutorResponse(
-            term,
-            instance,
-            processed,
-            control.noQuorumPolicy(),
-            executorsToReprobe.contains(node),
-            control.usesStorageFencing()));
+    sent.put(node, responseTo(node, false));
+    out.send(node, sent.get(node));
   }
 
-  /** Drops the pending acknowledgement of an executor that is no longer registered. */
-  void forget(String node) {
-    due.remove(node);
-  }
-
-  /** Sends the batched acknowledgements when their timer expires. Ignores all other timers. */
+  /** Sends the responses that have changed when the timer expires. Ignores all other timers. */
   void handleTimer(String name) {
-    if (name.equals(TIMER)) {
-      List.copyOf(due).forEach(node -> send(node, false));
+    if (!name.equals(TIMER)) {
+      return;
     }
+    scheduled = false;
+    sent.keySet().removeIf(node -> !term.followers().isIntroduced(node));
+    for (String node : List.copyOf(sent.keySet())) {
+      RegisterExecutorResponse response =
+          responseTo(node, sent.get(node).probed() || isProbed(node));
+      if (!response.equals(sent.put(node, response))) {
+        out.send(node, response);
+      }
+    }
+  }
+
+  private RegisterExecutorResponse responseTo(String node, boolean probed) {
+    String instance = term.followers().instance(node);
+    return new RegisterExecutorResponse(
+        term.number(),
+        instance,
+        publisher.lastProcessedReport(node, instance),
+        control.noQuorumPolicy(),
+        executorsToReprobe.contains(node),
+        control.usesStorageFencing(),
+        probed);
+  }
+
+  /**
+   * A transition includes all missing probes of the nodes that were online when it was computed.
+   */
+  private boolean isProbed(String name) {
+    ObservedNode node = control.nodeNamed(name);
+    return complete && control.isIdle() && node != null && node.online() && !node.unclean();
   }
 }

@@ -4,7 +4,6 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
-import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
@@ -12,13 +11,11 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
-import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.FencingHistory;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
@@ -27,8 +24,6 @@ import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * Sends the controller's actions to their nodes once the {@code RegistrationBarrier} lets them
@@ -41,45 +36,34 @@ final class ActionDispatcher {
 
   private final LocalNode self;
   private final Outbox out;
-  private final MemberView view;
   private final LocalActions localActions;
   private final Term term;
   private final LeaderController control;
   private final Replication replication;
   private final NodeRegistry registry;
-  private final RegisteredExecutors registered;
   private final ExclusionGuard guard;
-  private final ExecutorActionRouter router;
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
   private final List<Event> results = new ArrayList<>();
   private final List<PerformOperation> refused = new ArrayList<>();
 
-  ActionDispatcher(LeaderContext leader, Replication replication, ExecutorActionRouter router) {
+  ActionDispatcher(LeaderContext leader, Replication replication) {
     this.self = leader.member().self();
     this.out = leader.member().out();
-    this.view = leader.member().view();
     this.localActions = leader.member().localActions();
     this.term = leader.term();
     this.control = leader.control();
     this.replication = replication;
     this.registry = leader.registry();
-    this.registered = leader.registered();
     this.guard = registry.guard();
-    this.router = router;
     this.fencings = leader.fencings();
     this.promises = leader.promises();
   }
 
-  /** Dispatches an action now, or once it has passed all barriers. */
+  /** Dispatches an action now, or once it has passed the barrier. */
   void submit(PerformOperation action) {
-    String node = receiver(action);
-    if (!control.fences() || isCommitted(action, node)) {
-      dispatch(action);
-      return;
-    }
-    switch (registry.barrier().checkUnlisted(action, node)) {
-      case DISPATCH -> dispatch(action);
+    switch (registry.barrier().check(action, isListed(action))) {
+      case DISPATCH -> send(action);
       case REJECT -> reject(action, NOT_REGISTERED);
       case DEFERRED -> {}
     }
@@ -89,29 +73,21 @@ final class ActionDispatcher {
    * Returns whether the next leader will know the nodes that an action can affect. A partition
    * without quorum cannot commit the target of a migration, but any other partition must fence it.
    */
-  private boolean isCommitted(PerformOperation action, String node) {
-    return replication.isRegistered(node)
+  private boolean isCommitted(PerformOperation action) {
+    return replication.isRegistered(action.node())
         && (!term.quorate()
             || ExclusionGuard.arrivalOf(action.request())
                 .map(replication::isCommitted)
                 .orElse(true));
   }
 
-  /** Returns the member or executor that runs an action. */
-  private String receiver(PerformOperation action) {
-    ObservedNode target = control.nodeNamed(action.request().node());
-    return target != null && target.remoteNode() ? action.request().node() : action.node();
-  }
-
-  private void dispatch(PerformOperation action) {
-    if (router.defer(action, control.nodeNamed(action.request().node()))) {
-      return;
-    }
-    send(action, receiver(action));
+  private boolean isListed(PerformOperation action) {
+ return !control.fences() || isCommitted(action);
   }
 
   /** Sends an action to a node, unless it could violate mutual exclusion. */
-  void send(PerformOperation action, String node) {
+  void send(PerformOperation action) {
+    String node = action.node();
     Invariant.check(
         term.isActive() && !term.guard().isLeaseInDoubt(),
         "only a leader with a valid lease dispatches actions");
@@ -134,7 +110,7 @@ final class ActionDispatcher {
   Set<Holder> obstacles(PerformOperation action) {
     boolean needsFencing =
         control.controller().decision().needsFencing(action.request().resource());
-    return guard.obstacles(receiver(action), action.request(), needsFencing);
+    return guard.obstacles(action.node(), action.request(), needsFencing);
   }
 
   /** Returns the refused actions. The caller removes those that are resolved or obsolete. */
@@ -142,53 +118,26 @@ final class ActionDispatcher {
     return refused;
   }
 
-  /** Dispatches the deferred actions for nodes that the CIB now lists as possibly active. */
+  /**
+   * Dispatches the deferred actions for nodes that the CIB now lists as possibly active, if the
+   * controller still needs them.
+   */
   void releaseRegistered() {
-    resume(registry.barrier().release(this::isCommitted), this::dispatch);
-  }
-
-  /** Resubmits the actions queued for an executor that has just registered. */
-  void releaseQueuedFor(String executor) {
-    resume(router.drainQueuedFor(executor), this::submit);
-  }
-
-  /** Dispatches the deferred connection attempts for executors that are now connected. */
-  void releaseConnectionAttempts() {
-    view.executors()
-        .forEach(executor -> resume(router.drainConnectionAttempts(executor), this::dispatch));
-  }
-
-  /** Resumes deferred actions once the lease is valid, if the controller still needs them. */
-  private void resume(List<PerformOperation> actions, Consumer<PerformOperation> next) {
-    for (PerformOperation action : actions) {
+    for (PerformOperation action : registry.barrier().release(this::isListed)) {
       term.whenLeaseValid(
           () -> {
             if (control.controller().isAwaitingResult(action)) {
-              next.accept(action);
+              send(action);
             }
           });
     }
   }
 
-  /**
-   * Rejects all deferred actions because a new decision is due. Actions for an absent executor are
-   * not rejected; the executor is reported as having left instead. A rejection would clear the
-   * resource's history, and the absent executor cannot be probed to rebuild it. A resource that is
-   * still running there could then be started a second time elsewhere.
-   */
+  /** Rejects all deferred actions because a new decision is due. */
   void withdrawDeferred() {
-    List<PerformOperation> actions = router.drainAll();
-    actions.addAll(registry.barrier().drainAll());
-    Set<String> absent = new TreeSet<>();
-    for (PerformOperation action : actions) {
-      String node = action.request().node();
-      if (!view.isMember(node) && registered.isAbsent(node)) {
-        absent.add(node);
-      } else {
-        reject(action, "the cluster changed before the action was dispatched");
-      }
+    for (PerformOperation action : registry.barrier().drainAll()) {
+      reject(action, "the cluster changed before the action was dispatched");
     }
-    absent.forEach(node -> results.add(new Event.RemoteLeft(node)));
   }
 
   /**
@@ -207,15 +156,12 @@ final class ActionDispatcher {
   void fence(FenceNode action) {
     String target = action.request().target();
     boolean unfences = action.request().unfences();
-    boolean connected = term.followers().has(target) || registered.has(target);
+    boolean connected = term.followers().has(target);
     if (!registry.mayRunResources(target)) {
       skip(
           action,
           Outcome.DONE,
           target + " is not fenced, because it runs no resources of this cluster");
-    } else if (!unfences && fencings.isDown(target)) {
-      String reason = " is not fenced again, because it has not started since it was last fenced";
-      skip(action, Outcome.DONE, target + reason);
     } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
       skip(
           action,

@@ -11,13 +11,13 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.PendingFencing;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.MemberChanges;
@@ -32,7 +32,7 @@ public final class CommandHandler {
   private final Term term;
   private final LeaderController control;
   private final PolicySelector policies;
-  private final RegisteredExecutors registered;
+  private final MemberView view;
   private final NodeRegistry registry;
   private final Replication replication;
   private final MemberChanges memberChanges;
@@ -52,7 +52,7 @@ public final class CommandHandler {
     this.term = leader.term();
     this.control = leader.control();
     this.policies = leader.policies();
-    this.registered = leader.registered();
+    this.view = leader.member().view();
     this.registry = leader.registry();
     this.replication = replication;
     this.memberChanges = memberChanges;
@@ -124,11 +124,11 @@ public final class CommandHandler {
 
   /**
    * Returns whether a name belongs to a node of this cluster: a member, an executor, a node that
-   * may be running resources, or a node that is started by a resource. An entry in the node list is
-   * not sufficient, because the machine with that name may belong to another cluster.
+   * may be running resources, or a configured remote node. An entry for a member in the node list
+   * is not sufficient, because the machine with that name may belong to another cluster.
    */
   private boolean isKnownClusterNode(String name) {
-    return registry.mayRunResources(name) || control.isLaunchedByResource(name);
+    return registry.mayRunResources(name) || control.isRemote(name);
   }
 
   private void executeOnBehalf(Command.OnBehalfOf delegated, Consumer<Reply> client) {
@@ -158,11 +158,7 @@ public final class CommandHandler {
       // Reply first: a node without resources might otherwise exit before the reply reaches it.
       client.accept(
           new Reply.Done(request.node() + " will shut down after its resources have stopped"));
-      if (registered.has(request.node())) {
-        loop.requestExecutorShutdown(request.node());
-      } else {
-        loop.submit(event);
-      }
+      loop.submit(event);
       return;
     }
     if (event instanceof Event.TicketChanged ticket) {
@@ -200,11 +196,7 @@ public final class CommandHandler {
   }
 
   private Reply clearFencingHistory(String node) {
-    List<String> kept =
-        fencings
-            .history()
-            .clear(
-                node, name -> term.followers().has(name) || registered.isExecutorConnected(name));
+    List<String> kept = fencings.history().clear(node, term.followers()::has);
     loop.submit(List.of());
     return kept.isEmpty()
         ? new Reply.Done("")
@@ -222,12 +214,7 @@ public final class CommandHandler {
   }
 
   private void confirm(String node, Consumer<Reply> client) {
-    if (term.followers().has(node)) {
-      client.accept(
-          invalid("'" + node + "' is a connected member, so it is not down; stop it first"));
-      return;
-    }
-    if (registered.isExecutorConnected(node)) {
+    if (term.followers().has(node) || view.executors().contains(node)) {
       client.accept(invalid("'" + node + "' is connected, so it is not down; stop it first"));
       return;
     }

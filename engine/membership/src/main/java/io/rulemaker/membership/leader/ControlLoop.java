@@ -14,7 +14,6 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.MemberChanges;
@@ -36,15 +35,13 @@ public final class ControlLoop {
   private final Outbox out;
   private final Term term;
   private final LeaderController control;
-  private final DerivedEvents derived;
   private final ActionDispatcher dispatcher;
   private final Replication replication;
   private final NodeRegistry registry;
   private final WatchdogPromises promises;
   private final VoterChanges voterChanges;
   private final MemberChanges memberChanges;
-  private final ExecutorShutdowns shutdowns;
-  private final ProbedExecutors probed;
+  private final Acknowledgements acknowledgements;
   private final HolderResolver holders;
   private final Holdings localHoldings;
 
@@ -53,24 +50,21 @@ public final class ControlLoop {
 
   ControlLoop(
       LeaderContext leader,
-      ExecutorActionRouter router,
       ActionDispatcher dispatcher,
       Replication replication,
       MemberChanges memberChanges,
-      ExecutorShutdowns shutdowns) {
+      Acknowledgements acknowledgements) {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.term = leader.term();
     this.control = leader.control();
-    this.derived = new DerivedEvents(term, leader.registered(), router, leader.registry());
     this.dispatcher = dispatcher;
     this.replication = replication;
     this.registry = leader.registry();
     this.promises = leader.promises();
     this.voterChanges = new VoterChanges(leader, replication, memberChanges);
     this.memberChanges = memberChanges;
-    this.shutdowns = shutdowns;
-    this.probed = new ProbedExecutors(leader);
+    this.acknowledgements = acknowledgements;
     this.holders = new HolderResolver(leader, dispatcher);
     this.localHoldings = leader.member().localActions().holdings();
   }
@@ -91,7 +85,20 @@ public final class ControlLoop {
 
   /** Runs a controller step; the caller must publish the status and execute the effects. */
   Effects step(List<Event> events) {
-    return control.step(derived.addTo(events));
+    return control.step(events.stream().map(this::prepare).toList());
+  }
+
+  /** Applies an event to the registry just before the controller receives it. */
+  private Event prepare(Event event) {
+    // A node that is admitted again has rebooted since it was fenced.
+    if (event instanceof Event.FencingFinished fencing
+        && fencing.confirmsTargetDown()
+        && !term.followers().has(fencing.request().target())) {
+      registry.recordDown(fencing.request().target());
+    }
+    return event instanceof Event.MembershipChanged change
+        ? registry.awaited().complete(change)
+        : event;
   }
 
   /** Runs the work that was deferred, if the lease is valid. */
@@ -125,7 +132,7 @@ public final class ControlLoop {
   }
 
   void handleTimer(String name) {
-    probed.handleTimer(name);
+    acknowledgements.handleTimer(name);
     if (holders.handleTimer(name)) {
       submit(List.of());
     }
@@ -158,12 +165,6 @@ public final class ControlLoop {
   void execute(Effects effects) {
     effects.all().forEach(this::executeEffect);
     promises.releaseIfUnused();
-    for (String executor : shutdowns.deferred()) {
-      if (shutdowns.resumeIfReady(executor)) {
-        beginExecutorShutdown(executor);
-      }
-    }
-    shutdowns.releaseStopped();
     registry.forgetDeletedNodes();
     publish();
     advanceReplication();
@@ -182,6 +183,7 @@ public final class ControlLoop {
   void executeEffect(Effect effect) {
     control.observe(effect);
     holders.observe(effect);
+    acknowledgements.observe(effect);
     if (effect instanceof PerformOperation action) {
       dispatcher.submit(action);
     } else if (effect instanceof FenceNode action) {
@@ -198,10 +200,8 @@ public final class ControlLoop {
     } else if (effect instanceof Effect.Decided decided) {
       out.add(new MemberOutput.Publish(decided));
       control.inputs().save(decided.transition());
-      probed.recordTransitionStart();
     } else if (effect instanceof Effect.TransitionEnded ended) {
       out.add(new MemberOutput.Publish(ended));
-      probed.recordTransitionEnd(ended.outcome());
     }
   }
 
@@ -298,20 +298,5 @@ public final class ControlLoop {
     }
     dispatcher.releaseRegistered();
     registry.leaveRequests().releaseUnlisted(replication.isSoleWriter(), replication.idle());
-  }
-
-  void requestExecutorShutdown(String executor) {
-    if (!shutdowns.deferUnlessReady(executor)) {
-      beginExecutorShutdown(executor);
-    }
-  }
-
-  private void beginExecutorShutdown(String executor) {
-    String now = Long.toString(Math.floorDiv(self.wallMs(), 1000L));
-    term.whenLeaseValid(
-        () -> {
-          shutdowns.recordLeaving(executor);
-          run(List.of(new Event.AttributeChanged(executor, "shutdown", now)));
-        });
   }
 }

@@ -14,7 +14,6 @@ import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.PendingFencing;
 import io.rulemaker.membership.leader.context.LeaderContext;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,22 +28,18 @@ final class FencingHandler {
   private final MemberView view;
   private final Quorum quorum;
   private final Term term;
-  private final RegisteredExecutors registered;
   private final FencingCoordinator fencings;
   private final ControlLoop loop;
-  private final Executors executors;
   private final Partition partition;
 
-  FencingHandler(LeaderContext leader, ControlLoop loop, Executors executors, Partition partition) {
+  FencingHandler(LeaderContext leader, ControlLoop loop, Partition partition) {
     this.self = leader.member().self();
     this.out = leader.member().out();
     this.view = leader.member().view();
     this.quorum = leader.member().quorum();
     this.term = leader.term();
-    this.registered = leader.registered();
     this.fencings = leader.fencings();
     this.loop = loop;
-    this.executors = executors;
     this.partition = partition;
   }
 
@@ -107,11 +102,6 @@ final class FencingHandler {
     } else if (term.followers().has(target)) {
       events.addAll(fencing.resultEvents(result));
       events.add(membership(List.of(target))); // Reporting the follower as joined triggers a probe.
-    } else if (registered.has(target)) {
-      events.addAll(fencing.awaitedEvents(result));
-      // Reporting the executor as joined triggers a probe.
-      events.add(new Event.RemoteJoined(target));
-      executors.requestProbe(target);
     } else {
       String reason =
           "'" + target + "' rejoined before the fencing was confirmed, and was lost again";
@@ -127,14 +117,10 @@ final class FencingHandler {
    * controller.
    */
   private List<Event> removeFenced(String target) {
-    boolean follows = term.followers().has(target) && !target.equals(self.name());
-    if (!follows && !registered.has(target)) {
+    if (!term.followers().has(target) || target.equals(self.name())) {
       return List.of();
     }
     out.broadcast(new MemberMessage.FencedInstance(term.number(), target, term.instance(target)));
-    if (!follows) {
-      return List.of(executors.fenced(target));
-    }
     partition.removeFenced(target);
     return List.of(membership(List.of()));
   }

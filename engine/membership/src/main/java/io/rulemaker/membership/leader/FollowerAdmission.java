@@ -1,11 +1,17 @@
 package io.rulemaker.membership.leader;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.RegisterExecutor;
+import io.rulemaker.membership.MemberMessage.Report;
+import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
@@ -17,14 +23,17 @@ import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
 import io.rulemaker.membership.lease.Term;
+import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Admits a node as a follower of an established leader. */
+/** Admits a member or an executor as a follower of an established leader. */
 public final class FollowerAdmission {
   private final LocalNode self;
   private final Outbox out;
+  private final MemberView view;
   private final Disk disk;
   private final Quorum quorum;
   private final StatusReplica replica;
@@ -38,6 +47,8 @@ public final class FollowerAdmission {
   private final ControlLoop loop;
   private final Partition partition;
   private final ReportHandler reports;
+  private final StatusPublisher publisher;
+  private final Acknowledgements acknowledgements;
 
   /** Whether a node is assumed to be down only because of {@code startup-fencing=false}. */
   private final boolean assumesNodesDown;
@@ -48,9 +59,11 @@ public final class FollowerAdmission {
       MemberChanges memberChanges,
       ControlLoop loop,
       Partition partition,
-      ReportHandler reports) {
+      ReportHandler reports,
+      Acknowledgements acknowledgements) {
     this.self = leader.member().self();
     this.out = leader.member().out();
+    this.view = leader.member().view();
     this.disk = leader.member().disk();
     this.quorum = leader.member().quorum();
     this.replica = leader.member().replica();
@@ -64,10 +77,12 @@ public final class FollowerAdmission {
     this.loop = loop;
     this.partition = partition;
     this.reports = reports;
+    this.publisher = leader.publisher();
+    this.acknowledgements = acknowledgements;
     this.assumesNodesDown = !leader.start().assumedDown().isEmpty();
   }
 
-  /** Admits a node whose vote arrives after the election has ended. */
+  /** Admits a member whose vote arrives after the election has ended. */
   public void admit(String node, VoteResponse vote) {
     // Do not admit a member whose removal is almost complete, because it would then be lost and
     // fenced.
@@ -103,8 +118,6 @@ public final class FollowerAdmission {
       fencings.abandon(node, term.followers().names()).forEach(loop::submit);
     }
     term.followers().add(node, vote.instance(), Followers.LONG_AGO_MS);
-    fencings.recordInstanceUp(node, vote.instance());
-    registry.forget(node);
     registry.admit(node, vote);
     quorum.counter().setAllMembersSeen(node, vote.allMembersSeen());
     partition.count();
@@ -112,37 +125,117 @@ public final class FollowerAdmission {
     term.checkLease();
     reports.recordProcessedReports(node, vote);
     out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
+    schedule(node, vote.instance(), () -> completeAdmission(node, joining, vote));
+  }
+
+  /** Admits an executor, which repeats its registration until it gets a response. */
+  void admit(String node, RegisterExecutor request) {
+    String instance = request.instance();
+    if (request.term() != term.number() || !view.executors().contains(node)) {
+      return;
+    }
+    if (!instance.equals(term.followers().instance(node))) {
+      term.followers().addExecutor(node, instance);
+      view.recordInstance(node, instance);
+      long lastReport = request.acknowledged() + request.reports().size();
+      registry.guard().admit(node, instance, lastReport, request.holds());
+      schedule(node, instance, () -> completeAdmission(node, request));
+    } else if (term.followers().isIntroduced(node)) {
+      acknowledgements.send(node, false);
+      request.reports().forEach(report -> reports.handle(node, report));
+    }
+  }
+
+  /** Completes an admission once the controller can take a step. */
+  private void schedule(String node, String instance, Runnable completion) {
+    fencings.recordInstanceUp(node, instance);
+    registry.forget(node);
     term.guard().beginAdmission();
-    term.whenLeaseValid(() -> completeAdmission(node, joining, vote));
+    term.whenLeaseValid(
+        () -> {
+          // The node may have been lost while this leader's lease was in doubt.
+          if (instance.equals(term.followers().instance(node))) {
+            completion.run();
+            replication.requestHousekeeping();
+          }
+        });
   }
 
   private void completeAdmission(String node, JoinEvaluation joining, VoteResponse vote) {
-    if (!vote.instance().equals(term.followers().instance(node))) {
-      return; // The node was lost while this leader's lease was in doubt.
-    }
-    List<Event> events = new ArrayList<>();
-    events.add(joining.membership(term.quorate()));
-    if (vote.leaving()) {
-      events.add(new Event.ShutdownRequested(node));
-    }
-    events.addAll(reports.unprocessedEvents(node, vote.reports()));
-    Effects effects = loop.step(events);
-    loop.publish();
-    introduce(node);
-    loop.execute(effects);
+    List<Event> events = eventsOf(node, joining.history(), vote.leaving(), vote.reports());
+    introduce(
+        node,
+        events,
+        () -> {
+          promises.collectFromNewFollowers();
+          sendStatus(node);
+        });
     replication.progress().sendCibIfStale(node, vote.version());
-    replication.requestHousekeeping();
   }
 
   /**
-   * Sends the status to a new follower once the status includes that node's own history. A status
-   * sent earlier could describe the node's previous service instance, and the node would use that
-   * stale data if it became leader.
+   * Completes the admission of an executor, which has no copy of the status. The leader's copy is
+   * used if it includes all reports that the executor has discarded.
    */
-  private void introduce(String node) {
+  private void completeAdmission(String node, RegisterExecutor request) {
+    ReportAck discarded = new ReportAck(node, request.instance(), request.acknowledged());
+    List<Report> open =
+        request.reports().stream()
+            .filter(each -> each.instance().equals(request.instance()))
+            .toList();
+    Element history =
+        replica
+            .unlessDown(node)
+            .filter(copy -> publisher.hasProcessed(discarded))
+            .map(
+                copy -> UndeliveredActions.without(copy, UndeliveredActions.known(List.of(), open)))
+            .orElse(null);
+    publisher.acknowledge(discarded);
+    List<Event> events = eventsOf(node, history, request.leaving(), open);
+    // The status may lack these actions, so probe their resources after they have finished.
+    request.busyResources().forEach(id -> events.add(new Event.HistoryCleared(id, node, false)));
+    registry.barrier().forget(node);
+    boolean reportsLost = history == null && request.acknowledged() > 0;
+    introduce(node, events, () -> acknowledgements.send(node, reportsLost));
+  }
+
+  /** Returns the events of a joining node. It is probed if its history is null. */
+  private List<Event> eventsOf(String node, Element history, boolean leaving, List<Report> open) {
+    List<Element> histories = history == null ? List.of() : List.of(history);
+    List<Event> events = new ArrayList<>();
+    events.add(
+        new MembershipChanged(
+            self.name(), List.of(node), List.of(), List.of(), term.quorate(), histories));
+    if (leaving) {
+      events.add(new Event.ShutdownRequested(node));
+    }
+    events.addAll(reports.unprocessedEvents(node, open));
+    return events;
+  }
+
+  /**
+   * Reports a new follower to the controller, and responds to it before it receives actions. A
+   * status sent earlier could describe the node's previous service instance, and a member would use
+   * that stale data if it became leader.
+   */
+  private void introduce(String node, List<Event> events, Runnable respond) {
+    Effects effects = loop.step(events);
+    loop.publish();
     term.followers().markIntroduced(node);
-    promises.collectFromNewFollowers();
-    sendStatus(node);
+    respond.run();
+    loop.execute(effects);
+  }
+
+  /**
+   * Asks the executors that are connected but no longer follow to register again. One that did not
+   * detect its loss would otherwise wait forever for actions and responses.
+   */
+  void inviteExecutors() {
+    for (String node : term.hasConfirmedQuorum() ? view.executors() : List.<String>of()) {
+      if (!term.followers().has(node) && view.instanceOf(node) != null) {
+        out.send(node, new MemberMessage.Resign(term.number(), "the executor was disconnected"));
+      }
+    }
   }
 
   void sendStatus(String node) {

@@ -9,14 +9,14 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.PolicySelector;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Handles the messages that a leader receives from its followers and executors. */
+/** Handles the messages that a leader receives from members and executors. */
 public final class FollowerMessageHandler {
   private final Outbox out;
   private final MemberView view;
@@ -24,10 +24,8 @@ public final class FollowerMessageHandler {
   private final Term term;
   private final PolicySelector policies;
   private final WatchdogPromises promises;
-  private final RegisteredExecutors registered;
   private final Replication replication;
   private final ControlLoop loop;
-  private final Executors executors;
   private final Partition partition;
   private final ReportHandler reports;
   private final FollowerAdmission admission;
@@ -38,7 +36,6 @@ public final class FollowerMessageHandler {
       LeaderContext leader,
       Replication replication,
       ControlLoop loop,
-      Executors executors,
       Partition partition,
       ReportHandler reports,
       FollowerAdmission admission,
@@ -49,10 +46,8 @@ public final class FollowerMessageHandler {
     this.term = leader.term();
     this.policies = leader.policies();
     this.promises = leader.promises();
-    this.registered = leader.registered();
     this.replication = replication;
     this.loop = loop;
-    this.executors = executors;
     this.partition = partition;
     this.reports = reports;
     this.admission = admission;
@@ -71,16 +66,9 @@ public final class FollowerMessageHandler {
     } else if (message instanceof MemberMessage.Report report) {
       reports.handle(sender, report);
     } else if (message instanceof MemberMessage.RegisterExecutor registration) {
-      if (registration.term() > term.number()) {
-        // The executor has accepted a higher term and rejects this leader, so start a new term.
-        view.observeTerm(registration.term());
-        partition.requestNewTerm();
-      } else {
-        executors.registerExecutor(sender, registration);
-      }
+      handleRegistration(sender, registration);
     } else if (message instanceof MemberMessage.ForwardRequest request) {
-      if ((registered.has(sender) || term.followers().has(sender))
-          && forwarded.isNew(sender, request)) {
+      if (term.followers().has(sender) && forwarded.isNew(sender, request)) {
         handleCommand(sender, request);
       }
     } else if (term.followers().has(sender)) {
@@ -88,13 +76,23 @@ public final class FollowerMessageHandler {
     }
   }
 
+  private void handleRegistration(String sender, MemberMessage.RegisterExecutor registration) {
+    if (registration.term() <= term.number()) {
+      admission.admit(sender, registration);
+    } else if (term.quorate()) {
+      // The executor has accepted a higher term and rejects this leader, so start a new term.
+      view.observeTerm(registration.term());
+      partition.requestNewTerm();
+    } else if (term.followers().executors().contains(sender)) {
+      partition.drop(List.of(sender)); // It follows the leader of another partition.
+    }
+  }
+
   private void handleCommand(String sender, MemberMessage.ForwardRequest request) {
     Consumer<Reply> client =
         reply -> out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
     Optional<Reply> denial =
-        term.followers().has(sender)
-            ? Optional.empty()
-            : ExecutorAccess.denial(sender, request.command());
+        view.isMember(sender) ? Optional.empty() : ExecutorAccess.denial(sender, request.command());
     denial.ifPresentOrElse(client, () -> commands.handle(request.command(), client));
   }
 

@@ -14,12 +14,10 @@ import io.rulemaker.controller.TransitionPlan.ObservedNode;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.Hold;
-import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.Term;
@@ -43,12 +41,10 @@ final class HolderResolver {
   /** How long to wait before a holder is probed or fenced again, in ms. */
   private static final long RETRY_MS = 30_000;
 
-  private final LocalNode self;
   private final Outbox out;
   private final Term term;
   private final LeaderController control;
   private final ExclusionGuard guard;
-  private final RegisteredExecutors registered;
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
   private final ActionDispatcher dispatcher;
@@ -61,16 +57,13 @@ final class HolderResolver {
 
   private Set<Holder> reported;
   private boolean statusChanged;
-  private boolean retrying;
   private int probes;
 
   HolderResolver(LeaderContext leader, ActionDispatcher dispatcher) {
-    this.self = leader.member().self();
     this.out = leader.member().out();
     this.term = leader.term();
     this.control = leader.control();
     this.guard = leader.registry().guard();
-    this.registered = leader.registered();
     this.fencings = leader.fencings();
     this.promises = leader.promises();
     this.dispatcher = dispatcher;
@@ -95,7 +88,6 @@ final class HolderResolver {
   boolean handleTimer(String name) {
     if (name.equals(TIMER)) {
       attempted.clear();
-      retrying = true;
       statusChanged = true;
     }
     return name.equals(TIMER);
@@ -110,7 +102,6 @@ final class HolderResolver {
       dispatcher.refused().forEach(this::resolve);
       probeOverlooked();
       statusChanged = false;
-      retrying = false;
     }
     Set<Holder> holders = guard.leftRunning();
     overlooked.keySet().removeIf(holder -> !guard.isHeld(holder));
@@ -228,16 +219,13 @@ final class HolderResolver {
     // Transitions are numbered from 1, so this key is not that of a scheduled action.
     String controller = control.controller().identity().id();
     TransitionKey key = new TransitionKey(++probes, 0, ExitCode.NOT_RUNNING, controller);
-    String via = registered.has(request.node()) ? self.name() : request.node();
-    dispatcher.send(new PerformOperation(key, term.number(), via, request), request.node());
+    dispatcher.send(new PerformOperation(key, term.number(), request.node(), request));
   }
 
   /** Fences a lost node, unless the scheduler knows that it is unclean and decides on that. */
   private void fence(String node) {
     ObservedNode seen = control.nodeNamed(node);
-    boolean rejoining = registered.isExecutorConnected(node) && !retrying;
     if ((seen != null && seen.unclean())
-        || rejoining
         || !(term.hasConfirmedQuorum() || "ignore".equals(control.noQuorumPolicy()))
         || fencings.targets().contains(node)) {
       return;

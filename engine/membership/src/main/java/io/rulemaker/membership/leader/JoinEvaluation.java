@@ -1,7 +1,6 @@
 package io.rulemaker.membership.leader;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.controller.Event.MembershipChanged;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
@@ -12,6 +11,7 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.List;
 
 /**
@@ -56,7 +56,8 @@ record JoinEvaluation(
               && (beingFenced.contains(copy.name())
                   || Takeover.isIrrelevant(
                       quorum, disk.durable().cib(), vote.status(), copy.name()));
-      if (absent && !irrelevant && isMoreReliable(copy)) {
+      // An executor's status is verified when it registers.
+      if (absent && !irrelevant && !ExecutorNodes.isExecutor(copy.head()) && isMoreReliable(copy)) {
         return true;
       }
     }
@@ -76,24 +77,14 @@ record JoinEvaluation(
     return vote.statusTerm() > 0 && vote.statusTerm() != term.number() && vote.status() == null;
   }
 
-  /** Returns the event that reports the joined node and its status to the controller. */
-  MembershipChanged membership(boolean quorate) {
-    Element history = history();
-    List<Element> histories = history == null ? List.of() : List.of(history);
-    return new MembershipChanged(
-        self.name(), List.of(node), List.of(), List.of(), quorate, histories);
-  }
-
-  private Element history() {
+  /** Returns the node's {@code node_state} with its history, or null if it must be probed. */
+  Element history() {
     if (vote.statusTerm() == 0) {
       return null;
     }
     if (vote.statusTerm() == term.number()) {
-      // The node is rejoining in the same term, so this leader still has its history, unless the
-      // node was marked as down.
-      StatusReplica.NodeEntry known = replica.node(node);
-      boolean lost = known != null && "member".equals(known.head().get("expected"));
-      return lost ? delivered(known.copy()) : null;
+      // The node is rejoining in the same term, so this leader still has its history.
+      return replica.unlessDown(node).map(this::delivered).orElse(null);
     }
     List<NodeSnapshot> copies = vote.status() == null ? List.of() : vote.status().nodes();
     return copies.stream()

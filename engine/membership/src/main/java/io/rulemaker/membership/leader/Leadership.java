@@ -34,7 +34,6 @@ public record Leadership(
     LeaderContext context,
     Replication replication,
     ControlLoop loop,
-    Executors executors,
     Partition partition,
     ReportHandler reports,
     FollowerAdmission admission,
@@ -66,7 +65,6 @@ public record Leadership(
       replication.requestHousekeeping();
     }
     Effects effects = loop.step(events);
-    executors.await(start.timeoutMs());
     sendInitialStatus(start);
     effects.all().forEach(loop::executeEffect);
     if (replication.idle()) {
@@ -143,7 +141,6 @@ public record Leadership(
       runPeriodicTasks();
     } else {
       commands.dampening().handleTimer(name);
-      executors.handleTimer(name);
       loop.handleTimer(name);
     }
   }
@@ -162,7 +159,7 @@ public record Leadership(
     WatchdogPromises promises = context.promises();
     partition.dropUnresponsive();
     promises.releaseIfUnused();
-    executors.notifyUnregistered();
+    admission.inviteExecutors();
     term().broadcastHeartbeat();
     promises.recordOwn().ifPresent(loop::submitPromise);
     for (String node : promises.extendToLease()) {
@@ -183,7 +180,6 @@ public record Leadership(
 
   public void handleViewChange() {
     partition.handleViewChange();
-    executors.handleViewChange();
   }
 
   /** Handles the completion of a write to the leader's own disk. */

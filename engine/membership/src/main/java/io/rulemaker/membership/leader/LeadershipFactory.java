@@ -3,7 +3,6 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.election.Election;
 import io.rulemaker.membership.leader.context.LeaderContext;
-import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 
@@ -20,33 +19,30 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
     // The control loop and the components that it drives.
     Replication replication = new Replication(leader);
     MemberChanges memberChanges = new MemberChanges(leader, replication);
-    ExecutorActionRouter router = new ExecutorActionRouter(leader);
-    ActionDispatcher dispatcher = new ActionDispatcher(leader, replication, router);
-    ExecutorShutdowns shutdowns =
-        new ExecutorShutdowns(member, leader.term(), leader.control(), leader.registry());
+    ActionDispatcher dispatcher = new ActionDispatcher(leader, replication);
+    Acknowledgements acknowledgements = new Acknowledgements(leader);
     ControlLoop loop =
-        new ControlLoop(leader, router, dispatcher, replication, memberChanges, shutdowns);
+        new ControlLoop(leader, dispatcher, replication, memberChanges, acknowledgements);
 
     // The components that submit events to the control loop.
-    Executors executors = new Executors(leader, router, dispatcher, shutdowns, loop);
     Partition partition = new Partition(leader, replication, dispatcher, loop, reelection);
-    FencingHandler fencingResults = new FencingHandler(leader, loop, executors, partition);
-    ReportHandler reports = new ReportHandler(leader, shutdowns, loop, executors, fencingResults);
+    FencingHandler fencingResults = new FencingHandler(leader, loop, partition);
+    ReportHandler reports = new ReportHandler(leader, loop, acknowledgements, fencingResults);
     FollowerAdmission admission =
-        new FollowerAdmission(leader, replication, memberChanges, loop, partition, reports);
+        new FollowerAdmission(
+            leader, replication, memberChanges, loop, partition, reports, acknowledgements);
     CommandHandler commands =
         new CommandHandler(leader, replication, memberChanges, loop, partition);
     return new Leadership(
         leader,
         replication,
         loop,
-        executors,
         partition,
         reports,
         admission,
         new BlockedChangeResolver(leader, loop, replication),
         commands,
         new FollowerMessageHandler(
-            leader, replication, loop, executors, partition, reports, admission, commands));
+            leader, replication, loop, partition, reports, admission, commands));
   }
 }

@@ -14,6 +14,7 @@ import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The leader's partition: its followers and whether they form a quorum. */
 public final class Partition {
@@ -28,6 +29,9 @@ public final class Partition {
   private final ActionDispatcher dispatcher;
   private final ControlLoop loop;
   private final Reelection reelection;
+
+  /** Whether an executor that is missing after a restart of all members counts as down. */
+  private final boolean assumesMissingNodesDown;
 
   Partition(
       LeaderContext leader,
@@ -46,6 +50,7 @@ public final class Partition {
     this.dispatcher = dispatcher;
     this.loop = loop;
     this.reelection = reelection;
+    this.assumesMissingNodesDown = leader.start().assumesMissingNodesDown();
   }
 
   /** Recomputes quorum after the followers or voters have changed. */
@@ -110,24 +115,40 @@ public final class Partition {
     }
   }
 
-  /** Drops the followers that have been silent for too long. */
+  /**
+   * Drops the members that have been silent for too long, and the executors that did not register.
+   */
   void dropUnresponsive() {
-    List<String> silent =
-        term.guard().isLeaseInDoubt() ? List.of() : term.heartbeats().unresponsiveFollowers();
-    if (!silent.isEmpty()) {
-      drop(silent);
-    }
+    drop(term.guard().isLeaseInDoubt() ? List.of() : term.heartbeats().unresponsiveFollowers());
+    dropOverdue();
   }
 
   /** Drops the followers that are no longer connected, and sends a heartbeat. */
   public void handleViewChange() {
-    List<String> disconnected = new ArrayList<>(term.followers().names());
-    disconnected.removeAll(view.members());
-    disconnected.remove(self.name());
-    if (!disconnected.isEmpty()) {
-      drop(disconnected);
-    }
+    dropDisconnected();
     term.broadcastHeartbeat();
+  }
+
+  /** Drops the members and executors that are no longer connected. */
+  public void dropDisconnected() {
+    List<String> disconnected = new ArrayList<>(term.followers().others());
+    disconnected.removeAll(view.members());
+    Set<String> connected = Set.copyOf(view.executors());
+    term.followers().executors().stream()
+        .filter(node -> !connected.contains(node))
+        .forEach(disconnected::add);
+    drop(disconnected);
+    dropOverdue();
+  }
+
+  private void dropOverdue() {
+    List<String> overdue = registry.awaited().overdue();
+    for (String node : overdue) {
+      if (assumesMissingNodesDown && term.quorate() && !view.executors().contains(node)) {
+        registry.recordDown(node);
+      }
+    }
+    drop(overdue);
   }
 
   void removeFenced(String node) {
@@ -138,13 +159,17 @@ public final class Partition {
   }
 
   /**
-   * Removes followers that were lost or have left, and notifies the controller. The order matters:
+   * Removes nodes that were lost or have left, and notifies the controller. The order matters:
    * quorum is recounted before the membership event is built, and that event is queued before
    * {@code catchUp} runs the deferred work.
    */
-  private void drop(List<String> nodes) {
+  void drop(List<String> nodes) {
+    if (nodes.isEmpty()) {
+      return;
+    }
     List<String> lost = new ArrayList<>(nodes);
-    lost.removeIf(registry.leaveRequests()::has);
+    lost.removeIf(
+        node -> registry.leaveRequests().has(node) || registry.guard().contact(node) == null);
     List<String> left = new ArrayList<>(nodes);
     left.removeAll(lost);
     nodes.forEach(term.followers()::remove);

@@ -6,13 +6,13 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.core.AlertSource;
+import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
-import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import java.util.ArrayList;
@@ -21,31 +21,30 @@ import java.util.List;
 /** Processes each node's reports exactly once and in order, even across leader changes. */
 public final class ReportHandler {
   private final Outbox out;
+  private final MemberView view;
+  private final AlertSource alerts;
   private final Term term;
   private final StatusPublisher publisher;
   private final LeaderController control;
-  private final RegisteredExecutors registered;
   private final ExclusionGuard guard;
-  private final ExecutorShutdowns shutdowns;
   private final ControlLoop loop;
-  private final Executors executors;
+  private final Acknowledgements acknowledgements;
   private final FencingHandler fencingResults;
 
   ReportHandler(
       LeaderContext leader,
-      ExecutorShutdowns shutdowns,
       ControlLoop loop,
-      Executors executors,
+      Acknowledgements acknowledgements,
       FencingHandler fencingResults) {
     this.out = leader.member().out();
+    this.view = leader.member().view();
+    this.alerts = leader.member().alerts();
     this.term = leader.term();
     this.publisher = leader.publisher();
     this.control = leader.control();
-    this.registered = leader.registered();
     this.guard = leader.registry().guard();
-    this.shutdowns = shutdowns;
     this.loop = loop;
-    this.executors = executors;
+    this.acknowledgements = acknowledgements;
     this.fencingResults = fencingResults;
   }
 
@@ -59,10 +58,9 @@ public final class ReportHandler {
     List<Event> events = new ArrayList<>();
     for (Report report : reports) {
       if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
-        publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
-        guard.recordReport(node, report);
-        if (!(report.event() instanceof FencingFinished fencing)
-            || fencingResults.recordInheritedFencing(fencing, report.targetInstance())) {
+        if (accept(node, report)
+            && (!(report.event() instanceof FencingFinished fencing)
+                || fencingResults.recordInheritedFencing(fencing, report.targetInstance()))) {
           events.add(report.event());
         }
       }
@@ -70,38 +68,46 @@ public final class ReportHandler {
     return events;
   }
 
-  /** Handles a report from a follower, an executor or this node. */
+  /** Handles a report from a follower or this node. */
   public void handle(String node, Report report) {
     term.whenLeaseValid(() -> process(node, report));
   }
 
   private void process(String node, Report report) {
-    String instance =
-        registered.has(node) ? registered.instance(node) : term.followers().instance(node);
-    // The controller ignores a member that it considers lost; the report will be resent.
-    boolean known = registered.has(node) || term.followers().isIntroduced(node);
+    String instance = term.followers().instance(node);
+    if (!view.isMember(node) && instance != null && !instance.equals(report.instance())) {
+      // A delayed registration has replaced the sender's, so it must register again.
+      out.send(node, new MemberMessage.Resign(term.number(), "another instance has registered"));
+    }
+    // The controller ignores a node that it considers lost. Like a report that is out of order, the
+    // report will be resent.
     boolean next =
-        known
+        term.followers().isIntroduced(node)
             && report.instance().equals(instance)
             && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
-    if (!next) {
-      // The report is a duplicate or is out of order. An out-of-order report will be resent.
-      if (registered.has(node) && !report.instance().equals(instance)) {
-        // The report comes from an instance other than the registered one, so tell the sender to
-        // register again.
-        out.send(node, new MemberMessage.Resign(term.number(), "another instance has registered"));
-      }
+    if (!next || !accept(node, report)) {
       return;
     }
-    publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
-    guard.recordReport(node, report);
-    if (registered.has(node)) {
-      executors.processReport(node, report);
-    } else if (report.event() instanceof FencingFinished fencing) {
+    if (report.event() instanceof FencingFinished fencing) {
       fencingResults.handle(node, fencing, report.targetInstance());
     } else {
       loop.run(List.of(Attributes.evaluated(report.event(), control.cib())));
-      shutdowns.handleResult(report.event()).ifPresent(loop::submit);
     }
+  }
+
+  /**
+   * Acknowledges a report. Returns false if it comes from an executor and concerns another node.
+   */
+  private boolean accept(String node, Report report) {
+    publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
+    if (!view.isMember(node)) {
+      acknowledgements.recordReport(node);
+      if (!report.isAbout(node)) {
+        return false;
+      }
+      alerts.operation(report.event());
+    }
+    guard.recordReport(node, report);
+    return true;
   }
 }

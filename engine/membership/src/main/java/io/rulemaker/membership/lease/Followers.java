@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A leader's followers, including itself, and the time of each one's last response. */
+/**
+ * A leader's followers, including itself, and the time of each one's last response. Executors
+ * follow without a vote, so they appear only in lookups by name and in {@link #executors}.
+ */
 public final class Followers {
   /**
    * A placeholder for an unknown send time. A response to such a request does not extend the lease.
@@ -16,7 +19,8 @@ public final class Followers {
   public static final long LONG_AGO_MS = Long.MIN_VALUE;
 
   private final LocalNode self;
-  private final Map<String, Follower> all = new TreeMap<>();
+  private final Map<String, Follower> members = new TreeMap<>();
+  private final Map<String, Follower> executors = new TreeMap<>();
 
   private static final class Follower {
     final String instance;
@@ -47,68 +51,83 @@ public final class Followers {
    * @param requestedMs a time no later than when this leader requested that vote
    */
   public void add(String node, String instance, long requestedMs) {
-    all.put(node, new Follower(instance, self.nowMs(), requestedMs));
+    members.put(node, new Follower(instance, self.nowMs(), requestedMs));
+  }
+
+  public void addExecutor(String node, String instance) {
+    executors.put(node, new Follower(instance, self.nowMs(), LONG_AGO_MS));
+  }
+
+  private Follower find(String node) {
+    return members.getOrDefault(node, executors.get(node));
   }
 
   public void remove(String node) {
     Invariant.check(!node.equals(self.name()), "a leader remains its own follower");
-    all.remove(node);
+    members.remove(node);
+    executors.remove(node);
   }
 
   public boolean has(String node) {
-    return all.containsKey(node);
+    return find(node) != null;
   }
 
   /** Returns the service instance of a follower, or null if the node is not a follower. */
   public String instance(String node) {
-    Follower follower = all.get(node);
+    Follower follower = find(node);
     return follower == null ? null : follower.instance;
   }
 
-  /** Returns the instances of all followers by node name. */
+  /** Returns the instances of the members among the followers, by node name. */
   public Map<String, String> instances() {
     Map<String, String> instances = new TreeMap<>();
-    all.forEach((node, follower) -> instances.put(node, follower.instance));
+    members.forEach((node, follower) -> instances.put(node, follower.instance));
     return instances;
   }
 
   /** Records that the controller has been informed of a follower. */
   public void markIntroduced(String node) {
-    all.get(node).introduced = true;
+    find(node).introduced = true;
   }
 
   /** Returns whether the controller has been informed of a follower's current service instance. */
   public boolean isIntroduced(String node) {
-    Follower follower = all.get(node);
+    Follower follower = find(node);
     return follower != null && follower.introduced;
   }
 
+  /** Returns the members among the followers. */
   public List<String> names() {
-    return List.copyOf(all.keySet());
+    return List.copyOf(members.keySet());
   }
 
-  /** Returns the names of all followers except the leader. */
+  /** Returns the executors among the followers. */
+  public List<String> executors() {
+    return List.copyOf(executors.keySet());
+  }
+
+  /** Returns the members among the followers, except the leader. */
   public List<String> others() {
-    List<String> others = new ArrayList<>(all.keySet());
+    List<String> others = new ArrayList<>(members.keySet());
     others.remove(self.name());
     return others;
   }
 
   public void recordResponse(String node, HeartbeatResponse response) {
-    Follower follower = all.get(node);
+    Follower follower = find(node);
     if (follower != null && follower.instance.equals(response.instance())) {
       follower.answeredMs = Math.max(follower.answeredMs, response.sentMs());
     }
   }
 
   List<String> respondedAfterJoinOf(String node) {
-    return respondedSince(all.get(node).addedMs + 1);
+    return respondedSince(find(node).addedMs + 1);
   }
 
   /** Returns the leader and the followers that answered a request sent at or after this time. */
   public List<String> respondedSince(long sinceMs) {
     List<String> names = new ArrayList<>();
-    all.forEach(
+    members.forEach(
         (name, follower) -> {
           if (name.equals(self.name()) || follower.answeredMs >= sinceMs) {
             names.add(name);
@@ -122,9 +141,9 @@ public final class Followers {
    * since then.
    */
   List<String> silentSince(long sinceMs) {
-    List<String> silent = new ArrayList<>(all.keySet());
+    List<String> silent = new ArrayList<>(members.keySet());
     silent.removeAll(respondedSince(sinceMs));
-    silent.removeIf(name -> all.get(name).addedMs >= sinceMs);
+    silent.removeIf(name -> find(name).addedMs >= sinceMs);
     return silent;
   }
 }

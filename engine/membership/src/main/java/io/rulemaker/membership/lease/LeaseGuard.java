@@ -85,9 +85,8 @@ public final class LeaseGuard {
   }
 
   /**
-   * Records that the admission of a follower or a returning executor is about to be run or
-   * deferred. No decision may be executed before it, because it would ignore the resources on that
-   * node.
+   * Records that the admission of a follower is about to be run or deferred. No decision may be
+   * executed before it, because it would ignore the resources on that node.
    */
   public void beginAdmission() {
     admitting = isLeaseInDoubt() || deciding || admitting;

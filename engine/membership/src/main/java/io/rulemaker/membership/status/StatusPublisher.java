@@ -60,10 +60,18 @@ public final class StatusPublisher {
    * the acknowledgement.
    */
   public void acknowledge(ReportAck report) {
-    if (report.number() > lastProcessedReport(report.node(), report.instance())) {
+    if (!hasProcessed(report)) {
       acknowledgements.put(report.node(), report);
       processedReportsChanged = true;
     }
+  }
+
+  /** Returns whether the status describes an instance, and includes its reports up to a number. */
+  public boolean hasProcessed(ReportAck report) {
+    ReportAck last = acknowledgements.get(report.node());
+    return last != null
+        && last.instance().equals(report.instance())
+        && last.number() >= report.number();
   }
 
   /** Returns the number of the last processed report of an instance, or 0 if there is none. */

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A member's copy of the leader's status, used to answer clients and to initialize a new leader.
@@ -86,6 +87,13 @@ public final class StatusReplica {
   /** Returns the status of a node, or null if there is none. */
   public NodeEntry node(String name) {
     return nodes.get(name);
+  }
+
+  /** Returns a copy of a node's state; empty if it has none, or is known to be down. */
+  public Optional<NodeSnapshot> unlessDown(String name) {
+    return Optional.ofNullable(node(name))
+        .filter(known -> "member".equals(known.head().get("expected")))
+        .map(NodeEntry::copy);
   }
 
   public Collection<String> nodeNames() {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * Handles actions of an earlier leader that are recorded as pending. An action that has not reached
- * its executor will never run, because the executor has accepted the new leader. The history of the
+ * its node will never run, because the node has accepted the new leader. The history of the
  * affected resource is dropped, so that the resource is probed. A recurring monitor changes
  * nothing, so only its own entry is dropped, and the scheduler requests it again.
  */
@@ -23,11 +23,11 @@ public final class UndeliveredActions {
   private UndeliveredActions() {}
 
   /**
-   * Returns a predicate that tests whether an executor received the action with a given key.
+   * Returns a predicate that tests whether a node received the action with a given key.
    *
-   * @param pendingKeys the keys of the executor's pending actions; null if unknown, in which case
-   *     all actions count as delivered
-   * @param reports the executor's results that no leader has processed yet
+   * @param pendingKeys the keys of the node's pending actions; null if unknown, in which case all
+   *     actions count as delivered
+   * @param reports the node's results that no leader has processed yet
    */
   public static Predicate<String> known(Collection<String> pendingKeys, List<Report> reports) {
     if (pendingKeys == null) {

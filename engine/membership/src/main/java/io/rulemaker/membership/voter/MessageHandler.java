@@ -92,10 +92,7 @@ record MessageHandler(
    * unfence it and allow two nodes to write to the storage.
    */
   private boolean rejectsFenced(String sender, Message message) {
-    String claimedInstance =
-        message instanceof MemberMessage.Hello hello
-            ? hello.instance()
-            : message instanceof MemberMessage.VoteResponse vote ? vote.instance() : null;
+    String claimedInstance = instanceIn(message);
     boolean fromLeaderOrCandidate =
         message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.VoteRequest;
     String instance = fromLeaderOrCandidate ? view.instanceOf(sender) : claimedInstance;
@@ -110,10 +107,21 @@ record MessageHandler(
     return claimedInstance != null;
   }
 
+  /** Returns the service instance that asks to join with a message; null for other messages. */
+  private static String instanceIn(Message message) {
+    if (message instanceof MemberMessage.Hello hello) {
+      return hello.instance();
+    } else if (message instanceof MemberMessage.VoteResponse vote) {
+      return vote.instance();
+    }
+    return message instanceof MemberMessage.RegisterExecutor executor ? executor.instance() : null;
+  }
+
   private void handleAsLeader(String sender, Message message) {
     if (message instanceof MemberMessage.ForwardRequest request
         && request.command() instanceof Command.Query
-        && state.leadership().executors().isRegistered(sender)) {
+        && !view.isMember(sender)
+        && state.leadership().term().followers().has(sender)) {
       // Executors have no copy of the status, so the leader answers their queries.
       Reply reply = ExecutorAccess.readable(clients.clusterState(Voting.NONE));
       out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));

@@ -114,7 +114,7 @@ final class Role {
       List<String> added = new ArrayList<>(view.executors());
       added.removeAll(executors);
       view.sendHello(added); // The new executors may not have the newest member list.
-      state.ifLeading(leader -> leader.executors().handleViewChange());
+      state.ifLeading(leader -> leader.partition().dropDisconnected());
       return;
     }
     candidacy.rules().allowRegrouping();

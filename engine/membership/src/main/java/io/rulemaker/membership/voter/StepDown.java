@@ -1,6 +1,5 @@
 package io.rulemaker.membership.voter;
 
-import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.ClientRequests;
@@ -9,7 +8,6 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
-import java.util.List;
 
 /** Ends this member's leadership, or shuts the member down. */
 final class StepDown {
@@ -67,14 +65,7 @@ final class StepDown {
 
   /** Shuts down after the leader has released this node, and reports what it leaves running. */
   void stopGracefully(String circumstance) {
-    List<String> held =
-        localActions.holdings().all().stream().map(Hold::resource).distinct().toList();
-    String outcome =
-        held.isEmpty()
-            ? "all local resources have stopped"
-            : "resources that are unmanaged or blocked may still be running here: "
-                + String.join(", ", held);
-    stop(true, outcome + circumstance);
+    stop(true, localActions.holdings().describeShutdown() + circumstance);
   }
 
   /** Shuts down this member; {@code clean} means that no managed resources are running. */

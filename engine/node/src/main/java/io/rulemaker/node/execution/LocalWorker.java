@@ -12,7 +12,6 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.ClusterLink;
-import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fencing.DeviceActions;
@@ -26,7 +25,6 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.membership.executor.ConnectionAgent;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.runtime.CurrentConfiguration;
@@ -54,7 +52,6 @@ public final class LocalWorker implements AutoCloseable {
 
   private final MemberLoop loop;
   private final ClusterLink link;
-  private final ConnectionAgent connections;
   private final ProcessRunner processes;
   private final LocalExecutor executor;
   private final LocalFencer fencer;
@@ -71,7 +68,6 @@ public final class LocalWorker implements AutoCloseable {
       throws IOException {
     this.loop = loop;
     this.link = link;
-    this.connections = new ConnectionAgent(timers);
     RunningAgents running = new RunningAgents(config.runtimePath("agents"));
     this.processes = new ProcessRunner(KILL_GRACE_MS, THREADS, running);
     createStateDirectory();
@@ -88,7 +84,7 @@ public final class LocalWorker implements AutoCloseable {
     Executor all =
         (request, whenDone) -> {
           Executor one = request.agent().standard().equals("stonith") ? devices : guarded;
-          (request.agent().isRemoteConnection() ? connections : one).perform(request, whenDone);
+          one.perform(request, whenDone);
         };
     this.executor =
         new LocalExecutor(all, started, ActionIdentityVariables::marked, timers, this::report);
@@ -124,17 +120,14 @@ public final class LocalWorker implements AutoCloseable {
     return executor.isIdle();
   }
 
-  public void onView(ClusterView view) {
-    connections.see(view.members());
-  }
-
   /**
    * Executes a member output that concerns agents or fence devices. Returns false for any other
    * output.
    */
   public boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Perform perform) {
-      if (ConnectionAgent.hasSideEffects(perform.action().request())) {
+      // A probe changes nothing, so even a deposed leader may run it.
+      if (!perform.action().request().probes()) {
         whenConfirmed(output, () -> perform(perform.action()));
       } else {
         perform(perform.action());

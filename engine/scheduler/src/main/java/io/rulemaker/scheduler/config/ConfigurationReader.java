@@ -3,7 +3,6 @@ package io.rulemaker.scheduler.config;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,12 +15,9 @@ public final class ConfigurationReader {
     OptionsReader.read(cluster);
     NodeReader.read(cluster);
     Element section = cluster.document.configuration("resources");
-    List<Element> definitions = new ArrayList<>();
-    if (section != null) {
-      definitions.addAll(section.children());
-      definitions.addAll(ImplicitNodes.create(cluster, section));
-    }
-    readResources(cluster, definitions);
+    List<Element> definitions = section == null ? List.of() : section.children();
+    List<Element> guests = section == null ? List.of() : ImplicitNodes.create(cluster, section);
+    readResources(cluster, ExecutorNodes.read(cluster, definitions, guests));
     AllowedNodes.nodesChanged(cluster);
     LauncherLinker.link(cluster);
     cluster.resources.sort(

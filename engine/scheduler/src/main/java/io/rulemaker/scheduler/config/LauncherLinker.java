@@ -43,11 +43,11 @@ public final class LauncherLinker {
     if (node == null) {
       node = cluster.nodes.named(connection.id);
     }
-    if (node == null || !node.remote) {
+    if (node == null || !node.dependsOnConnection()) {
       cluster.error(
           connection.config.definition(),
           "connection '" + connection.id + "' does not define a remote node",
-          node == null
+          node == null || node.isExecutor()
               ? "define the connection at the top level of the resources"
               : "choose an id that is not the name of a cluster node");
       return;

@@ -59,7 +59,9 @@ final class FencedResources {
     for (AffectedResource affected : affected()) {
       Primitive resource = affected.resource;
       boolean unknown =
-          !held.remote && resource.config.needsFencing() && isUnknownOn(resource, held);
+          !held.dependsOnConnection()
+              && resource.config.needsFencing()
+              && isUnknownOn(resource, held);
       for (Action action : affected.actions) {
         boolean starts = action.is(Task.START) && !resource.seen.active();
         boolean promotes = action.is(Task.PROMOTE) && resource.role() != Role.PROMOTED;

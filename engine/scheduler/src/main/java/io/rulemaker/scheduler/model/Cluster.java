@@ -75,6 +75,9 @@ public final class Cluster {
   /** All resources by id, including clone instances and group members. */
   public final Map<String, Resource> resourcesById = new HashMap<>();
 
+  /** The configured connections to executors, by id. They are not scheduled as resources. */
+  public final Map<String, Primitive> executorConnections = new LinkedHashMap<>();
+
   /** Maps each tag to the ids that it references, in order. */
   public final Map<String, List<String>> tags = new LinkedHashMap<>();
 
@@ -250,9 +253,13 @@ public final class Cluster {
    * one-element list (CF-60).
    */
   public List<String> expand(String id) {
-    return isTemplateOrTag(id)
-        ? templates.getOrDefault(id, tags.get(id))
-        : Collections.singletonList(id);
+    List<String> ids =
+        isTemplateOrTag(id)
+            ? templates.getOrDefault(id, tags.get(id))
+            : Collections.singletonList(id);
+    return executorConnections.isEmpty()
+        ? ids
+        : ids.stream().filter(each -> !executorConnections.containsKey(each)).toList();
   }
 
   /** Returns all primitives in resource order. */
@@ -312,7 +319,7 @@ public final class Cluster {
   }
 
   public boolean hasRemoteNodes() {
-    return nodes.stream().anyMatch(node -> node.remote);
+    return nodes.stream().anyMatch(Node::dependsOnConnection);
   }
 
   public void prefer(LocationPreference location) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A host on which resources can run: a cluster node, a remote node, a guest or a bundle node. Its
- * configuration is set when the node is read; the remaining state is set by the status reader and
- * during assignment.
+ * A host on which resources can run: a member, an executor, a remote node, a guest or a bundle
+ * node. Its configuration is set when the node is read; the remaining state is set by the status
+ * reader and during assignment.
  */
 public final class Node {
   /** The configured node id. */
@@ -20,7 +20,9 @@ public final class Node {
   /** The node's position in creation order, used as its array index in every {@link NodeTable}. */
   public final int index;
 
-  /** True for remote, guest and bundle nodes; false for members of the cluster. */
+  /**
+   * True for executors and for remote, guest and bundle nodes; false for members of the cluster.
+   */
   public final boolean remote;
 
   /** The list that contains this node; null if it was created outside a cluster. */
@@ -40,6 +42,7 @@ public final class Node {
   Primitive connection;
   private int baseScore;
   private Discovery baseDiscovery = Discovery.ALWAYS;
+  private boolean executor;
   private boolean online;
   private boolean unclean;
   private boolean pending;
@@ -73,11 +76,25 @@ public final class Node {
   }
 
   /**
-   * Returns whether this is a remote node other than a guest or bundle node. It need not have a
-   * connection resource.
+   * Returns whether this is a remote node other than an executor, a guest or a bundle node. It need
+   * not have a connection resource.
    */
   public boolean isRemoteNode() {
-    return remote && !isGuest();
+    return dependsOnConnection() && !isGuest();
+  }
+
+  /** Returns whether this is a node without a vote whose state is read like that of a member. */
+  public boolean isExecutor() {
+    return executor;
+  }
+
+  public void markExecutor() {
+    executor = true;
+  }
+
+  /** Returns whether the node's state is derived from a connection resource (BR-31). */
+  public boolean dependsOnConnection() {
+    return remote && !executor;
   }
 
   public boolean isBundleNode() {
@@ -191,14 +208,14 @@ public final class Node {
   }
 
   /**
-   * Returns whether this is a remote, guest or bundle node whose executor has not yet been notified
-   * of a maintenance mode change (M-7).
+   * Returns whether this is a remote, guest or bundle node that has not yet been notified of a
+   * maintenance mode change (M-7).
    */
   public boolean maintenanceChanged() {
-    return remote && maintenance != recordedMaintenance;
+    return dependsOnConnection() && maintenance != recordedMaintenance;
   }
 
-  /** Records the maintenance mode that was last reported to this remote node's executor. */
+  /** Records the maintenance mode that was last reported to this remote node. */
   public void recordMaintenance(boolean is) {
     recordedMaintenance = is;
   }

@@ -20,7 +20,7 @@ final class ConstraintIdResolver {
   /** Returns the resource with an id; reports an error and returns null if there is none. */
   Resource one(Element constraint, String id) {
     Resource resource = cluster.named(id);
-    if (resource == null) {
+    if (resource == null && !cluster.executorConnections.containsKey(id)) {
       cluster.error(
           constraint,
           "the reference to '" + id + "' is ignored because it is not a resource, template or tag",

@@ -71,11 +71,11 @@ public final class ImplicitColocations {
   }
 
   /**
-   * Returns whether the node is a remote, guest or bundle node with a connection resource. Returns
-   * false for a leftover node entry whose connection was deleted.
+   * Returns whether the node is an executor, or a remote, guest or bundle node with a connection
+   * resource. Returns false for a leftover node entry whose connection was deleted.
    */
   private static boolean isConnected(Node node) {
-    return node.remote && node.connection() != null;
+    return node.isExecutor() || (node.remote && node.connection() != null);
   }
 
   /** Returns the node that the resource launches or connects to, or null if there is none. */

@@ -31,8 +31,8 @@ public final class FenceRequests {
       resetGuest(node, connection.launcher());
     } else if (connection != null && connection.isRemovedLaunched()) {
       connection.plan.resetNode();
-    } else if (node.remote || !node.unclean()) {
-      if (node.remote && (connection == null || connection.isManaged())) {
+    } else if (node.dependsOnConnection() || !node.unclean()) {
+      if (node.dependsOnConnection() && (connection == null || connection.isManaged())) {
         node.resetNeeded(true);
       }
       node.unclean(true);
@@ -102,13 +102,13 @@ public final class FenceRequests {
         new FenceTarget(
             node.isGuest(),
             node.isGuest() && isOnLostHost(cluster, node, visited),
-            node.isRemoteNode(),
+            node.remote && !node.isGuest(),
             node.online(),
             cluster.options().fencingEnabled,
             cluster.fencingAvailable(),
             quorumSuffices,
             cluster.options().fenceRemoteWithoutQuorum,
-            !quorumSuffices && node.isRemoteNode() && hasOfflineHost(node));
+            !quorumSuffices && !node.isGuest() && hasOfflineHost(cluster, node));
     return !Subjects.about(cluster, node).ask(Phase.FENCE, target, CanBeFenced.class).isEmpty();
   }
 
@@ -124,10 +124,13 @@ public final class FenceRequests {
   }
 
   /**
-   * Returns whether an offline node is allowed to run the remote node's connection, and so might
-   * still be running it.
+   * Returns whether an offline node might be controlling an executor, or might still be running the
+   * connection of a remote node.
    */
-  private static boolean hasOfflineHost(Node remote) {
+  private static boolean hasOfflineHost(Cluster cluster, Node remote) {
+    if (remote.isExecutor()) {
+      return cluster.nodes.stream().anyMatch(node -> !node.remote && !node.online());
+    }
     return remote.connection() != null
         && remote.connection().placement.allowed().present().stream()
             .anyMatch(host -> !host.online());

@@ -71,7 +71,7 @@ final class HistoryReader {
       }
       node.markHistoryRead();
       any = true;
-      if (node.remote) {
+      if (node.dependsOnConnection()) {
         remoteNodes.read(node, nodeState);
       }
       readNode(node, recorded.of(nodeState));
@@ -84,7 +84,7 @@ final class HistoryReader {
     if (node.isGuest()) {
       return connection.role() == Role.STARTED && connection.launcher().role() == Role.STARTED;
     }
-    if (node.remote) {
+    if (node.dependsOnConnection()) {
       return connection != null
           && (cluster.options().shutdownLock || connection.role() == Role.STARTED);
     }
@@ -119,7 +119,8 @@ final class HistoryReader {
   /** Reads one history (ST-17) and returns its resource, or null if there was nothing to read. */
   private Primitive readHistory(Node node, RecordedHistory history) {
     List<OperationEntry> operations = history.operations();
-    if (operations.isEmpty() && !cluster.options().shutdownLock) {
+    if ((operations.isEmpty() && !cluster.options().shutdownLock)
+        || cluster.executorConnections.containsKey(history.id)) {
       return null;
     }
     Primitive resource = mapping.find(history.id, node);
@@ -171,7 +172,7 @@ final class HistoryReader {
 
   private void finalizeRemoteNodes() {
     for (Node node : cluster.nodes) {
-      if (!node.remote) {
+      if (!node.dependsOnConnection()) {
         continue;
       }
       if (node.shuttingDown() && node.connection() != null) {

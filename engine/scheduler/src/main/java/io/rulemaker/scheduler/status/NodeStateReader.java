@@ -39,15 +39,15 @@ final class NodeStateReader {
   }
 
   /**
-   * Reads a cluster node's state. For a remote or guest node, reads only whether it was fenced
-   * (ST-12).
+   * Reads the state of a member or an executor. For a remote or guest node, reads only whether it
+   * was fenced (ST-12).
    */
   void read(Element state) {
     Node node = nodeOf(cluster, state);
     if (node == null) {
       return;
     }
-    if (node.remote) {
+    if (node.dependsOnConnection()) {
       node.wasFenced(Integers.parse(state.get("node_fenced"), 0) != 0);
       return;
     }
@@ -61,8 +61,10 @@ final class NodeStateReader {
     if (!node.online() || node.shuttingDown()) {
       node.baseScore(-Score.INFINITY);
     }
-    String policy = cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT);
-    fenceFor(node, new QuorumLoss(policy, cluster.quorate, node.online()));
+    if (!node.isExecutor()) { // An executor applies no-quorum-policy=fence to itself.
+      String policy = cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT);
+      fenceFor(node, new QuorumLoss(policy, cluster.quorate, node.online()));
+    }
   }
 
   /** Reads transient attributes, which override permanent attributes of the same name (ST-2). */
@@ -94,7 +96,9 @@ final class NodeStateReader {
       node.online(node.shuttingDown() ? times.controllerUp() : times.member());
     } else {
       node.online(
-          times.member() && times.controllerUp() && "member".equalsIgnoreCase(state.get("join")));
+          times.member()
+              && times.controllerUp()
+              && "member".equalsIgnoreCase(joinPhase(node, state)));
     }
     if (node.shuttingDown()) {
       return;
@@ -111,13 +115,22 @@ final class NodeStateReader {
     fenceFor(node, situation);
   }
 
+  /**
+   * Returns the join phase of a node. An executor that a new leader is still waiting for counts as
+   * joined, so that a leader change stops nothing. The leader defers its actions.
+   */
+  private static String joinPhase(Node node, Element state) {
+    String phase = state.get("join");
+    return node.isExecutor() && "pending".equals(phase) ? "member" : phase;
+  }
+
   private ClusterNodeState describe(Node node, MembershipTimes times, Element state) {
     String expected = state.get("expected");
     return new ClusterNodeState(
         times.known(),
         times.member(),
         times.controllerUp(),
-        state.get("join"),
+        joinPhase(node, state),
         expected != null && !expected.equals("down"),
         terminationRequested(node),
         cluster.now >= pendingDeadline(times));

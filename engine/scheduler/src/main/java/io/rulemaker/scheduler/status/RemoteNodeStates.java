@@ -56,10 +56,8 @@ final class RemoteNodeStates {
         Booleans.isTrue(state.get("node_in_maintenance"))
             || Integers.parse(state.get("node_in_maintenance"), 0) > 0);
     if (!node.resetNeeded()) {
-      // As for a node that was never seen, a successful connection makes fencing unnecessary.
-      boolean lost = isLost(node, state);
-      node.unclean(lost);
-      node.unseen(lost);
+      node.unclean(false);
+      node.unseen(false);
     }
     NodeReader.addBuiltIns(cluster, node);
     NodeStateReader.readTransientAttributes(cluster, node, state);
@@ -68,17 +66,5 @@ final class RemoteNodeStates {
     if (node.connection() != null && !node.connection().isManaged()) {
       node.enterMaintenance();
     }
-  }
-
-  /**
-   * Returns whether a node is unclean because the controller has marked it as lost. If its history
-   * is known, it is the failure of the connection that starts the recovery.
-   */
-  private boolean isLost(Node node, Element state) {
-    return cluster.options().fencingEnabled
-        && Booleans.isTrue(state.get(StatusReader.NODE_LOST))
-        && node.connection() != null
-        && !node.connection().hasFailed()
-        && (!node.online() || state.child("lrm") == null);
   }
 }

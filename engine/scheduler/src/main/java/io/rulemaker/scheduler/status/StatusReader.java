@@ -8,12 +8,6 @@ import java.util.List;
 
 /** Reads {@code /cib/status} after the configuration has been read (chapter 02, phase P9). */
 public final class StatusReader {
-  /**
-   * The {@code node_state} attribute of a remote node that was lost, and has neither been fenced
-   * nor rejoined. The node remains unclean even if its history shows no active resource, because
-   * that history may be incomplete. Only Rulemaker writes this attribute.
-   */
-  public static final String NODE_LOST = "node_lost";
 
   private StatusReader() {}
 

@@ -34,20 +34,9 @@ public final class ConcurrencyLimits {
 
   /** Returns whether an action must wait for the batch limit or for the limit of its node. */
   boolean isFullFor(GraphAction action) {
-    return (total >= batch || count(jobsByNode, action.node()) >= nodeJobs)
-        && !isConnectionMonitor(action);
+    return total >= batch || count(jobsByNode, action.node()) >= nodeJobs;
   }
 
-  /**
-   * Returns whether an action starts the monitor that detects the loss of a remote node. It must
-   * not wait, because actions for that node could occupy all slots in every transition.
-   */
-  private static boolean isConnectionMonitor(GraphAction action) {
-    return action.is(Task.MONITOR)
-        && action.intervalMs() > 0
-        && "pacemaker".equals(action.primitive().provider())
-        && "remote".equals(action.primitive().type());
-  }
 
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
   boolean take(GraphAction action) {

@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +26,9 @@ public record KnownNode(String type, String name, String id) {
         .toList();
   }
 
-  /** Returns the cluster nodes, then the guest and remote nodes that resources define. */
+  /**
+   * Returns the cluster nodes, the guest and remote nodes that resources define, and the executors.
+   */
   public static List<KnownNode> configured(Element cib) {
     List<KnownNode> nodes = new ArrayList<>(members(cib));
     List<Element> primitives = cib.getOrCreateChild("configuration").descendants("primitive");
@@ -38,6 +41,13 @@ public record KnownNode(String type, String name, String id) {
     for (Element primitive : primitives) {
       if ("remote".equals(primitive.get("type")) && "pacemaker".equals(primitive.get("provider"))) {
         nodes.add(new KnownNode("remote", primitive.id(), primitive.id()));
+      }
+    }
+    for (Element state : cib.childrenOf("status", "node_state")) {
+      String name = state.get("uname", "");
+      if (ExecutorNodes.isExecutor(state)
+          && nodes.stream().noneMatch(node -> node.name().equals(name))) {
+        nodes.add(new KnownNode("remote", name, state.id()));
       }
     }
     return nodes;

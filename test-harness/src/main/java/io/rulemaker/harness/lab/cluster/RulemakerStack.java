@@ -262,7 +262,7 @@ public final class RulemakerStack implements ClusterStack {
   @Override
   public void configure(Lab lab, String host, String configuration) throws LabException {
     Element element = LabIo.get("parse the configuration", () -> parse(configuration));
-    ExecutorConnections.add(element, lab.plan().executors());
+    LabExecutors.add(element, lab.plan().executors());
     if (watchdogs) {
       useWatchdogFencing(element);
     }
@@ -315,7 +315,7 @@ public final class RulemakerStack implements ClusterStack {
         .filter(
             state ->
                 lab.plan().executors().isEmpty()
-                    || ExecutorConnections.online(state.cib()).equals(executors))
+                    || LabExecutors.online(state.cib()).equals(executors))
         .isPresent();
   }
 

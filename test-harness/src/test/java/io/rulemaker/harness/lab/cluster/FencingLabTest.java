@@ -218,7 +218,6 @@ class FencingLabTest {
     cluster.lab().faults().killService("x1");
     try {
       cluster.await("fencing failed", () -> fencing("x1", "failed") != null);
-      cluster.await("the connection is stopped", () -> cluster.nodesOf("x1").isEmpty());
 
       assertThrows(
           LabException.class,

@@ -7,7 +7,6 @@ import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
@@ -31,7 +30,6 @@ public record LeaderContext(
     PolicySelector policies,
     StatusPublisher publisher,
     LeaderController control,
-    RegisteredExecutors registered,
     NodeRegistry registry,
     WatchdogPromises promises) {
 
@@ -55,20 +53,9 @@ public record LeaderContext(
     PolicySelector policies = new PolicySelector(member, committed.cib(), notes);
     LeaderController control =
         new LeaderController(member, term, fencings, publisher, policies, start.cib());
-    RegisteredExecutors registered = new RegisteredExecutors(member.view(), start);
-    NodeRegistry registry = new NodeRegistry(member, term, committed, control, registered, start);
+    NodeRegistry registry = new NodeRegistry(member, term, committed, control, start);
     WatchdogPromises promises = new WatchdogPromises(member, term, committed, control);
     return new LeaderContext(
-        member,
-        start,
-        committed,
-        fencings,
-        term,
-        policies,
-        publisher,
-        control,
-        registered,
-        registry,
-        promises);
+        member, start, committed, fencings, term, policies, publisher, control, registry, promises);
   }
 }

@@ -128,24 +128,16 @@ public final class LeaderController {
     return last == null ? null : fences() && last.unfencingInUse();
   }
 
-  /** Returns whether the named node is started by a resource, according to the last decision. */
-  public boolean isLaunchedByResource(String name) {
+  /** Returns whether the last decision knew the named node as an executor or a guest node. */
+  public boolean isRemote(String name) {
     ObservedNode node = nodeNamed(name);
-    return node != null && node.hasConnection();
+    return node != null && node.remote();
   }
 
   /** Returns a node as of the last decision; null if it is unknown or there was no decision. */
   public ObservedNode nodeNamed(String name) {
     TransitionPlan last = controller.decision();
     return last == null ? null : last.node(name);
-  }
-
-  /** Returns whether the status has any operation of a node. */
-  public boolean hasHistory(String node) {
-    return StatusDocument.statesOf(cib()).stream()
-        .filter(state -> node.equals(state.get("uname")))
-        .flatMap(state -> StatusDocument.historiesOf(state).stream())
-        .anyMatch(history -> history.child("lrm_rsc_op") != null);
   }
 
   /** Returns the nodes whose shutdown has been requested since they last started or were fenced. */

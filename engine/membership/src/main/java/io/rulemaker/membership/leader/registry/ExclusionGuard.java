@@ -29,6 +29,9 @@ public final class ExclusionGuard {
   /** The nodes that are up or may be running resources. All other nodes are down. */
   private final Map<String, NodeRecord> nodes = new TreeMap<>();
 
+  /** The nodes that are not admitted, so that a controller step need not visit the others. */
+  private final Map<String, Contact> absent = new TreeMap<>();
+
   /**
    * The targets of live migrations. A target may run the resource before it receives an action of
    * its own, so its holdings are incomplete until it reports a result for that resource.
@@ -51,9 +54,10 @@ public final class ExclusionGuard {
   public ExclusionGuard(Collection<Holder> committed) {
     for (Holder each : committed) {
       if (each.contact() == Contact.LEFT) {
-        nodes
-            .computeIfAbsent(each.node(), name -> new NodeRecord(Contact.LEFT, List.of()))
-            .holdings()
+        if (!nodes.containsKey(each.node())) {
+put(each.node(), new NodeRecord(Contact.LEFT, List.of()));
+}
+nodes.get(each.node()).holdings()
             .add(Hold.possible(each.resource(), null, each.promoted()));
       } else {
         arrivals.add(each);
@@ -62,9 +66,9 @@ public final class ExclusionGuard {
   }
 
   /** Records a node that was up in an earlier term, and may be running anything. */
-  public void recordUnknown(String node, Contact contact) {
+  public void recordUnknown(String node) {
     NodeRecord known = nodes.get(node);
-    nodes.put(node, new NodeRecord(contact, known == null ? List.of() : known.holdings().all()));
+    put(node, new NodeRecord(Contact.LOST, known == null ? List.of() : known.holdings().all()));
   }
 
   /**
@@ -78,7 +82,7 @@ public final class ExclusionGuard {
       // The leader's copy also has the actions that the node has not received yet.
       setContact(node, Contact.ADMITTED);
     } else {
-      nodes.put(node, new NodeRecord(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
+      put(node, new NodeRecord(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
       holds.stream()
           .filter(hold -> hold.migrationTarget() != null)
           .forEach(hold -> arrivals.add(Holder.connected(hold.migrationTarget(), hold.resource())));
@@ -110,7 +114,7 @@ public final class ExclusionGuard {
     List<Hold> left = withArrivals(node, holds);
     release(node);
     if (!left.isEmpty()) {
-      nodes.put(node, new NodeRecord(Contact.LEFT, left));
+      put(node, new NodeRecord(Contact.LEFT, left));
     }
   }
 
@@ -118,12 +122,25 @@ public final class ExclusionGuard {
   public void release(String node) {
     nodes.remove(node);
     arrivals.removeIf(arrival -> arrival.node().equals(node));
+    absent.remove(node);
+  }
+
+  /** Records that a lost executor is expected to register. */
+  public void recordAwaited(String node) {
+    setContact(node, Contact.AWAITED);
   }
 
   private void setContact(String node, Contact contact) {
-    nodes.computeIfPresent(
-        node,
-        (name, old) -> new NodeRecord(contact, old.instance(), old.lastReport(), old.holdings()));
+    NodeRecord old = nodes.get(node);
+    if (old != null) {
+      put(node, new NodeRecord(contact, old.instance(), old.lastReport(), old.holdings()));
+    }
+  }
+
+  private void put(String node, NodeRecord known) {
+    nodes.put(node, known);
+    absent.compute(
+        node, (name, old) -> known.contact() == Contact.ADMITTED ? null : known.contact());
   }
 
   /** Records an action before it is sent to a node. */
@@ -176,11 +193,10 @@ public final class ExclusionGuard {
       String peer = request.is(Task.MIGRATE_TO) ? "migrate_target" : "migrate_source";
       targets.add(request.meta().getOrDefault(peer, node));
     }
-    nodes.forEach(
-        (name, known) -> {
-          boolean lost = known.contact() == Contact.LOST;
-          if (known.contact() == Contact.AWAITED || (lost && needsFencing)) {
-            obstacles.add(Holder.ofAnything(name, known.contact()));
+    absent.forEach(
+        (name, contact) -> {
+          if (contact == Contact.AWAITED || (contact == Contact.LOST && needsFencing)) {
+            obstacles.add(Holder.ofAnything(name, contact));
           }
         });
     // A node that is not admitted would run the action without a record.
@@ -238,10 +254,8 @@ public final class ExclusionGuard {
 
   /** Returns the nodes that have the given relation to this leader. */
   public List<String> nodes(Contact contact) {
-    return nodes.entrySet().stream()
-        .filter(each -> each.getValue().contact() == contact)
-        .map(Map.Entry::getKey)
-        .toList();
+    Set<String> candidates = contact == Contact.ADMITTED ? nodes.keySet() : absent.keySet();
+    return candidates.stream().filter(node -> contact(node) == contact).toList();
   }
 
   /** Returns the known holds of a node. */

@@ -6,7 +6,6 @@ import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Hold;
-import io.rulemaker.membership.MemberMessage.RegisterExecutor;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
@@ -14,7 +13,6 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
@@ -35,11 +33,10 @@ public final class NodeRegistry {
   private final Term term;
   private final CommittedCib committed;
   private final LeaderController control;
-  private final RegisteredExecutors registered;
   private final RegistrationBarrier barrier;
   private final LeaveRequestTracker leaveRequests;
-  private final Set<String> executorsDown = new HashSet<>();
   private final ExclusionGuard guard;
+  private final AwaitedExecutors awaited;
 
   /** The monotonic time at which a member was last confirmed down in this term, in ms. */
   private long memberDownMs = Long.MIN_VALUE;
@@ -49,7 +46,6 @@ public final class NodeRegistry {
       Term term,
       CommittedCib committed,
       LeaderController control,
-      RegisteredExecutors registered,
       Takeover start) {
     this.self = member.self();
     this.view = member.view();
@@ -57,12 +53,11 @@ public final class NodeRegistry {
     this.term = term;
     this.committed = committed;
     this.control = control;
-    this.registered = registered;
-    this.barrier = new RegistrationBarrier(view, term, control, registered);
+    this.barrier = new RegistrationBarrier(view, term, control);
     this.leaveRequests = new LeaveRequestTracker(member.self(), member.out(), term, committed);
     this.guard = new ExclusionGuard(Holder.read(committed.cib(), Holder.COMMITTED));
-    start.unconfirmedMembers().forEach(node -> guard.recordUnknown(node, Contact.LOST));
-    start.registeredExecutors().forEach(node -> guard.recordUnknown(node, Contact.AWAITED));
+    start.unconfirmedNodes().forEach(guard::recordUnknown);
+    this.awaited = new AwaitedExecutors(member, term, control, guard, start);
     List<Hold> own = member.localActions().holdings().all();
     guard.admit(self.name(), self.instance(), member.localReports().last(), own);
     start.votes().forEach(this::admit);
@@ -70,6 +65,10 @@ public final class NodeRegistry {
 
   public ExclusionGuard guard() {
     return guard;
+  }
+
+  public AwaitedExecutors awaited() {
+    return awaited;
   }
 
   /** Records what a member that has become a follower may be running. */
@@ -88,22 +87,10 @@ public final class NodeRegistry {
   /** Returns the nodes that the CIB must currently list as possibly active. */
   public Set<String> nodesToRegister() {
     Set<String> names = new HashSet<>(term.followers().names());
+    names.addAll(term.followers().executors());
     names.addAll(guard.nodes(Contact.LOST));
     names.addAll(guard.nodes(Contact.AWAITED));
     names.removeIf(leaveRequests::has);
-    names.addAll(registered.names());
-    Set<String> active = committed.activeNodes();
-    if (names.containsAll(active)) {
-      return names;
-    }
-    for (Element node :
-        control.cib().getOrCreateChild("configuration").childrenOf("nodes", "node")) {
-      String name = node.get("uname", "");
-      // The next leader must fence an idle executor too, because it cannot know that it is idle.
-      if (active.contains(name) && !view.isMember(name) && !executorsDown.contains(name)) {
-        names.add(name);
-      }
-    }
     return names;
   }
 
@@ -152,8 +139,8 @@ public final class NodeRegistry {
 
   /**
    * Returns whether a node may be running resources: it is a member, or an executor that has been
-   * connected and is not known to be down. A connection resource in the configuration is not
-   * sufficient, because the machine that it names may belong to another cluster.
+   * connected and is not known to be down. An entry in the configuration is not sufficient, because
+   * the machine that it names may belong to another cluster.
    */
   public boolean mayRunResources(String name) {
     return view.isMember(name)
@@ -170,34 +157,9 @@ public final class NodeRegistry {
   /** Records that a node is known to be running nothing. */
   public void recordDown(String node) {
     guard.release(node);
-    executorsDown.add(node);
     if (view.isMember(node)) {
       memberDownMs = self.nowMs();
     }
     barrier.forget(node);
-  }
-
-  /** Records that an executor has shut down gracefully. */
-  public void recordExecutorLeft(String node) {
-    List<Hold> holds = guard.holds(node);
-    recordDown(node);
-    guard.recordLeft(node, holds);
-  }
-
-  /**
-   * Records that a registered executor is unreachable. It obeys no earlier leader, so it can run
-   * only what it holds now.
-   */
-  public void recordExecutorLost(String node) {
-    if (guard.holds(node).isEmpty()) {
-      guard.release(node);
-    } else {
-      guard.recordLost(node);
-    }
-  }
-
-  public void recordExecutorRegistered(String node, RegisterExecutor registration) {
-    guard.admit(node, registration.instance(), registration.lastReport(), registration.holds());
-    executorsDown.remove(node);
   }
 }

@@ -3,14 +3,12 @@ package io.rulemaker.membership.leader.replication;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.AgentEntries;
 import io.rulemaker.cib.edit.ConfigurationMerger;
-import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.FailureTimeout;
@@ -44,18 +42,11 @@ public final class Housekeeping {
   /** The release series, which tools display as {@code dc-version}. */
   private static final String VERSION = "rulemaker-0.1";
 
-  /**
-   * The monitor interval of an executor's connection resource. It can be short because the monitor
-   * runs no agent.
-   */
-  private static final String CONNECTION_MONITOR_INTERVAL = "1s";
-
   private final LocalNode self;
   private final Quorum quorum;
   private final Disk disk;
   private final Term term;
   private final LeaderController control;
-  private final RegisteredExecutors registered;
 
   Housekeeping(LeaderContext leader) {
     this.self = leader.member().self();
@@ -63,7 +54,6 @@ public final class Housekeeping {
     this.disk = leader.member().disk();
     this.term = leader.term();
     this.control = leader.control();
-    this.registered = leader.registered();
   }
 
   /** Adds missing members, executors and properties. */
@@ -135,12 +125,6 @@ public final class Housekeeping {
     ConfigurationMerger.keepNodes(replacement, current);
     keepOwnedProperties(current, replacement);
     DEFAULTED.forEach(name -> keepProperty(current, replacement, name, false));
-    for (Element resource : current.childrenOf("resources", "primitive")) {
-      if (isExecutorConnection(resource, current)
-          && new ConfigurationTree(replacement).findResource(resource.id()) == null) {
-        replacement.getOrCreateChild("resources").add(resource.copy());
-      }
-    }
     new AgentEntries(current, replacement).overwrite();
   }
 
@@ -157,14 +141,6 @@ public final class Housekeeping {
     }
   }
 
-  /** Returns whether a resource is the connection that the leader added for an executor. */
-  public static boolean isExecutorConnection(Element resource, Element configuration) {
-    return "remote".equals(resource.get("type"))
-        && resource.child("instance_attributes") == null
-        && configuration.childrenOf("nodes", "node").stream()
-            .anyMatch(node -> resource.id().equals(node.get("uname")));
-  }
-
   /**
    * Returns whether a disconnected member may start alone from its copy of a CIB. It would fence
    * only the nodes in that copy, so the cluster must not grow.
@@ -176,30 +152,25 @@ public final class Housekeeping {
         && !IgnoredQuorum.isUnsafe(cib, members.names());
   }
 
-  /** Adds the registered executors whose names are not in use. */
+  /** Adds the missing executors, and corrects the type of a node whose role has changed. */
   private void addExecutors(Element configuration) {
-    Set<String> missing = new LinkedHashSet<>(registered.names());
+    Set<String> missing = new LinkedHashSet<>(term.followers().executors());
     Element nodes = configuration.getOrCreateChild("nodes");
-    nodes.children("node").forEach(node -> missing.remove(node.get("uname")));
+    for (Element node : nodes.children("node")) {
+      String name = node.get("uname", "");
+      if (missing.remove(name)) {
+        node.set("type", "remote");
+      } else if (term.followers().names().contains(name) && "remote".equals(node.get("type"))) {
+        node.set("type", null);
+      }
+    }
     if (!missing.isEmpty() && absentMemberIgnoresQuorum(control.cib())) {
       control.note(
           "Cannot add the executors " + missing + ": " + IgnoredQuorum.ABSENT_MEMBER,
           () -> absentMemberIgnoresQuorum(control.cib()));
-    } else if (!missing.isEmpty()) {
-      Element resources = configuration.getOrCreateChild("resources");
-      resources.walk(element -> missing.remove(element.id()));
-      missing.forEach(name -> addExecutor(nodes, resources, name));
-    }
-  }
-
-  /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */
-  private static void addExecutor(Element nodes, Element resources, String name) {
-    nodes.add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
-    Element connection = resources.add(new Element("primitive").set("id", name));
-    connection.set("class", "ocf").set("provider", "pacemaker").set("type", "remote");
-    Element monitor = connection.add(new Element("operations")).add(new Element("op"));
-    monitor.set("id", name + "-monitor-" + CONNECTION_MONITOR_INTERVAL);
-    monitor.set("name", "monitor").set("interval", CONNECTION_MONITOR_INTERVAL);
+    } else {
+missing.forEach(name -> nodes.add("node", name).set("uname", name).set("type", "remote"));
+}
   }
 
   private static boolean hasNode(Element nodes, String name) {

@@ -15,7 +15,6 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
@@ -47,7 +46,6 @@ public final class MemberChanges {
   private final LeaderController control;
   private final Replication replication;
   private final NodeRegistry registry;
-  private final RegisteredExecutors registered;
 
   public MemberChanges(LeaderContext leader, Replication replication) {
     this.view = leader.member().view();
@@ -57,7 +55,6 @@ public final class MemberChanges {
     this.control = leader.control();
     this.replication = replication;
     this.registry = leader.registry();
-    this.registered = leader.registered();
   }
 
   public void add(List<Command.MemberAddress> addresses, Consumer<Reply> client) {
@@ -94,7 +91,7 @@ public final class MemberChanges {
     boolean remote =
         nodes.children("node").stream()
             .anyMatch(node -> name.equals(node.get("uname")) && "remote".equals(node.get("type")));
-    return registered.has(name) || (remote && registry.mayRunResources(name));
+    return term.followers().has(name) || (remote && registry.mayRunResources(name));
   }
 
   /** Starts removing a member, and replies to the client once the removal has started. */

@@ -9,25 +9,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Configures the connection resources of executors and reads their status. */
-final class ExecutorConnections {
-  private ExecutorConnections() {}
+/** Configures the executors of a lab and reads their status. */
+final class LabExecutors {
+  private LabExecutors() {}
 
-  /**
-   * Adds a node entry and a connection resource for each executor. The leader creates both when an
-   * executor first joins, so a replacement configuration must include them.
-   */
+  /** Adds a node entry for each executor, so that constraints can name it before it joins. */
   static void add(Element configuration, List<LabHost> executors) {
     for (LabHost executor : executors) {
       String name = executor.name();
       configuration
           .getOrCreateChild("nodes")
           .add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
-      Element connection = new Element("primitive").set("id", name).set("class", "ocf");
-      connection.set("provider", "pacemaker").set("type", "remote");
-      Element monitor = connection.getOrCreateChild("operations").add(new Element("op"));
-      monitor.set("id", name + "-monitor-1s").set("name", "monitor").set("interval", "1s");
-      configuration.getOrCreateChild("resources").add(connection);
+      
     }
   }
 
