@@ -5,7 +5,7 @@ import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.metadata.MetadataReader;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.AgentId;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads agent metadata, waiting at most {@code timeoutMs} for an agent to print it. */
-public record AgentMetadataSource(Executor agents, long timeoutMs) {
+public record AgentMetadataSource(AgentRunner agents, long timeoutMs) {
   private static final List<String> CLASSES_WITHOUT_METADATA = List.of("lsb", "systemd", "service");
 
-  public AgentMetadataSource(Executor agents) {
+  public AgentMetadataSource(AgentRunner agents) {
     this(agents, OperationRequest.DEFAULT_TIMEOUT_MS);
   }
 
@@ -27,7 +27,7 @@ public record AgentMetadataSource(Executor agents, long timeoutMs) {
   public static AgentMetadataSource forOcfAgents(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {
     return new AgentMetadataSource(
-        new OcfExecutor(settings, processes, SecretStore.standard()), timeoutMs);
+        new OcfRunner(settings, processes, SecretStore.standard()), timeoutMs);
   }
 
   /**

@@ -17,14 +17,14 @@ import java.util.Set;
 /**
  * The operation queue of one resource on this node. Operations run one at a time in request order,
  * and before the repeat runs of recurring operations. Callers must hold the lock of the owning
- * {@link LocalExecutor}.
+ * {@link OperationRunner}.
  */
 final class ResourceQueue {
   /** Operations that do not change the resource. */
   private static final Set<String> READ_ONLY_TASKS =
       Set.of("monitor", "notify", "meta-data", "validate-all");
 
-  private final LocalExecutor owner;
+  private final OperationRunner owner;
   private final Queue<Entry> waiting = new ArrayDeque<>();
   private final Map<String, RecurringTask> recurring = new LinkedHashMap<>();
   private boolean busy;
@@ -32,7 +32,7 @@ final class ResourceQueue {
   /** The number of one-time operations that wait for their start delay. */
   private int delayed;
 
-  ResourceQueue(LocalExecutor owner) {
+  ResourceQueue(OperationRunner owner) {
     this.owner = owner;
   }
 

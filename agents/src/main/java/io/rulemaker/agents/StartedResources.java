@@ -18,7 +18,7 @@ import java.util.Set;
  * with different parameters would find nothing to stop and report success, leaving the IP address
  * or file system active.
  *
- * <p>Callers must hold the lock of the owning {@link LocalExecutor}.
+ * <p>Callers must hold the lock of the owning {@link OperationRunner}.
  */
 final class StartedResources {
   /**
@@ -170,7 +170,7 @@ final class StartedResources {
         if (request.probes() && result.exitCode() == ExitCode.NOT_RUNNING) {
           forget(request.resource());
         } else if (isActive(result) && !started.containsKey(request.resource())) {
-          keep(request); // The resource was started outside this executor.
+          keep(request); // The resource was started outside this runner.
         }
       }
       default -> {}

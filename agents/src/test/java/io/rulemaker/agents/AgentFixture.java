@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs operations of installed agents or test agents and waits for their results. */
 final class AgentFixture implements AutoCloseable {
   private final ProcessRunner processes = new ProcessRunner(300, 3);
-  private final AgentExecutor executor;
+  private final AgentDispatcher runner;
 
   private AgentFixture(AgentSettings settings, SecretStore secrets) {
     TaskTimer timers =
@@ -31,7 +31,7 @@ final class AgentFixture implements AutoCloseable {
                   task, CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS));
           return () -> future.cancel(false);
         };
-    executor = new AgentExecutor(settings, processes, timers, secrets);
+    runner = new AgentDispatcher(settings, processes, timers, secrets);
   }
 
   /**
@@ -89,8 +89,8 @@ final class AgentFixture implements AutoCloseable {
     }
   }
 
-  AgentExecutor executor() {
-    return executor;
+  AgentDispatcher runner() {
+    return runner;
   }
 
   OperationResult run(String agent, String task, Map<String, String> parameters) {
@@ -107,7 +107,7 @@ final class AgentFixture implements AutoCloseable {
         new OperationRequest(
             "demo", AgentId.parse(agent), task, 0, "n1", parameters, meta, timeoutMs, 0);
     CompletableFuture<OperationResult> answer = new CompletableFuture<>();
-    executor.perform(request, answer::complete);
+    runner.perform(request, answer::complete);
     return answer.orTimeout(30, TimeUnit.SECONDS).join();
   }
 

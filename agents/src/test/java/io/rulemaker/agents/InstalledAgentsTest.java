@@ -68,7 +68,7 @@ class InstalledAgentsTest {
   void readsMetadataOfInstalledAgent() {
     try (AgentFixture agents = AgentFixture.installed("ocf:heartbeat:IPaddr2")) {
       AgentMetadata metadata =
-          new AgentMetadataSource(agents.executor())
+          new AgentMetadataSource(agents.runner())
               .of(AgentId.parse("ocf:heartbeat:IPaddr2"))
               .join();
       assertEquals("IPaddr2", metadata.name());

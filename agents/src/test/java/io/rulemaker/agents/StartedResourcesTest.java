@@ -7,7 +7,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
@@ -50,13 +50,13 @@ class StartedResourcesTest {
           stored.remove(resource);
         }
       };
-  private LocalExecutor executor = service();
+  private OperationRunner runner = service();
   private int actions;
 
-  /** Simulates a service restart by creating an executor with the same store. */
-  private LocalExecutor service() {
-    Executor agent = (request, whenDone) -> whenDone.accept(OperationResult.done(act(request)));
-    return new LocalExecutor(
+  /** Simulates a service restart by creating a runner with the same store. */
+  private OperationRunner service() {
+    AgentRunner agent = (request, whenDone) -> whenDone.accept(OperationResult.done(act(request)));
+    return new OperationRunner(
         agent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
   }
 
@@ -85,7 +85,7 @@ class StartedResourcesTest {
   private OperationFinished dispatch(OperationRequest request) {
     int before = reports.size();
     TransitionKey key = new TransitionKey(++actions, 1, 0, "test");
-    executor.perform(new PerformOperation(key, 1, "n1", request));
+    runner.perform(new PerformOperation(key, 1, "n1", request));
     assertEquals(before + 1, reports.size(), "every action gets exactly one result");
     return reports.get(before);
   }
@@ -133,7 +133,7 @@ class StartedResourcesTest {
   @Test
   void retainsStartParametersAcrossServiceRestart() {
     dispatch("start", ADDRESS, ip(1));
-    executor = service();
+    runner = service();
     dispatch("stop", ADDRESS, ip(2));
     assertEquals(Set.of(), up);
   }
@@ -207,15 +207,15 @@ class StartedResourcesTest {
   void probesStartedResourcesAfterServiceRestart() {
     dispatch("start", ADDRESS, ip(1));
     reports.clear();
-    executor = service();
-    executor.probeStartedResources("second");
+    runner = service();
+    runner.probeStartedResources("second");
     assertEquals(1, reports.size());
     assertEquals(ip(1), reports.get(0).request().parameters());
     assertEquals(ExitCode.OK, reports.get(0).result().exitCode());
     reports.clear();
     up.clear();
-    executor = service();
-    executor.probeStartedResources("third");
+    runner = service();
+    runner.probeStartedResources("third");
     assertEquals(ExitCode.NOT_RUNNING, reports.get(0).result().exitCode());
     assertEquals(Map.of(), stored);
   }
@@ -225,9 +225,9 @@ class StartedResourcesTest {
   void reportsThatResourceHasStoppedSinceItWasReportedAsActive() {
     dispatch("start", ADDRESS, ip(1));
     reports.clear();
-    executor.probeStartedResources("first");
+    runner.probeStartedResources("first");
     up.clear();
-    executor.probeStartedResources("first");
+    runner.probeStartedResources("first");
     assertEquals(
         List.of(ExitCode.OK, ExitCode.NOT_RUNNING),
         reports.stream().map(report -> report.result().exitCode()).toList());
@@ -235,11 +235,11 @@ class StartedResourcesTest {
 
   @Test
   void stopWithMissingAgentSucceedsOnlyIfNeverStarted() {
-    Executor absent =
+    AgentRunner absent =
         (request, whenDone) ->
             whenDone.accept(ProcessOutcomeMapper.notInstalled("it cannot be run"));
-    executor =
-        new LocalExecutor(
+    runner =
+        new OperationRunner(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
     assertEquals(ExitCode.NOT_INSTALLED, dispatch("start", ADDRESS, ip(1)).result().exitCode());
     assertEquals(ExitCode.OK, dispatch("stop", ADDRESS, ip(1)).result().exitCode());
@@ -247,8 +247,8 @@ class StartedResourcesTest {
         "vip",
         // Simulate a start by a previous run of the service.
         dispatch("start", ADDRESS, ip(1)).request());
-    executor =
-        new LocalExecutor(
+    runner =
+        new OperationRunner(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
     assertEquals(
         ExitCode.NOT_INSTALLED,

@@ -188,20 +188,20 @@ class FencingTest {
 
   @Test
   void deviceResourceIsRunningOnlyBetweenStartAndStop() {
-    DeviceExecutor executor = new DeviceExecutor(agents, actions, () -> 0, NEVER);
-    assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
-    assertEquals(0, operation(executor, "fence_test", "start").exitCode());
-    assertEquals(0, operation(executor, "fence_test", "monitor").exitCode());
-    assertEquals(0, operation(executor, "fence_test", "stop").exitCode());
-    assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
-    assertEquals(5, operation(executor, "fence_nosuch", "start").exitCode());
+    DeviceRunner runner = new DeviceRunner(agents, actions, () -> 0, NEVER);
+    assertEquals(7, operation(runner, "fence_test", "monitor").exitCode());
+    assertEquals(0, operation(runner, "fence_test", "start").exitCode());
+    assertEquals(0, operation(runner, "fence_test", "monitor").exitCode());
+    assertEquals(0, operation(runner, "fence_test", "stop").exitCode());
+    assertEquals(7, operation(runner, "fence_test", "monitor").exitCode());
+    assertEquals(5, operation(runner, "fence_nosuch", "start").exitCode());
   }
 
   @Test
   void startReportsHowLongTheAgentTook() {
     Iterator<Long> timesMs = List.of(1_000L, 1_250L).iterator();
-    DeviceExecutor executor = new DeviceExecutor(agents, actions, timesMs::next, NEVER);
-    assertEquals(250, operation(executor, "fence_test", "start").execTimeMs());
+    DeviceRunner runner = new DeviceRunner(agents, actions, timesMs::next, NEVER);
+    assertEquals(250, operation(runner, "fence_test", "start").execTimeMs());
   }
 
   @Test
@@ -213,9 +213,9 @@ class FencingTest {
           CompletableFuture.delayedExecutor(delayMs / 100, TimeUnit.MILLISECONDS).execute(task);
           return () -> {};
         };
-    DeviceExecutor executor = new DeviceExecutor(agents, actions, () -> 0, hundredTimesFaster);
+    DeviceRunner runner = new DeviceRunner(agents, actions, () -> 0, hundredTimesFaster);
 
-    OperationResult result = operation(executor, "fence_test", "start");
+    OperationResult result = operation(runner, "fence_test", "start");
 
     assertEquals(0, result.exitCode());
     assertTrue(result.exitReason().startsWith("not checked"), result.exitReason());
@@ -232,13 +232,13 @@ class FencingTest {
     power = power.resolve("missing");
     assertEquals(
         1,
-        operation(new DeviceExecutor(agents, actions, () -> 0, NEVER), "fence_test", "start")
+        operation(new DeviceRunner(agents, actions, () -> 0, NEVER), "fence_test", "start")
             .exitCode());
   }
 
-  private OperationResult operation(DeviceExecutor executor, String agent, String task) {
+  private OperationResult operation(DeviceRunner runner, String agent, String task) {
     CompletableFuture<OperationResult> answer = new CompletableFuture<>();
-    executor.perform(
+    runner.perform(
         new OperationRequest(
             "power",
             new AgentId("stonith", null, agent),

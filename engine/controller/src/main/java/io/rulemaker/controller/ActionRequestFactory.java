@@ -5,7 +5,7 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.scheduler.transition.GraphAction;
 
-/** Converts transition graph actions to requests for executors and fencers. */
+/** Converts transition graph actions to operation and fencing requests. */
 final class ActionRequestFactory {
   private ActionRequestFactory() {}
 

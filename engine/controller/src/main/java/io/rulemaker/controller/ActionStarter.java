@@ -37,7 +37,7 @@ final class ActionStarter {
     if (action.isResourceOperation()) {
       if (isObsolete(action)) {
         controller.transition().confirm(action.id());
-      } else if (action.is(Task.NOTIFY) && !cib.isMember(action.executor())) {
+      } else if (action.is(Task.NOTIFY) && !cib.isMember(action.receiver())) {
         // Fail the notification at once, because a lost node would never respond. This case arises
         // because an aborted transition still sends its notifications.
         controller.transition().fail(action.id());
@@ -92,7 +92,7 @@ final class ActionStarter {
       request = request.withoutDefinition();
     }
     controller.records().recordPending(action, key, step.nowSeconds());
-    step.add(new PerformOperation(key, term, action.executor(), request));
+    step.add(new PerformOperation(key, term, action.receiver(), request));
     if ("true".equals(action.meta().get("op_no_wait"))) {
       controller.transition().confirm(action.id());
     } else {

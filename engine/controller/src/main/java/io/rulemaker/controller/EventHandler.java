@@ -92,7 +92,7 @@ final class EventHandler {
     // Update the quorum flag first, because each entry of the event history records it.
     boolean quorumChanged = cib.setQuorate(event.quorate());
     cib.syncExecutors();
-event.executors().forEach(cib::addExecutor);
+    event.executors().forEach(cib::addExecutor);
     for (String node : event.awaited()) {
       cib.markNodeAwaited(node, step.nowSeconds());
     }

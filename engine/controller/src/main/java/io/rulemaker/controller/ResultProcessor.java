@@ -166,10 +166,10 @@ final class ResultProcessor {
     }
     OperationResult timedOut =
         OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.executor());
+            ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.receiver());
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
-    handleResult(action, new OperationFinished(key, action.executor(), request, timedOut), step);
+    handleResult(action, new OperationFinished(key, action.receiver(), request, timedOut), step);
   }
 
   /** Fails all in-flight actions on a node, because their results will never arrive. */
@@ -181,7 +181,7 @@ final class ResultProcessor {
     for (GraphAction action : transition.underWay()) {
       boolean affected =
           action.isResourceOperation()
-              && (node.equals(action.node()) || node.equals(action.executor()));
+              && (node.equals(action.node()) || node.equals(action.receiver()));
       if (affected) {
         transition.fail(action.id());
       }

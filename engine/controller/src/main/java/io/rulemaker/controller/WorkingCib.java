@@ -1,10 +1,10 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.status.HistoryEffects;
 import io.rulemaker.controller.status.LockedHistories;
@@ -97,11 +97,18 @@ final class WorkingCib {
         // Drop the removed node's state, or the node would stay in the status output and be fenced
         // repeatedly.
         status.drop(node);
-      } }
-// A preview on a recorded Pacemaker cluster must keep its remote nodes.
-if ("rulemaker".equals(NameValueBlocks.get(cib.child("configuration").getOrCreateChild("crm_config"), "cluster_property_set", "cluster-infrastructure"))) {
-syncExecutors();
-}}
+      }
+    }
+    // A preview on a recorded Pacemaker cluster must keep its remote nodes.
+    if ("rulemaker"
+        .equals(
+            NameValueBlocks.get(
+                cib.child("configuration").getOrCreateChild("crm_config"),
+                "cluster_property_set",
+                "cluster-infrastructure"))) {
+      syncExecutors();
+    }
+  }
 
   /**
    * Updates node states to the currently configured node IDs, for example after an import. With an

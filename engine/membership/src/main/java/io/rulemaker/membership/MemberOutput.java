@@ -75,7 +75,7 @@ public sealed interface MemberOutput {
   /** Makes this node reject actions from all terms lower than the given term. */
   record AdvanceTerm(long term) implements MemberOutput {}
 
-  /** Dispatches an action to the local {@code LocalExecutor}, which also checks the term. */
+  /** Dispatches an action to the local {@code OperationRunner}, which also checks the term. */
   record Perform(Effect.PerformOperation action) implements MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {

@@ -1,13 +1,12 @@
 package io.rulemaker.membership;
 
-import io.rulemaker.membership.TestDocuments;
-import io.rulemaker.controller.Controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.ScriptedCluster.Machine;
@@ -169,10 +168,14 @@ class ExecutorLifecycleTest {
 
   @Test
   void controllerKeepsRemoteNodesOfClusterThatItDoesNotLead() {
-    Element cib = TestDocuments.parse(ScriptedCluster.cib(true).replace("</resources>", CONNECTION));
-    Event change = new Event.ConfigurationChanged(cib.child("configuration").copy(), "a change", "the test");
+    Element cib =
+        TestDocuments.parse(ScriptedCluster.cib(true).replace("</resources>", CONNECTION));
+    Event change =
+        new Event.ConfigurationChanged(cib.child("configuration").copy(), "a change", "the test");
 
-    new Controller(snapshot -> null, PolicySet.builtIn(), new Controller.Identity("id", "-", 1), cib).step(change, 0);
+    new Controller(
+            snapshot -> null, PolicySet.builtIn(), new Controller.Identity("id", "-", 1), cib)
+        .step(change, 0);
 
     Cluster observed = new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(cib, 0));
     assertTrue(observed.nodes.named("x").isRemoteNode());

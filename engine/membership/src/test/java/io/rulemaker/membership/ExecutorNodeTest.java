@@ -70,12 +70,12 @@ class ExecutorNodeTest {
     return cluster.machine(executor.name.equals("x") ? "y" : "x");
   }
 
-/** Restarts the service of an executor, which rejoins because it cannot be fenced. */
-private static void restartService(ScriptedCluster cluster, Machine executor) {
-cluster.fencingWorks(false);
-executor.kill();
-executor.start();
-}
+  /** Restarts the service of an executor, which rejoins because it cannot be fenced. */
+  private static void restartService(ScriptedCluster cluster, Machine executor) {
+    cluster.fencingWorks(false);
+    executor.kill();
+    executor.start();
+  }
 
   /** Queries the cluster state through an executor, which forwards the request to the leader. */
   private static Reply.State state(Machine executor) {
@@ -190,7 +190,8 @@ executor.start();
   }
 
   @Test
-  void probesRestartedExecutor() { ScriptedCluster cluster = cluster(true);
+  void probesRestartedExecutor() {
+    ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.performed.clear();
     restartService(cluster, host);

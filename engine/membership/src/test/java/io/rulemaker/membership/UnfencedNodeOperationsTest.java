@@ -94,8 +94,8 @@ class UnfencedNodeOperationsTest {
 
   private String cib(boolean promotable) {
     String connection = "<primitive id='x' class='ocf' provider='pacemaker' type='remote'/>";
-String cib = ScriptedCluster.cib(true).replace("</resources>", connection + "</resources>");
-if (!promotable) {
+    String cib = ScriptedCluster.cib(true).replace("</resources>", connection + "</resources>");
+    if (!promotable) {
       return cib.replace("<constraints/>", PREFERENCE.formatted("db", "", lost));
     }
     return cib.replaceFirst("<primitive id=\"db\".*", PROMOTABLE)

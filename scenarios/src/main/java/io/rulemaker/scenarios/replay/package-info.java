@@ -1,5 +1,5 @@
 /**
- * Replays scenarios: the real controller, scheduler and executors in one thread on a virtual clock,
- * with simulated agents and fence devices.
+ * Replays scenarios: the real controller, scheduler and operation runners in one thread on a
+ * virtual clock, with simulated agents and fence devices.
  */
 package io.rulemaker.scenarios.replay;

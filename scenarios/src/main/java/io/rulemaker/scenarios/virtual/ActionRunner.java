@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.agents.LocalExecutor;
+import io.rulemaker.agents.OperationRunner;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -16,12 +16,12 @@ import io.rulemaker.fencing.LocalFencer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Connects a service's production executor and fencer to the simulated agents and devices. */
+/** Connects a service's production runner and fencer to the simulated agents and devices. */
 final class ActionRunner {
   private final SimulatedMachine machine;
   private final SimulatedProcess process;
   private final Consumer<Event> results;
-  private final LocalExecutor executor;
+  private final OperationRunner runner;
   private final LocalFencer fencer;
 
   /** The newest configuration that the member has stored or is storing; null if it has none. */
@@ -33,8 +33,8 @@ final class ActionRunner {
     this.results = results;
     MemberDocument stored = machine.disk().durable();
     this.configuration = stored == null ? null : stored.cib();
-    this.executor =
-        new LocalExecutor(
+    this.runner =
+        new OperationRunner(
             this::runAgent,
             machine.started(),
             Effect.PerformOperation::request,
@@ -43,8 +43,8 @@ final class ActionRunner {
     this.fencer = new LocalFencer(deviceFencer(), process, this::fenced);
   }
 
-  LocalExecutor executor() {
-    return executor;
+  OperationRunner runner() {
+    return runner;
   }
 
   LocalFencer fencer() {

@@ -51,7 +51,7 @@ public final class CibQueries {
         .anyMatch(node -> name.equals(node.get("uname")));
   }
 
-  /** Returns whether a primitive is the connection to an executor rather than a service. */
+  /** Returns whether a primitive is the connection to a remote node rather than a service. */
   public static boolean isConnection(Element primitive) {
     return new AgentId(primitive.get("class"), primitive.get("provider"), primitive.get("type"))
         .isRemoteConnection();

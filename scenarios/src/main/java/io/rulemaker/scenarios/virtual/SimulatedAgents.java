@@ -4,7 +4,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * resource counts as active from the beginning of its start to the end of its stop. This worst-case
  * assumption exposes code that allows operations on different nodes to overlap.
  */
-public final class SimulatedAgents implements Executor {
+public final class SimulatedAgents implements AgentRunner {
   private final SimulatedMachine machine;
   private final VirtualCluster cluster;
   private final TaskTimer power;
@@ -58,7 +58,7 @@ public final class SimulatedAgents implements Executor {
     try {
       cluster.notifyWatchers(watcher -> watcher.called(machine.name(), request));
     } catch (InvariantViolation violation) {
-      // Rethrow asynchronously; the executor would otherwise report it as a failed operation.
+      // Rethrow asynchronously; the runner would otherwise report it as a failed operation.
       power.after(
           0,
           () -> {

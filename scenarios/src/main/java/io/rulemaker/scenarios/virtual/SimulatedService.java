@@ -67,7 +67,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Starts feeding the machine's watchdog, which is armed when the first view arrives. */
   void startWatchdog() {
-    feeder = machine.watchdog().newFeeder(actions.executor()::isIdle);
+    feeder = machine.watchdog().newFeeder(actions.runner()::isIdle);
     process.runWhenIdle(this::tickWatchdogRepeatedly);
   }
 
@@ -86,12 +86,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Restarts the recurring operations of a recorded cluster. */
   void repeat(List<Effect.PerformOperation> monitors) {
-    monitors.forEach(actions.executor()::perform);
+    monitors.forEach(actions.runner()::perform);
   }
 
   /** Probes the resources that a previous incarnation started on this machine. */
   public void probeStartedResources() {
-    actions.executor().probeStartedResources(instance);
+    actions.runner().probeStartedResources(instance);
   }
 
   void clockStepped(long offsetMs) {
@@ -269,7 +269,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Decide request) {
       decider.decide(request);
     } else if (output instanceof MemberOutput.AdvanceTerm promise) {
-      actions.executor().advanceTerm(promise.term());
+      actions.runner().advanceTerm(promise.term());
     } else if (output instanceof MemberOutput.Perform perform) {
       perform(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {
@@ -293,7 +293,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Publish publish) {
       cluster.notifyWatchers(watcher -> watcher.onEffect(this, publish.effect()));
     } else if (output instanceof MemberOutput.ProbeStarted request) {
-      actions.executor().probeStartedResources(request.instance());
+      actions.runner().probeStartedResources(request.instance());
     } else if (output instanceof MemberOutput.SaveMembers save) {
       machine.updateMembers(save.members());
     } else if (output instanceof MemberOutput.CheckPolicies request) {
@@ -324,11 +324,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
     String executorInstance = member instanceof ExecutorNode ? instance : null;
     cluster.notifyWatchers(watcher -> watcher.ordered(executorInstance, action));
-    actions.executor().perform(action);
+    actions.runner().perform(action);
   }
 
   private void leave(MemberOutput.Leave leave) {
-    actions.executor().refuse("the node is leaving");
+    actions.runner().refuse("the node is leaving");
     if (feeder != null) {
       if (leave.fenced()) {
         feeder.fenced();
@@ -359,6 +359,6 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Returns the production objects that hold the state of this service, to measure their size. */
   public List<Object> productionObjects() {
-    return Arrays.asList(member, decider.session(), actions.executor(), actions.fencer(), clients);
+    return Arrays.asList(member, decider.session(), actions.runner(), actions.fencer(), clients);
   }
 }

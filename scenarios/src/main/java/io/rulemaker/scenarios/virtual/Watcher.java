@@ -31,7 +31,7 @@ public interface Watcher {
   /** Called when a leader emits an effect to be logged. */
   default void onEffect(SimulatedService service, Effect effect) {}
 
-  /** Called when a member sends a message, or passes an action to its own executor or fencer. */
+  /** Called when a member sends a message, or passes an action to its own runner or fencer. */
   default void sent(SimulatedService service, Message message) {}
 
   /**

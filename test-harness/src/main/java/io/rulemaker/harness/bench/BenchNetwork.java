@@ -1,12 +1,12 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.agents.LocalExecutor;
+import io.rulemaker.agents.OperationRunner;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.TransitionPlan;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.ClusterView;
-import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -183,7 +183,7 @@ final class BenchNetwork implements AutoCloseable {
     final ExecutorService thread;
     final Set<String> running = ConcurrentHashMap.newKeySet();
     final Map<Long, Consumer<Reply>> pendingRequests = new HashMap<>();
-    final LocalExecutor executor;
+    final OperationRunner runner;
     private final MemberChannel channel;
     private final SchedulerSession scheduler =
         new SchedulerSession(new Scheduler(PolicySet.builtIn()));
@@ -198,9 +198,9 @@ final class BenchNetwork implements AutoCloseable {
       this.participant = participant;
       this.thread = participant instanceof ExecutorNode ? executorThread : memberThread;
       this.channel = channels == null ? null : channels.apply(name);
-      Executor agents = (request, whenDone) -> whenDone.accept(result(request));
-      this.executor =
-          new LocalExecutor(
+      AgentRunner agents = (request, whenDone) -> whenDone.accept(result(request));
+      this.runner =
+          new OperationRunner(
               agents,
               taskTimer(),
               report -> thread.execute(() -> step(new MemberInput.LocalEvent(report))));
@@ -295,12 +295,12 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.Decide decide) {
         thread.execute(() -> decide(decide));
       } else if (output instanceof MemberOutput.AdvanceTerm advance) {
-        executor.advanceTerm(advance.term());
+        runner.advanceTerm(advance.term());
       } else if (output instanceof MemberOutput.Perform perform) {
         if (leads && !perform.action().request().probes()) {
-          channel.confirm(() -> executor.perform(perform.action()));
+          channel.confirm(() -> runner.perform(perform.action()));
         } else {
-          executor.perform(perform.action());
+          runner.perform(perform.action());
         }
       } else if (output instanceof MemberOutput.ClientResponse answer) {
         pendingRequests.remove(answer.request()).accept(answer.reply());

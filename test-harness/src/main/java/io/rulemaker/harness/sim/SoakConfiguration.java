@@ -59,9 +59,7 @@ final class SoakConfiguration {
   /** Undoes the operator's changes, but keeps the entries that the cluster has added. */
   private static Element reset(Element current, FailureTimeout timeout, String more) {
     Element configuration = current.copy();
-    configuration
-        .child("resources")
-        .removeChildren(any -> true);
+    configuration.child("resources").removeChildren(any -> true);
     configuration.getOrCreateChild("constraints").removeChildren(any -> true);
     for (Element properties : configuration.childrenOf("crm_config")) {
       properties.removeChildren(pair -> pair.get("name", "").startsWith(CibQueries.MARKER_PREFIX));

@@ -5,7 +5,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.agents.AgentExecutor;
+import io.rulemaker.agents.AgentDispatcher;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.AgentId;
@@ -101,7 +101,7 @@ public final class AgentActionCommand implements Callable<Integer> {
       Map<String, String> environment =
           new HashMap<>(AgentTools.environment(config.data().resolve(AgentTools.DIRECTORY)));
       CompletableFuture<OperationResult> done = new CompletableFuture<>();
-      new AgentExecutor(AgentSettings.standard().withEnvironment(environment), processes, timers)
+      new AgentDispatcher(AgentSettings.standard().withEnvironment(environment), processes, timers)
           .perform(request(cluster, primitive, config.node(), traceFile), done::complete);
       OperationResult result = done.join();
       String traced = Files.readString(traceFile);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.fixtures.LocalBroker;
@@ -288,14 +287,19 @@ class ExecutorServiceTest {
     Reply.State state = member.state();
     return state != null
         && state.settled()
-        && state.cib().child("configuration").childrenOf("nodes", "node").stream().anyMatch(node -> executor.equals(node.get("uname")));
+        && state.cib().child("configuration").childrenOf("nodes", "node").stream()
+            .anyMatch(node -> executor.equals(node.get("uname")));
   }
 
-/** Returns whether the status shows that an executor has joined. */
-private static boolean connected(TestNode member, String executor) {
-Reply.State state = member.state();
-return state != null && state.settled() && state.cib().childrenOf("status", "node_state").stream().anyMatch(node -> executor.equals(node.get("uname")) && "member".equals(node.get("join")));
-}
+  /** Returns whether the status shows that an executor has joined. */
+  private static boolean connected(TestNode member, String executor) {
+    Reply.State state = member.state();
+    return state != null
+        && state.settled()
+        && state.cib().childrenOf("status", "node_state").stream()
+            .anyMatch(
+                node -> executor.equals(node.get("uname")) && "member".equals(node.get("join")));
+  }
 
   /** Returns the log lines about resource starts on an executor. */
   private static String starts(TestNode node) {

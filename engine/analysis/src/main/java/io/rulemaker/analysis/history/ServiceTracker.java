@@ -39,7 +39,6 @@ final class ServiceTracker {
     executors.add(node);
   }
 
-
   /** Records that the cluster has not been observed since the given time. */
   void unobserved(long sinceMs) {
     states.activeOn(node -> true).forEach(each -> states.unknown(each, sinceMs, ONGOING));

@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.history;
 
-import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.analysis.history.ServiceStates.Instance;
 import io.rulemaker.analysis.history.ServiceStates.State;
 import io.rulemaker.analysis.survive.ServiceLocations;
@@ -13,7 +12,6 @@ import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.FailCountAttributes;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
@@ -29,6 +27,7 @@ import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
@@ -196,7 +195,9 @@ public final class TimelineBuilder {
   private void configured(long atMs, Element configuration) {
     Element cib = new Element("cib");
     // The connection to an executor is not a service.
-cib.add(configuration.copy()).children("resources").forEach(resources -> resources.removeChildren(ExecutorNodes::isConnection));
+    cib.add(configuration.copy())
+        .children("resources")
+        .forEach(resources -> resources.removeChildren(ExecutorNodes::isConnection));
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
@@ -254,7 +255,7 @@ cib.add(configuration.copy()).children("resources").forEach(resources -> resourc
   }
 
   private void membershipChanged(long atMs, Event.MembershipChanged change) {
-change.executors().forEach(services::addExecutor);
+    change.executors().forEach(services::addExecutor);
     change.lost().forEach(node -> lost(atMs, node));
     change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
     for (String node : change.left()) {

@@ -372,7 +372,10 @@ class IncidentTest {
   @Test
   void serviceOnExecutorIsUnknownOnlyWhileQuorumIsLost() {
     List<String> x1 = List.of("x1");
-builder.take(BEGIN_MS, new Event.MembershipChanged("s1", x1, List.of(), List.of(), true, List.of(), List.of(), x1));
+    builder.take(
+        BEGIN_MS,
+        new Event.MembershipChanged(
+            "s1", x1, List.of(), List.of(), true, List.of(), List.of(), x1));
     operation(1_000, "start", "web", "x1", 0, 10);
     builder.take(
         BEGIN_MS + 60_000,

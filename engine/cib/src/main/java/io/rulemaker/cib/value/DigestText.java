@@ -9,7 +9,7 @@ import java.util.SortedMap;
 
 /**
  * Builds the text whose MD5 hash is recorded as the digest of an operation's parameters (AC-26).
- * Other executors compute the same digest, so the text must match byte for byte.
+ * Other programs compute the same digest, so the text must match byte for byte.
  */
 public final class DigestText {
   private DigestText() {}

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * The type of operation that an action performs. Its string form is the name used in operation
- * histories, transition graphs and executor requests.
+ * histories, transition graphs and operation requests.
  */
 public enum Task {
   START("start"),
@@ -25,7 +25,7 @@ public enum Task {
   CANCEL("cancel"),
   /** Clears the fail count of a resource on a node. */
   CLEAR_FAILCOUNT("clear_failcount"),
-  /** Deletes a resource from a node's executor. */
+  /** Deletes a resource from a node. */
   DELETE("delete"),
   /** Deletes the history of a resource on a node. */
   LRM_DELETE("lrm_delete"),

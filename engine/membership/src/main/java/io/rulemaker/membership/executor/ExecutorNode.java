@@ -1,7 +1,5 @@
 package io.rulemaker.membership.executor;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
@@ -29,7 +27,9 @@ import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.TermFilter;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A non-voting node (L-38) that runs agents for a leader with quorum and reports the results. It
@@ -65,11 +65,11 @@ public final class ExecutorNode implements Participant {
   private final Reports reports;
   private final String instance;
   private List<String> view = List.of();
-  
-/** The members whose last heartbeat announced no quorum. */
-private final Set<String> minorityLeaders = new HashSet<>();
 
-private String leader;
+  /** The members whose last heartbeat announced no quorum. */
+  private final Set<String> minorityLeaders = new HashSet<>();
+
+  private String leader;
   private boolean registered;
   private long registrationDueMs = Long.MIN_VALUE;
   private boolean promiseFailed;
@@ -315,11 +315,11 @@ private String leader;
    */
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
     if (heartbeat.quorate()) {
-minorityLeaders.remove(sender);
-} else {
-minorityLeaders.add(sender);
-}
-if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
+      minorityLeaders.remove(sender);
+    } else {
+      minorityLeaders.add(sender);
+    }
+    if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
         // This node has already accepted a higher term than the sender's, but has no leader in that
         // term. Report the term so that the sender starts a re-election.
@@ -430,8 +430,8 @@ if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
    */
   private void handleAction(String sender, PerformOperation action) {
     if (action.term() < disk.durable().promised() && minorityLeaders.contains(sender)) {
-// The higher term tells the sender that this node follows another leader.
-out.send(sender, registration(disk.durable().promised()));
+      // The higher term tells the sender that this node follows another leader.
+      out.send(sender, registration(disk.durable().promised()));
     } else if (acceptsLeaderTerm(action.term())
         && action.request().node().equals(settings.node())
         && !departing) {

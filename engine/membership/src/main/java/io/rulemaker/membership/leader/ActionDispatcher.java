@@ -82,7 +82,7 @@ final class ActionDispatcher {
   }
 
   private boolean isListed(PerformOperation action) {
- return !control.fences() || isCommitted(action);
+    return !control.fences() || isCommitted(action);
   }
 
   /** Sends an action to a node, unless it could violate mutual exclusion. */

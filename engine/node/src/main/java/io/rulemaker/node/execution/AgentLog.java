@@ -4,7 +4,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.common.PrivateFiles;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.io.IOException;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Writes agent output to the service log and to one file per resource. Recurring operations are
  * logged only when their result changes.
  */
-public final class AgentLog implements Executor {
+public final class AgentLog implements AgentRunner {
   private static final Logger LOG = LoggerFactory.getLogger("agent");
 
   /** The size at which a file is rotated, replacing the previously rotated file. */
@@ -38,7 +38,7 @@ public final class AgentLog implements Executor {
   private static final String SUFFIX = ".log";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
-  private final Executor agents;
+  private final AgentRunner agents;
   private final Path directory;
   private final Clock clock;
 
@@ -63,10 +63,8 @@ public final class AgentLog implements Executor {
     }
   }
 
-  /**
-   * Wraps an executor. Only root can read the log directory, because agents may print passwords.
-   */
-  AgentLog(Executor agents, Path directory, Clock clock) {
+  /** Wraps a runner. Only root can read the log directory, because agents may print passwords. */
+  AgentLog(AgentRunner agents, Path directory, Clock clock) {
     this.agents = agents;
     this.directory = directory;
     this.clock = clock;

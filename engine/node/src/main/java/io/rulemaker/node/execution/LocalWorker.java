@@ -2,21 +2,21 @@ package io.rulemaker.node.execution;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.agents.ActionIdentityVariables;
-import io.rulemaker.agents.AgentExecutor;
+import io.rulemaker.agents.AgentDispatcher;
 import io.rulemaker.agents.AgentSettings;
-import io.rulemaker.agents.LocalExecutor;
+import io.rulemaker.agents.OperationRunner;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.ClusterLink;
-import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fencing.DeviceActions;
-import io.rulemaker.fencing.DeviceExecutor;
 import io.rulemaker.fencing.DeviceFencer;
+import io.rulemaker.fencing.DeviceRunner;
 import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.LocalFencer;
@@ -53,7 +53,7 @@ public final class LocalWorker implements AutoCloseable {
   private final MemberLoop loop;
   private final ClusterLink link;
   private final ProcessRunner processes;
-  private final LocalExecutor executor;
+  private final OperationRunner runner;
   private final LocalFencer fencer;
 
   public LocalWorker(
@@ -74,20 +74,21 @@ public final class LocalWorker implements AutoCloseable {
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions =
         new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, this::clusterState));
-    Executor devices = new DeviceExecutor(fenceAgents, actions, clock, timers);
+    AgentRunner devices = new DeviceRunner(fenceAgents, actions, clock, timers);
     Path tools = config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath();
     AgentSettings settings =
         AgentSettings.standard().withEnvironment(AgentTools.environment(tools));
-    Executor agents = new AgentExecutor(settings, processes, timers);
-    Executor logged = new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone());
-    Executor guarded = sbd.guardedExecutor(logged);
-    Executor all =
+    AgentRunner agents = new AgentDispatcher(settings, processes, timers);
+    AgentRunner logged =
+        new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone());
+    AgentRunner guarded = sbd.guardedRunner(logged);
+    AgentRunner all =
         (request, whenDone) -> {
-          Executor one = request.agent().standard().equals("stonith") ? devices : guarded;
+          AgentRunner one = request.agent().standard().equals("stonith") ? devices : guarded;
           one.perform(request, whenDone);
         };
-    this.executor =
-        new LocalExecutor(all, started, ActionIdentityVariables::marked, timers, this::report);
+    this.runner =
+        new OperationRunner(all, started, ActionIdentityVariables::marked, timers, this::report);
     DeviceFencer deviceFencer =
         new DeviceFencer(
             current::fencing,
@@ -112,12 +113,12 @@ public final class LocalWorker implements AutoCloseable {
 
   /** Probes the resources that a previous run of the service started. */
   public void probeStartedResources(String instance) {
-    executor.probeStartedResources(instance);
+    runner.probeStartedResources(instance);
   }
 
   /** Returns whether this node runs no resource that could fail over to another node. */
   public boolean isIdle() {
-    return executor.isIdle();
+    return runner.isIdle();
   }
 
   /**
@@ -137,7 +138,7 @@ public final class LocalWorker implements AutoCloseable {
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
       whenConfirmed(output, () -> fencer.cancelWatchdogWait(wait.node()));
     } else if (output instanceof MemberOutput.AdvanceTerm advance) {
-      executor.advanceTerm(advance.term());
+      runner.advanceTerm(advance.term());
     } else if (output instanceof MemberOutput.ProbeStarted probe) {
       probeStartedResources(probe.instance());
     } else {
@@ -160,7 +161,7 @@ public final class LocalWorker implements AutoCloseable {
 
   private void perform(Effect.PerformOperation operation) {
     EventLogger.started(operation);
-    executor.perform(operation);
+    runner.perform(operation);
   }
 
   private void fence(MemberOutput.Fence fence) {
@@ -183,8 +184,8 @@ public final class LocalWorker implements AutoCloseable {
 
   /** Rejects all further operations and cancels recurring ones. */
   public void refuse(String reason) {
-    executor.refuse(reason);
-    executor.cancelAll();
+    runner.refuse(reason);
+    runner.cancelAll();
   }
 
   @Override

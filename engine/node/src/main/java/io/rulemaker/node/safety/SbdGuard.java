@@ -6,7 +6,7 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.fencing.sbd.SbdDaemon;
 import io.rulemaker.fencing.sbd.SbdDevice;
@@ -90,8 +90,8 @@ public final class SbdGuard implements AutoCloseable {
     publisher.start(timers);
   }
 
-  /** Returns an executor that fails starts and promotions while SBD could not fence this node. */
-  public Executor guardedExecutor(Executor agents) {
+  /** Returns a runner that fails starts and promotions while SBD could not fence this node. */
+  public AgentRunner guardedRunner(AgentRunner agents) {
     return (request, whenDone) -> {
       if (!ACTIVATING_TASKS.contains(request.type()) || !current.sbd().required()) {
         agents.perform(request, whenDone);

@@ -38,7 +38,7 @@ public final class Worker implements Analyzer, AutoCloseable {
   private volatile WorkerProcess process;
   private volatile boolean closed;
 
-  // These fields are accessed only by the executor thread.
+  // These fields are accessed only by the worker thread.
   private long processes;
   private long analyses;
   private long readyNanos = System.nanoTime();

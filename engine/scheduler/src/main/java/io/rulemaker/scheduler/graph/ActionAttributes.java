@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /** Computes the parameters and meta-attributes of an action (AC-54). */
 public final class ActionAttributes {
-  /** The feature set version passed to agents and executors. */
+  /** The feature set version passed to agents and nodes. */
   private static final String FEATURE_SET = "3.20.0";
 
   private final Cluster cluster;

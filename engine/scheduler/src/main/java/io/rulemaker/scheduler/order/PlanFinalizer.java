@@ -49,10 +49,7 @@ public final class PlanFinalizer {
     }
   }
 
-  /**
-   * Adds the action that notifies the executors of remote nodes about maintenance mode changes
-   * (M-7).
-   */
+  /** Adds the action that notifies remote nodes about maintenance mode changes (M-7). */
   private void addMaintenanceAction() {
     if (cluster.nodes.stream().anyMatch(Node::maintenanceChanged)) {
       ActionFactory.pseudo(cluster, Task.MAINTENANCE_NODES.toString()).keepInGraph();

@@ -135,7 +135,7 @@ public final class ConfigurationChanges {
     Unfencing.trigger(cluster, resource, node, "Device definition changed");
   }
 
-  /** Requests that the resource be deleted from the node's executor (AC-46). */
+  /** Requests that the resource be deleted from the node (AC-46). */
   private void cleanUp(Primitive resource, Node node) {
     if (resource.hasFailed() || node.unclean() || !node.online()) {
       return;

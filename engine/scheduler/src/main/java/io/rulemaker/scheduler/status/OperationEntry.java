@@ -15,7 +15,7 @@ import java.util.Set;
  * @param id its id; null if it has none
  * @param task the operation's task; {@code OTHER} if it is missing or unknown
  * @param intervalMs the interval in ms
- * @param callId the executor's call id; -1 if absent
+ * @param callId the node's call id; -1 if absent
  * @param status the execution status; null if absent or invalid
  * @param exitCode the agent's exit code; -1 if absent or out of range
  * @param expected the expected exit code; -1 if unknown

@@ -32,7 +32,7 @@ public record ActionHead(
 
   /** The kind of an action, which determines the component that executes it. */
   public enum Kind {
-    /** A resource agent operation, run by a node's executor. */
+    /** A resource agent operation, run by a node. */
     RESOURCE,
     /** Fencing or unfencing of a node, run by a fencer. */
     FENCING,

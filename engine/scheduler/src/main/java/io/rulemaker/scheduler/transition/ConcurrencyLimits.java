@@ -37,7 +37,6 @@ public final class ConcurrencyLimits {
     return total >= batch || count(jobsByNode, action.node()) >= nodeJobs;
   }
 
-
   /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
   boolean take(GraphAction action) {
     if (isFullFor(action)) {

@@ -34,8 +34,8 @@ public record GraphAction(
   public static final String REPORT_ALL_FAILURES = "report_failures";
 
   /**
-   * A resource as seen by its executor. Agent fields may be missing if the resource exists only in
-   * the status.
+   * A resource as seen by its node. Agent fields may be missing if the resource exists only in the
+   * status.
    *
    * @param id the resource id, without the instance number for anonymous instances
    * @param longId the id including the instance number, for an anonymous or removed instance;
@@ -60,7 +60,7 @@ public record GraphAction(
     return kind() == ActionHead.Kind.PSEUDO;
   }
 
-  /** Returns whether this action is run by a node's executor. */
+  /** Returns whether this action is run by a node. */
   public boolean isResourceOperation() {
     return kind() == ActionHead.Kind.RESOURCE;
   }
@@ -101,7 +101,7 @@ public record GraphAction(
    * Returns the node that executes the action. For an action on a remote node, this is the cluster
    * node that hosts the connection.
    */
-  public String executor() {
+  public String receiver() {
     return head.router() == null ? head.node() : head.router();
   }
 

@@ -102,13 +102,13 @@ public final class TransitionRun {
    * Executes a whole transition sequentially. After a failure, only pseudo-actions and actions with
    * priority INFINITY run.
    *
-   * @param executor executes an action and returns whether it succeeded; pseudo-actions always
+   * @param runner executes an action and returns whether it succeeded; pseudo-actions always
    *     succeed
    */
-  public static Outcome walk(TransitionGraph graph, Predicate<GraphAction> executor) {
+  public static Outcome walk(TransitionGraph graph, Predicate<GraphAction> runner) {
     TransitionRun run = new TransitionRun(graph, new ConcurrencyLimits(-1, -1, -1));
     for (GraphAction action = run.next(); action != null; action = run.next()) {
-      boolean succeeded = executor.test(action);
+      boolean succeeded = runner.test(action);
       if (action.isPseudo()) {
         continue;
       }

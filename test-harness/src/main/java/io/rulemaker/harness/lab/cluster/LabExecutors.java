@@ -20,7 +20,6 @@ final class LabExecutors {
       configuration
           .getOrCreateChild("nodes")
           .add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
-      
     }
   }
 

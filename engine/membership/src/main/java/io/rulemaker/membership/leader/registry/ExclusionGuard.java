@@ -55,9 +55,11 @@ public final class ExclusionGuard {
     for (Holder each : committed) {
       if (each.contact() == Contact.LEFT) {
         if (!nodes.containsKey(each.node())) {
-put(each.node(), new NodeRecord(Contact.LEFT, List.of()));
-}
-nodes.get(each.node()).holdings()
+          put(each.node(), new NodeRecord(Contact.LEFT, List.of()));
+        }
+        nodes
+            .get(each.node())
+            .holdings()
             .add(Hold.possible(each.resource(), null, each.promoted()));
       } else {
         arrivals.add(each);

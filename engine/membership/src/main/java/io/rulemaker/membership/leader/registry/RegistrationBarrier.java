@@ -62,7 +62,9 @@ public final class RegistrationBarrier {
   public List<PerformOperation> release(Predicate<PerformOperation> isCommitted) {
     List<PerformOperation> actions = new ArrayList<>();
     for (String node : List.copyOf(deferred.keySet())) {
-if (!isAwaited(node) && deferred.get(node).stream().allMatch(isCommitted) && !term.guard().isLeaseInDoubt()) {
+      if (!isAwaited(node)
+          && deferred.get(node).stream().allMatch(isCommitted)
+          && !term.guard().isLeaseInDoubt()) {
         actions.addAll(deferred.remove(node));
       }
     }

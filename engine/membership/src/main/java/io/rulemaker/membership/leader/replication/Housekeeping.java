@@ -169,8 +169,8 @@ public final class Housekeeping {
           "Cannot add the executors " + missing + ": " + IgnoredQuorum.ABSENT_MEMBER,
           () -> absentMemberIgnoresQuorum(control.cib()));
     } else {
-missing.forEach(name -> nodes.add("node", name).set("uname", name).set("type", "remote"));
-}
+      missing.forEach(name -> nodes.add("node", name).set("uname", name).set("type", "remote"));
+    }
   }
 
   private static boolean hasNode(Element nodes, String name) {

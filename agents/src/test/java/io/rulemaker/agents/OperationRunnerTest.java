@@ -20,8 +20,8 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Tests the local executor with simulated agents and a simulated clock. */
-class LocalExecutorTest {
+/** Tests the local runner with simulated agents and a simulated clock. */
+class OperationRunnerTest {
   private static final AgentId DUMMY = AgentId.parse("ocf:heartbeat:Dummy");
 
   private final List<String> called = new ArrayList<>();
@@ -30,8 +30,8 @@ class LocalExecutorTest {
   private final PriorityQueue<Due> due = new PriorityQueue<>();
   private long now;
   private int actions;
-  private final LocalExecutor executor =
-      new LocalExecutor(
+  private final OperationRunner runner =
+      new OperationRunner(
           (request, whenDone) -> {
             called.add(request.key());
             pending.add(whenDone);
@@ -67,15 +67,15 @@ class LocalExecutorTest {
       long term, String resource, String task, long intervalMs, Map<String, String> meta) {
     OperationRequest request =
         new OperationRequest(resource, DUMMY, task, intervalMs, "n1", Map.of(), meta, 20_000, 0);
-    executor.perform(
+    runner.perform(
         new PerformOperation(new TransitionKey(++actions, 1, 0, "test"), term, "n1", request));
   }
 
   @Test
   void passesTermAndTransitionKeyToAgentButOmitsThemFromReport() {
     List<OperationRequest> seen = new ArrayList<>();
-    LocalExecutor marking =
-        new LocalExecutor(
+    OperationRunner marking =
+        new OperationRunner(
             (request, whenDone) -> {
               seen.add(request);
               whenDone.accept(OperationResult.done(0));
@@ -95,8 +95,8 @@ class LocalExecutorTest {
 
   @Test
   void failsOperationWhenAgentCallThrows() {
-    LocalExecutor failing =
-        new LocalExecutor(
+    OperationRunner failing =
+        new OperationRunner(
             (request, whenDone) -> {
               throw new IllegalStateException("no such thing");
             },
@@ -230,7 +230,7 @@ class LocalExecutorTest {
     dispatch("web", "start", 0, Map.of());
     dispatch("web", "monitor", 10_000, Map.of());
     dispatch("web", "monitor", 20_000, Map.of());
-    executor.cancelAll();
+    runner.cancelAll();
     answer(0);
     dispatch("db", "monitor", 10_000, Map.of());
     dispatch("db", "delete", 0, Map.of());
@@ -273,7 +273,7 @@ class LocalExecutorTest {
 
   @Test
   void rejectsActionsWhileNodeIsLeaving() {
-    executor.refuse("the node is leaving");
+    runner.refuse("the node is leaving");
     dispatch("web", "start", 0, Map.of());
     assertEquals(List.of(), called);
     assertEquals(ExecutionStatus.INVALID, reports.get(0).result().status());
@@ -284,7 +284,7 @@ class LocalExecutorTest {
     dispatch("web", "stop", 0, Map.of());
     dispatch("web", "start", 0, Map.of());
     dispatch("web", "monitor", 10_000, Map.of());
-    executor.advanceTerm(2);
+    runner.advanceTerm(2);
     answer(0);
     assertEquals(List.of("web_stop_0"), called);
     assertEquals(
@@ -298,7 +298,7 @@ class LocalExecutorTest {
   void continuesRecurringOperationAfterLeaderChange() {
     dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
-    executor.advanceTerm(2);
+    runner.advanceTerm(2);
     advance(10_000);
     assertEquals(List.of("web_monitor_10000", "web_monitor_10000"), called);
   }
@@ -319,14 +319,14 @@ class LocalExecutorTest {
   }
 
   private long retainedBytes() {
-    return RetainedSize.of(executor, type -> type.getName().startsWith(getClass().getName()));
+    return RetainedSize.of(runner, type -> type.getName().startsWith(getClass().getName()));
   }
 
   @Test
   void runsDelayedOperationAfterOneThatStartedInTheMeantime() {
     OperationRequest delayed =
         new OperationRequest("web", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 500);
-    executor.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", delayed));
+    runner.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", delayed));
     dispatch("web", "stop", 0, Map.of());
     advance(500);
     assertEquals(List.of("web_stop_0"), called);
@@ -340,11 +340,11 @@ class LocalExecutorTest {
     OperationRequest monitor =
         new OperationRequest(
             "web", DUMMY, "monitor", 10_000, "n1", Map.of(), Map.of(), 20_000, 3_600_000);
-    executor.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", monitor));
+    runner.perform(new PerformOperation(new TransitionKey(9, 1, 0, "test"), 1, "n1", monitor));
     assertEquals(List.of(0), reports.stream().map(each -> each.result().exitCode()).toList());
     assertEquals(List.of(), called);
 
-    executor.advanceTerm(2);
+    runner.advanceTerm(2);
     advance(3_600_000);
     answer(7);
 

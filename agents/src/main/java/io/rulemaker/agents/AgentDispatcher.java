@@ -5,7 +5,7 @@ import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentParameterTraits;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
@@ -14,39 +14,38 @@ import java.util.function.Consumer;
 
 /**
  * Runs resource agents on the local machine: OCF, LSB, systemd, and {@code service}, which uses LSB
- * if an init script exists and systemd otherwise. Operations run in parallel; {@link LocalExecutor}
- * is responsible for sequencing them.
+ * if an init script exists and systemd otherwise. Operations run in parallel; {@link
+ * OperationRunner} is responsible for sequencing them.
  */
-public final class AgentExecutor implements Executor {
-  private final LsbExecutor lsb;
-  private final SystemdExecutor systemd;
-  private final OcfExecutor ocf;
+public final class AgentDispatcher implements AgentRunner {
+  private final LsbRunner lsb;
+  private final SystemdRunner systemd;
+  private final OcfRunner ocf;
   private final AgentTraitsCache traits;
 
-  /** Creates an executor that uses {@code timers} to poll the state of systemd units. */
-  public AgentExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
+  /** Creates a runner that uses {@code timers} to poll the state of systemd units. */
+  public AgentDispatcher(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
     this(settings, processes, timers, SecretStore.standard());
   }
 
-  AgentExecutor(
+  AgentDispatcher(
       AgentSettings settings, ProcessRunner processes, TaskTimer timers, SecretStore secrets) {
-    this.lsb = new LsbExecutor(settings, processes);
-    this.systemd = new SystemdExecutor(settings, processes, timers);
-    this.ocf = new OcfExecutor(settings, processes, secrets);
+    this.lsb = new LsbRunner(settings, processes);
+    this.systemd = new SystemdRunner(settings, processes, timers);
+    this.ocf = new OcfRunner(settings, processes, secrets);
     this.traits = new AgentTraitsCache(new AgentMetadataSource(ocf));
   }
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
     AgentId agent = request.agent();
-    Executor executor =
-        unsafe(agent.type()) || unsafe(agent.provider()) ? null : executorFor(agent);
-    if (executor == null) {
+    AgentRunner runner = unsafe(agent.type()) || unsafe(agent.provider()) ? null : runnerFor(agent);
+    if (runner == null) {
       whenDone.accept(
           ProcessOutcomeMapper.notInstalled("'" + agent + "' is not a supported agent"));
       return;
     }
-    executor.perform(request, whenDone);
+    runner.perform(request, whenDone);
   }
 
   /**
@@ -83,7 +82,7 @@ public final class AgentExecutor implements Executor {
         0);
   }
 
-  private Executor executorFor(AgentId agent) {
+  private AgentRunner runnerFor(AgentId agent) {
     return switch (agent.standard()) {
       case "ocf" -> this::performOcf;
       case "lsb" -> lsb;

@@ -4,7 +4,7 @@ import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs init scripts, whose return codes differ from those of OCF agents (L-23). */
-record LsbExecutor(AgentSettings settings, ProcessRunner processes) implements Executor {
+record LsbRunner(AgentSettings settings, ProcessRunner processes) implements AgentRunner {
 
   /** Returns whether the named init script exists and is executable. */
   boolean has(String type) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the environment passed to agents, the interpretation of their results, and the killing of
  * agents that time out.
  */
-class AgentExecutorTest {
+class AgentDispatcherTest {
   private static final String ENV = "ocf:test:Env";
 
   @TempDir Path directory;

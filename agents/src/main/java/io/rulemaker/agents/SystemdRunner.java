@@ -6,7 +6,7 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * complete. A unit in a transitional state, such as activating or deactivating, may have running
  * processes, so it is polled until it reaches a final state.
  */
-record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
-    implements Executor {
-  private static final Logger LOG = LoggerFactory.getLogger(SystemdExecutor.class);
+record SystemdRunner(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
+    implements AgentRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemdRunner.class);
   private static final long POLL_MS = 500;
 
   /** Exit code of {@code systemctl} for an unknown unit. */

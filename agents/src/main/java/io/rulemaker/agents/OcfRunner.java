@@ -6,7 +6,7 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.nio.file.Path;
@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs OCF agents (L-23, L-24). */
-record OcfExecutor(AgentSettings settings, ProcessRunner processes, SecretStore store)
-    implements Executor {
+record OcfRunner(AgentSettings settings, ProcessRunner processes, SecretStore store)
+    implements AgentRunner {
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {

@@ -6,7 +6,7 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event.OperationFinished;
-import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
@@ -28,13 +28,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe. Agents are called and results are reported outside the lock.
  */
-public final class LocalExecutor {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalExecutor.class);
+public final class OperationRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(OperationRunner.class);
 
-  /** The term of operations that this executor initiates itself; higher than any leader's term. */
+  /** The term of operations that this runner initiates itself; higher than any leader's term. */
   private static final long LOCAL_TERM = Long.MAX_VALUE;
 
-  private final Executor agents;
+  private final AgentRunner agents;
   private final StartedResources started;
   private final Function<PerformOperation, OperationRequest> call;
   private final TaskTimer timers;
@@ -44,21 +44,22 @@ public final class LocalExecutor {
   private long newestTerm;
   private String refusal;
 
-  /** Creates an executor that does not persist which resources it started. */
-  public LocalExecutor(Executor agents, TaskTimer timers, Consumer<OperationFinished> reports) {
+  /** Creates a runner that does not persist which resources it started. */
+  public OperationRunner(
+      AgentRunner agents, TaskTimer timers, Consumer<OperationFinished> reports) {
     this(agents, StartedResourceStore.NONE, PerformOperation::request, timers, reports);
   }
 
   /**
-   * Creates an executor.
+   * Creates a runner.
    *
    * @param store persists the start parameters of resources across service restarts
    * @param call transforms the request passed to the agent, for example {@link
    *     ActionIdentityVariables}; reports contain the original request
    * @param reports receives results; a recurring operation is reported when its result changes
    */
-  public LocalExecutor(
-      Executor agents,
+  public OperationRunner(
+      AgentRunner agents,
       StartedResourceStore store,
       Function<PerformOperation, OperationRequest> call,
       TaskTimer timers,
@@ -168,7 +169,7 @@ public final class LocalExecutor {
   }
 
   private void refuse(PerformOperation action, String why) {
-    String reason = "rejected by the executor: " + why;
+    String reason = "rejected by the node: " + why;
     report(action, OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, reason));
   }
 

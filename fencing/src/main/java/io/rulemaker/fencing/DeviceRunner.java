@@ -3,8 +3,8 @@ package io.rulemaker.fencing;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.controller.port.AgentRunner;
 import io.rulemaker.controller.port.Clock;
-import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * this node and monitors it once, stop unregisters it, and monitor calls its agent. A device can be
  * used for fencing without being started.
  */
-public final class DeviceExecutor implements Executor {
+public final class DeviceRunner implements AgentRunner {
   /**
    * How long a monitor waits for a device that is busy, for example with a slow fencing, before it
    * passes without a check. This is half the default {@code cluster-delay}: a stop waits for the
@@ -32,7 +32,7 @@ public final class DeviceExecutor implements Executor {
   private final TaskTimer timers;
   private final Set<String> registered = ConcurrentHashMap.newKeySet();
 
-  public DeviceExecutor(FenceAgents agents, DeviceActions actions, Clock clock, TaskTimer timers) {
+  public DeviceRunner(FenceAgents agents, DeviceActions actions, Clock clock, TaskTimer timers) {
     this.clock = clock;
     this.timers = timers;
     this.agents = agents;

@@ -3,7 +3,7 @@ package io.rulemaker.controller.port;
 import java.util.function.Consumer;
 
 /** Executes agent operations on the local node. */
-public interface Executor {
+public interface AgentRunner {
 
   /**
    * Executes an operation once. The caller is responsible for repeating recurring operations.
