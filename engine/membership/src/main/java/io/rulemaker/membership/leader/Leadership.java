@@ -141,6 +141,7 @@ public record Leadership(
       runPeriodicTasks();
     } else {
       commands.dampening().handleTimer(name);
+      reports.handleTimer(name);
       loop.handleTimer(name);
     }
   }

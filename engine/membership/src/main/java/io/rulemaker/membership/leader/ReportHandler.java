@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -18,8 +19,20 @@ import io.rulemaker.membership.status.StatusPublisher;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Processes each node's reports exactly once and in order, even across leader changes. */
+/**
+ * Processes each node's reports exactly once and in order, even across leader changes.
+ *
+ * <p>Every controller step sends a status update to every follower. Operation results that arrive
+ * in quick succession are therefore collected, and processed in one step.
+ */
 public final class ReportHandler {
+  private static final String TIMER = "report batch";
+
+  /** How long results are collected, in ms per follower that would receive their updates. */
+  private static final long BATCH_MS_PER_FOLLOWER = 3;
+
+  private record Received(String node, Report report) {}
+
   private final Outbox out;
   private final MemberView view;
   private final AlertSource alerts;
@@ -30,6 +43,8 @@ public final class ReportHandler {
   private final ControlLoop loop;
   private final Acknowledgements acknowledgements;
   private final FencingHandler fencingResults;
+  private final List<Received> collected = new ArrayList<>();
+  private boolean collecting;
 
   ReportHandler(
       LeaderContext leader,
@@ -70,10 +85,63 @@ public final class ReportHandler {
 
   /** Handles a report from a follower or this node. */
   public void handle(String node, Report report) {
-    term.whenLeaseValid(() -> process(node, report));
+    Received received = new Received(node, report);
+    if (!(report.event() instanceof OperationFinished)) {
+      submitCollected();
+      term.whenLeaseValid(() -> process(List.of(received)));
+      return;
+    }
+    collected.add(received);
+    if (!collecting) {
+      beginBatch();
+    }
   }
 
-  private void process(String node, Report report) {
+  /** Processes the collected results when their timer expires. Ignores all other timers. */
+  void handleTimer(String name) {
+    if (name.equals(TIMER)) {
+      collecting = false;
+      if (!collected.isEmpty()) {
+        beginBatch();
+      }
+    }
+  }
+
+  private void beginBatch() {
+    collecting = true;
+    out.timer(TIMER, BATCH_MS_PER_FOLLOWER * term.followers().others().size());
+    submitCollected();
+  }
+
+  private void submitCollected() {
+    List<Received> batch = List.copyOf(collected);
+    collected.clear();
+    if (!batch.isEmpty()) {
+      term.whenLeaseValid(() -> process(batch));
+    }
+  }
+
+  /** Processes any number of operation results, or one other report. */
+  private void process(List<Received> batch) {
+    List<Event> events = new ArrayList<>();
+    for (Received received : batch) {
+      String node = received.node();
+      Report report = received.report();
+      if (!isNext(node, report) || !accept(node, report)) {
+        continue;
+      }
+      if (report.event() instanceof FencingFinished fencing) {
+        fencingResults.handle(node, fencing, report.targetInstance());
+      } else {
+        events.add(Attributes.evaluated(report.event(), control.cib()));
+      }
+    }
+    if (!events.isEmpty()) {
+      loop.run(events);
+    }
+  }
+
+  private boolean isNext(String node, Report report) {
     String instance = term.followers().instance(node);
     if (!view.isMember(node) && instance != null && !instance.equals(report.instance())) {
       // A delayed registration has replaced the sender's, so it must register again.
@@ -81,18 +149,9 @@ public final class ReportHandler {
     }
     // The controller ignores a node that it considers lost. Like a report that is out of order, the
     // report will be resent.
-    boolean next =
-        term.followers().isIntroduced(node)
-            && report.instance().equals(instance)
-            && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
-    if (!next || !accept(node, report)) {
-      return;
-    }
-    if (report.event() instanceof FencingFinished fencing) {
-      fencingResults.handle(node, fencing, report.targetInstance());
-    } else {
-      loop.run(List.of(Attributes.evaluated(report.event(), control.cib())));
-    }
+    return term.followers().isIntroduced(node)
+        && report.instance().equals(instance)
+        && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
   }
 
   /**
