@@ -78,6 +78,7 @@ public final class Candidacy {
    *     none
    */
   public Election begin(List<String> incumbents) {
+    timer.recordElection();
     out.cancel(Timers.ELECTION);
     out.timer(Timers.VOTE_REQUEST, self.leaseMs());
     return new Election(member, incumbents);

@@ -49,10 +49,10 @@ final class Campaigner implements Reelection {
           view.isIsolated()
               ? ISOLATION_TIMEOUT_LEASES * self.leaseMs()
               : candidacy.timer().delayMs();
-      if (delayMs == 0) {
-        campaign();
-      } else {
+      if (delayMs > 0) {
         out.timer(Timers.ELECTION, delayMs);
+      } else if (!backOff()) {
+        campaign();
       }
     }
   }
@@ -60,12 +60,21 @@ final class Campaigner implements Reelection {
   void handleElectionTimer() {
     if (state.current().votedFor() != null && disk.promised() > disk.durable().promised()) {
       out.timer(Timers.ELECTION, self.leaseMs()); // This member's vote is still being persisted.
-    } else if (state.follower() == null) {
+    } else if (state.follower() == null && !backOff()) {
       if (state.current() instanceof Voted) {
         state.transitionTo(new Unattached());
       }
       campaign();
     }
+  }
+
+  /** Postpones an election that is due if the last ones have failed. Returns true if it does. */
+  private boolean backOff() {
+    long remainingMs = candidacy.timer().remainingBackoffMs();
+    if (remainingMs > 0) {
+      out.timer(Timers.ELECTION, remainingMs);
+    }
+    return remainingMs > 0;
   }
 
   /** Starts an election in a new term. A leader suspends its other work. */

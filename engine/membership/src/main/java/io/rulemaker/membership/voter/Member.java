@@ -69,8 +69,8 @@ public final class Member implements Participant {
     self = member.self();
     out = member.out();
     terms = new TermFilter(out);
-    stepDown = new StepDown(member, state);
     Candidacy candidacy = new Candidacy(member);
+    stepDown = new StepDown(member, state, candidacy.timer());
     Campaigner campaigner = new Campaigner(member, state, candidacy);
     Recovery recovery = new Recovery(member, campaigner);
     LeaderMessageHandler leaderMessages = new LeaderMessageHandler(member);

@@ -83,7 +83,6 @@ final class Role {
     if (leader != null && leader.fencings().isSelfFenced()) {
       stepDown.stop(MemberOutput.Leave.FENCED);
     } else if (leader != null && leader.isHandingOver()) {
-      stepDown.stopGracefully("");
     }
   }
 
@@ -148,7 +147,6 @@ final class Role {
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
-          stepDown.stopGracefully(", but no leader confirmed the shutdown");
         }
       }
       case Timers.ESCALATION ->
@@ -167,6 +165,9 @@ final class Role {
     state.transitionTo(votes.stateAfterVoting(candidate));
     leaderMessages.cancelDeparture();
     requests.handleLeaderLoss();
+    if (request.term() > disk.promised()) {
+      candidacy.timer().recordElection();
+    }
     out.timer(Timers.ELECTION, 2 * self.leaseMs());
     recovery.handleVoteRequest(request);
     votes.grant(candidate, request);
@@ -233,7 +234,6 @@ final class Role {
     out.cancel(Timers.LEASE);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {
-      stepDown.stopGracefully(", and the leader was lost");
     } else {
       campaigner.seekLeader();
     }

@@ -8,6 +8,7 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.election.ElectionTimer;
 
 /** Ends this member's leadership, or shuts the member down. */
 final class StepDown {
@@ -17,15 +18,17 @@ final class StepDown {
   private final LocalActions localActions;
   private final ClientRequests requests;
   private final QuorumState state;
+  private final ElectionTimer timer;
   private boolean stopped;
 
-  StepDown(MemberContext member, QuorumState state) {
+  StepDown(MemberContext member, QuorumState state, ElectionTimer timer) {
     this.self = member.self();
     this.out = member.out();
     this.quorum = member.quorum();
     this.localActions = member.localActions();
     this.requests = member.requests();
     this.state = state;
+    this.timer = timer;
   }
 
   /** Steps down if this member is the leader, and notifies its followers. */
@@ -52,6 +55,7 @@ final class StepDown {
   void endLeadership(String reason) {
     state.leadership().end(reason);
     state.endLeadership();
+    timer.recordTermEnd();
     requests.handleLeaderLoss();
   }
 
