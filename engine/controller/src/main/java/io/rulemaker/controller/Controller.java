@@ -59,7 +59,9 @@ public final class Controller {
   private final Set<String> leaving = new LinkedHashSet<>();
   private long transitions;
   private boolean decisionDue;
-  private boolean paused;
+
+  /** The number of pauses that have begun and not ended. */
+  private int pauses;
 
   /** Whether this transition only retries actions that a dependency cycle left unexecuted. */
   private boolean isRetryForUnexecutedActions;
@@ -208,7 +210,7 @@ public final class Controller {
 
   /** Returns whether no transition is in progress and no decision is due or pending. */
   public boolean idle() {
-    return transition == null && !decisionDue && pendingDecision == null && !paused;
+    return transition == null && !decisionDue && pendingDecision == null && pauses == 0;
   }
 
   public boolean decides() {
@@ -282,7 +284,7 @@ public final class Controller {
     if (event instanceof Event.TimerFired fired) {
       handleTimer(fired.timer(), step);
     } else if (event instanceof Event.DecisionsPaused change) {
-      paused = change.paused();
+      pauses = change.paused() ? pauses + 1 : Math.max(0, pauses - 1);
     } else {
       events.handle(event, step);
     }
@@ -346,7 +348,10 @@ public final class Controller {
         }
         end(step);
       }
-      if (pendingDecision != null || !decisionDue || paused || !timer.mayDecide(settings, step)) {
+      if (pendingDecision != null
+          || !decisionDue
+          || pauses > 0
+          || !timer.mayDecide(settings, step)) {
         return;
       }
       decide(step);

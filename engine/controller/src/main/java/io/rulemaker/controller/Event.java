@@ -267,8 +267,8 @@ public sealed interface Event extends Message {
   record ClockStepped() implements Event {}
 
   /**
-   * The leader begins or ends processing a backlog of events. No decision is made in between, so
-   * that the whole backlog needs only one.
+   * A pause of decisions begins or ends. Pauses may overlap. The leader pauses while nodes
+   * reconnect, and while it processes a backlog of events, so that the backlog needs one decision.
    */
   record DecisionsPaused(boolean paused) implements Event {}
 

@@ -24,11 +24,13 @@ public final class Endpoint {
   private final long joinOrder;
   private final Set<Endpoint> view = new LinkedHashSet<>();
   private final Map<Endpoint, Boolean> pendingChanges = new HashMap<>();
+  private List<Endpoint> viewBeforeIsolation = List.of();
   private boolean attached = true;
   private boolean viewUpdatePending;
   private boolean brokersDisconnected;
   private boolean leads;
   private long views;
+  private long cancellations;
 
   Endpoint(
       SimulatedNetwork network,
@@ -134,10 +136,13 @@ public final class Endpoint {
     for (Endpoint other : others) {
       boolean known = sees(other);
       if (other != this && (known || other.sees(other))) {
-        detectChange(
-            other, known ? random.lossMs(receiver.failureTimeoutMs()) : random.between(50, 900));
+        detectChange(other, known ? lossDetectionMs() : random.between(50, 900));
       }
     }
+  }
+
+  private long lossDetectionMs() {
+    return network.remainingGraceMs() + random.lossMs(receiver.failureTimeoutMs());
   }
 
   /** Updates the view without a detection delay. */
@@ -161,10 +166,13 @@ public final class Endpoint {
       return;
     }
     pendingChanges.put(other, reachable);
+    long generation = cancellations;
     time.after(
         delayMs,
         () -> {
-          if (attached && pendingChanges.getOrDefault(other, !reachable) == reachable) {
+          if (attached
+              && generation == cancellations
+              && pendingChanges.getOrDefault(other, !reachable) == reachable) {
             pendingChanges.remove(other);
             apply(other, reachable);
           }
@@ -181,7 +189,7 @@ public final class Endpoint {
 
   /** Detects the loss of the brokers after the failure timeout, and no other change until then. */
   void loseBrokers() {
-    pendingChanges.clear();
+    cancelPendingChanges();
     time.after(receiver.failureTimeoutMs(), this::checkBrokers);
   }
 
@@ -190,14 +198,34 @@ public final class Endpoint {
     boolean lost = topology.isIsolated(machine);
     if (attached && view.contains(this) && lost != brokersDisconnected) {
       brokersDisconnected = lost;
-      pendingChanges.clear();
+      cancelPendingChanges();
+      if (lost) {
+        viewBeforeIsolation = List.copyOf(view);
+      }
       view.clear();
       network.endpoints().stream()
           .filter(e -> receivesFrom(e) && (e == this || e.view.contains(e)))
           .toList()
           .forEach(view::add);
       scheduleViewUpdate();
+      if (!lost) {
+        restoreSilentEndpoints();
+      }
     }
+  }
+
+  private void cancelPendingChanges() {
+    pendingChanges.clear();
+    cancellations++;
+  }
+
+  /** Keeps the endpoints in the view that may still be reconnecting after a broker outage. */
+  private void restoreSilentEndpoints() {
+    if (network.remainingGraceMs() > 0) {
+      viewBeforeIsolation.stream().filter(Endpoint::isAttached).forEach(view::add);
+      checkReachability();
+    }
+    viewBeforeIsolation = List.of();
   }
 
   private void apply(Endpoint other, boolean reachable) {
@@ -227,7 +255,7 @@ public final class Endpoint {
     viewUpdatePending = false;
     if (attached) {
       boolean disconnected = brokersDisconnected || topology.isCutOff(machine);
-      receiver.viewed(new ClusterView(++views, members(), disconnected));
+      receiver.viewed(new ClusterView(++views, members(), topology.usesBrokers(), disconnected));
     }
   }
 }

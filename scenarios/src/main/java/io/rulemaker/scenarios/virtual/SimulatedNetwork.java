@@ -3,11 +3,14 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.scenarios.virtual.NetworkTopology.Link;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * The simulated network between the services. The network provides only the guarantees of {@link
@@ -27,6 +30,7 @@ public final class SimulatedNetwork {
   private final Set<String> frozenViews = new HashSet<>();
   private Endpoint transactionOwner;
   private long attachCount;
+  private long reconnectDeadlineMs;
 
   /** The network's interface to a service. */
   public interface Receiver {
@@ -143,6 +147,45 @@ public final class SimulatedNetwork {
       }
     }
     scheduleReachabilityChecks();
+  }
+
+  /**
+   * Makes the brokers unavailable to all machines. As in the Kafka transport, the views then keep
+   * their nodes until these have had time to reconnect.
+   *
+   * @param durationsMs how long the outage lasts for each machine, including its reconnection
+   * @param losesData whether the brokers return without their records and transactions
+   */
+  public void interruptBrokers(SortedMap<String, Long> durationsMs, boolean losesData) {
+    long outageMs = Collections.min(durationsMs.values());
+    long timeoutMs =
+        endpoints.stream().mapToLong(end -> end.receiver().failureTimeoutMs()).max().orElse(0);
+    if (outageMs > timeoutMs / 2) {
+      long deadlineMs = time.nowMs() + outageMs + new FailureTimeout(timeoutMs).reconnectMs();
+      reconnectDeadlineMs = Math.max(reconnectDeadlineMs, deadlineMs);
+    }
+    if (losesData) {
+      transactionOwner = null;
+    }
+    durationsMs.forEach(
+        (machine, forMs) -> {
+          isolate(machine);
+          time.after(forMs, () -> reconnectToBrokers(machine, losesData));
+        });
+  }
+
+  private void reconnectToBrokers(String machine, boolean losesData) {
+    if (losesData) {
+      endpoints.stream()
+          .filter(end -> end.machine().equals(machine))
+          .forEach(delivery::discardHeld);
+    }
+    reconnect(machine);
+  }
+
+  /** Returns how much longer a broker outage keeps silent nodes in the views, in ms. */
+  long remainingGraceMs() {
+    return Math.max(0, reconnectDeadlineMs - time.nowMs());
   }
 
   /** Returns whether two machines can exchange messages in both directions. */

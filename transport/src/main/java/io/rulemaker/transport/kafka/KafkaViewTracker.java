@@ -121,7 +121,7 @@ final class KafkaViewTracker {
     } else if (!cutOff && view.cutOff()) {
       LOG.info("Connection to brokers '{}' restored", settings.get().brokers());
     }
-    view = new ClusterView(view.number() + 1, members, cutOff);
+    view = new ClusterView(view.number() + 1, members, true, cutOff);
     listener.accept(view);
   }
 }

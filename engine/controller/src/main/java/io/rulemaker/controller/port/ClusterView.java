@@ -8,16 +8,18 @@ import java.util.List;
  *
  * @param number increases with each view on this node
  * @param members the names of all connected nodes, including this one, oldest first
- * @param cutOff whether this node has lost its connection to the brokers that carry all messages.
- *     The other nodes may still be connected to each other, so this node counts no votes
+ * @param brokered whether brokers carry all messages. A node in the view may then be healthy but
+ *     unable to communicate, because the brokers are unavailable to it
+ * @param cutOff whether this node has lost its connection to the brokers. The other nodes may still
+ *     be connected to each other, so this node counts no votes
  */
-public record ClusterView(long number, List<String> members, boolean cutOff) {
+public record ClusterView(long number, List<String> members, boolean brokered, boolean cutOff) {
   public ClusterView {
     members = List.copyOf(members);
   }
 
-  /** Creates a view for a node that is not isolated from the brokers. */
+  /** Creates a view for nodes that are connected directly. */
   public ClusterView(long number, List<String> members) {
-    this(number, members, false);
+    this(number, members, false, false);
   }
 }

@@ -11,6 +11,7 @@ import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Invariant;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.FencingHistory;
@@ -36,6 +37,7 @@ final class ActionDispatcher {
 
   private final LocalNode self;
   private final Outbox out;
+  private final MemberView view;
   private final LocalActions localActions;
   private final Term term;
   private final LeaderController control;
@@ -50,6 +52,7 @@ final class ActionDispatcher {
   ActionDispatcher(LeaderContext leader, Replication replication) {
     this.self = leader.member().self();
     this.out = leader.member().out();
+    this.view = leader.member().view();
     this.localActions = leader.member().localActions();
     this.term = leader.term();
     this.control = leader.control();
@@ -162,6 +165,9 @@ final class ActionDispatcher {
           action,
           Outcome.DONE,
           target + " is not fenced, because it runs no resources of this cluster");
+    } else if (view.isIsolated() && !target.equals(self.name())) {
+      String reason = " is not fenced, because this node cannot reach the message brokers";
+      skip(action, Outcome.FAILED, target + reason);
     } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
       skip(
           action,

@@ -35,6 +35,7 @@ public final class ControlLoop {
   private final Outbox out;
   private final Term term;
   private final LeaderController control;
+  private final ReconnectPause pause;
   private final ActionDispatcher dispatcher;
   private final Replication replication;
   private final NodeRegistry registry;
@@ -58,6 +59,7 @@ public final class ControlLoop {
     this.out = leader.member().out();
     this.term = leader.term();
     this.control = leader.control();
+    this.pause = new ReconnectPause(leader);
     this.dispatcher = dispatcher;
     this.replication = replication;
     this.registry = leader.registry();
@@ -85,7 +87,7 @@ public final class ControlLoop {
 
   /** Runs a controller step; the caller must publish the status and execute the effects. */
   Effects step(List<Event> events) {
-    return control.step(events.stream().map(this::prepare).toList());
+    return control.step(pause.addTo(events.stream().map(this::prepare).toList()));
   }
 
   /** Applies an event to the registry just before the controller receives it. */
@@ -137,6 +139,7 @@ public final class ControlLoop {
       submit(List.of());
     }
     control.handleTimer(name).ifPresent(this::submit);
+    pause.handleTimer(name).ifPresent(this::submit);
   }
 
   /** Sends status changes to the followers. */

@@ -15,6 +15,7 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.ReconnectGrace;
 import io.rulemaker.membership.election.Candidacy;
 import io.rulemaker.membership.election.StalledLeaderDetector;
 import io.rulemaker.membership.leader.Leadership;
@@ -33,6 +34,7 @@ final class Role {
   private final Outbox out;
   private final Disk disk;
   private final MemberView view;
+  private final ReconnectGrace grace;
   private final QuorumState state;
   private final ClientRequests requests;
   private final VoteRequestHandler votes;
@@ -54,6 +56,7 @@ final class Role {
     this.out = member.out();
     this.disk = member.disk();
     this.view = member.view();
+    this.grace = member.grace();
     this.state = state;
     this.requests = member.requests();
     this.votes = new VoteRequestHandler(member, state);
@@ -83,6 +86,7 @@ final class Role {
     if (leader != null && leader.fencings().isSelfFenced()) {
       stepDown.stop(MemberOutput.Leave.FENCED);
     } else if (leader != null && leader.isHandingOver()) {
+      stepDown.stopGracefully("");
     }
   }
 
@@ -106,6 +110,7 @@ final class Role {
     List<String> members = view.members();
     List<String> executors = view.executors();
     view.update(next.members());
+    grace.update(next);
     boolean isolationChanged = view.isIsolated() != next.cutOff();
     if (!isolationChanged
         && view.members().equals(members)
@@ -147,6 +152,7 @@ final class Role {
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
+          stepDown.stopGracefully(", but no leader confirmed the shutdown");
         }
       }
       case Timers.ESCALATION ->
@@ -234,6 +240,7 @@ final class Role {
     out.cancel(Timers.LEASE);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {
+      stepDown.stopGracefully(", and the leader was lost");
     } else {
       campaigner.seekLeader();
     }

@@ -34,6 +34,9 @@ public record FailureTimeout(long ms) {
   /** The time that a crashed service needs to restart and feed its watchdog again, in ms. */
   private static final long RESTART_MS = 3_000;
 
+  /** Covers Kafka's default time to replace a crashed broker, 9 s. */
+  private static final long MIN_RECONNECT_MS = 10_000;
+
   /**
    * How long the slowest election lasts after a follower's lease has expired, as a multiple of the
    * failure timeout. Counted from the last heartbeat, one timeout earlier, it takes three witness
@@ -59,6 +62,11 @@ public record FailureTimeout(long ms) {
   /** Returns the interval between a leader's heartbeats, in ms. */
   public long heartbeatMs() {
     return ms / 3;
+  }
+
+  /** Returns how long nodes may take to reconnect after an outage of the Kafka brokers, in ms. */
+  public long reconnectMs() {
+    return Math.max(MIN_RECONNECT_MS, 2 * ms);
   }
 
   /**
