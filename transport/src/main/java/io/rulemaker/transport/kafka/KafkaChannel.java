@@ -32,6 +32,12 @@ public final class KafkaChannel implements MemberChannel {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
   private static final long MAX_BACKOFF_MS = 30_000;
 
+  /**
+   * How long this node may hear nothing before it replaces its clients. A Kafka client ignores
+   * brokers whose metadata is older than its own, as after they were restored from a snapshot.
+   */
+  private static final int MAX_SILENCE_MS = 60_000;
+
   private volatile KafkaSettings settings;
   private final String instance = UUID.randomUUID().toString();
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
@@ -50,17 +56,14 @@ public final class KafkaChannel implements MemberChannel {
   private long lastReceivedNs;
   private long backoffMs;
 
-  /**
-   * Whether the brokers have denied access to this node after it had connected. The other nodes may
-   * then be reconnecting too.
-   */
-  private boolean previouslyConnected;
+  /** Whether the brokers have denied access to a node that has never been connected. */
+  private boolean deniedAtStartup;
 
   public KafkaChannel(KafkaSettings settings) {
     this.settings = settings;
     this.views =
         new KafkaViewTracker(
-            () -> this.settings, instance, view -> arrivalListener.accept(new Arrival.View(view)));
+            () -> this.settings, instance, arrival -> arrivalListener.accept(arrival));
     this.clients = new KafkaClients(() -> this.settings, warnings);
   }
 
@@ -92,6 +95,9 @@ public final class KafkaChannel implements MemberChannel {
                 settings, instance, records, views.members(), views.executors(), warnings),
         this::outranked);
     clients.presence().announce(keys.announcement());
+    views.members().resume();
+    views.executors().resume();
+    deniedAtStartup = false;
     openedNs = System.nanoTime();
     lastReceivedNs = openedNs;
     backoffMs = 0;
@@ -113,6 +119,8 @@ public final class KafkaChannel implements MemberChannel {
         checkView(now);
         if (clients.presence().isRejected()) {
           disconnectIfRejected();
+        } else if (views.view().cutOff() && silenceNs(now) > nanos(MAX_SILENCE_MS)) {
+          clients.reset();
         } else {
           backoffMs = 0;
         }
@@ -120,7 +128,7 @@ public final class KafkaChannel implements MemberChannel {
         handleBrokersUnavailable(e);
       } catch (LinkException e) {
         LOG.error("Cannot connect to Kafka: {}; retrying", e.getMessage());
-        views.reportIsolated();
+        views.reportIsolated(e.getMessage());
       } catch (KafkaException e) {
         warnings.warn(BrokerErrors.text(settings, e, AclOperation.READ));
         checkView(System.nanoTime());
@@ -145,8 +153,7 @@ public final class KafkaChannel implements MemberChannel {
    */
   private boolean disconnectIfRejected() {
     if (views.view().cutOff()) {
-      clients.disconnectAfterRejection();
-      previouslyConnected = true;
+      clients.reset();
     }
     return views.view().cutOff();
   }
@@ -163,7 +170,7 @@ public final class KafkaChannel implements MemberChannel {
     clients.presence().setSettings(current);
   }
 
-  private void read() {
+  private void read() throws RetriableBrokerException {
     var arrived = clients.poll();
     for (ConsumerRecord<byte[], byte[]> record : arrived) {
       read(record);
@@ -208,10 +215,12 @@ public final class KafkaChannel implements MemberChannel {
     lastReceivedNs = System.nanoTime();
   }
 
-  /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
+  /** Logs why the brokers cannot be used, reports this node as isolated, and disconnects. */
   private void handleBrokersUnavailable(RetriableBrokerException e) {
     warnings.warn("Cannot connect to Kafka: {}; retrying", e.getMessage());
-    views.reportIsolated();
+    views.reportIsolated(e.getMessage());
+    deniedAtStartup = openedNs == 0 && BrokerErrors.isAuthFailure(e);
+    clients.reset();
   }
 
   private void outranked(String reason) {
@@ -220,15 +229,12 @@ public final class KafkaChannel implements MemberChannel {
 
   private void checkView(long now) {
     // After connecting, wait for the other members' heartbeats; otherwise each member would see
-    // only itself. Wait longer after a rejection by the brokers, because the other members may
-    // still be backing off.
-    int graceMs = previouslyConnected ? 2 * settings.lossDetectionMs() : 3 * settings.heartbeatMs();
-    if (now - openedNs < nanos(graceMs)) {
+    // only itself.
+    if (now - openedNs < nanos(3 * settings.heartbeatMs())) {
       return;
     }
-    long lastAckNs = settings.executor() ? clients.presence().lastAckNs() : lastReceivedNs;
-    if (now - Math.max(lastReceivedNs, lastAckNs) > nanos(settings.lossDetectionMs())) {
-      views.reportIsolated();
+    if (silenceNs(now) > nanos(settings.lossDetectionMs())) {
+      views.reportIsolated("the brokers do not respond");
     } else if (clients.presence().isPresent()) {
       views.reportPresent();
     } else if (!settings.executor()
@@ -236,6 +242,12 @@ public final class KafkaChannel implements MemberChannel {
         && views.view().members().size() > 1) {
       outranked("its heartbeats timed out, so the other members consider it lost");
     }
+  }
+
+  /** Returns the time since the brokers last delivered or acknowledged a heartbeat. */
+  private long silenceNs(long now) {
+    long lastAckNs = settings.executor() ? clients.presence().lastAckNs() : lastReceivedNs;
+    return now - Math.max(lastReceivedNs, lastAckNs);
   }
 
   private static long nanos(int ms) {
@@ -276,11 +288,11 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Sleeps with exponential backoff. The delay is capped at 30 s, or at the failure timeout if
-   * other members may be waiting for this node to reconnect.
+   * Sleeps with exponential backoff. The delay is capped at the failure timeout, because the other
+   * nodes wait only briefly for this one after an outage, or at 30 s if access was never granted.
    */
   private void backOff() {
-    long longestMs = previouslyConnected ? settings.lossDetectionMs() : MAX_BACKOFF_MS;
+    long longestMs = deniedAtStartup ? MAX_BACKOFF_MS : settings.lossDetectionMs();
     backoffMs = Math.min(longestMs, Math.max(settings.heartbeatMs(), 2 * backoffMs));
     long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
     try {

@@ -8,17 +8,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Opens and closes the consumer and the producers of a {@link KafkaChannel}. */
 final class KafkaClients {
   private static final int BROKER_CONNECT_TIMEOUT_MS = 5_000;
+  private static final String TOPICS_LOST =
+      "have lost records or topics of this cluster, which the nodes create or repair";
 
   private final Supplier<KafkaSettings> currentSettings;
   private final RepeatedWarnings warnings;
@@ -27,6 +34,7 @@ final class KafkaClients {
   private PresencePublisher presencePublisher;
   private Producer<byte[], byte[]> plainProducer;
   private volatile MessageSender sender;
+  private int messagePartitions;
 
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
   private boolean skipValidation;
@@ -61,7 +69,7 @@ final class KafkaClients {
               : MessageSender.producer(settings, Map.of());
       sender = new MessageSender(currentSettings, outranked, records, plainProducer, warnings);
     } catch (KafkaException e) {
-      disconnectAfterRejection();
+      reset();
       throw BrokerErrors.of(settings, e, AclOperation.READ);
     } catch (LinkException | RetriableBrokerException e) {
       disconnect();
@@ -73,7 +81,8 @@ final class KafkaClients {
       KafkaSettings settings, EncryptedRecordCodec records, TopicPartition presence)
       throws LinkException, RetriableBrokerException {
     consumer = consumer(settings);
-    records.setPartitions(partitions(settings));
+    messagePartitions = partitions(settings);
+    records.setPartitions(messagePartitions);
     polling =
         new PresencePolling(consumer, presence, () -> 2 * currentSettings.get().heartbeatMs());
     List<TopicPartition> read = new ArrayList<>();
@@ -103,9 +112,46 @@ final class KafkaClients {
     return sender;
   }
 
-  /** Waits up to half a heartbeat interval for records. */
-  ConsumerRecords<byte[], byte[]> poll() {
-    return consumer.poll(Duration.ofMillis(currentSettings.get().heartbeatMs() / 2));
+  /**
+   * Waits up to half a heartbeat interval for records.
+   *
+   * @throws RetriableBrokerException if a topic was deleted or replaced, or has lost records
+   */
+  ConsumerRecords<byte[], byte[]> poll() throws RetriableBrokerException {
+    KafkaSettings settings = currentSettings.get();
+    Duration timeout = Duration.ofMillis(settings.heartbeatMs() / 2);
+    try {
+      ConsumerRecords<byte[], byte[]> arrived = consumer.poll(timeout);
+      if (hasBrokerTimestamps(arrived) && !arePartitionsMissing(settings, timeout)) {
+        return arrived;
+      }
+    } catch (OffsetOutOfRangeException e) {
+      throw new RetriableBrokerException(settings, TOPICS_LOST, e);
+    }
+    throw new RetriableBrokerException(settings, TOPICS_LOST, null);
+  }
+
+  private static boolean hasBrokerTimestamps(ConsumerRecords<byte[], byte[]> arrived) {
+    for (ConsumerRecord<byte[], byte[]> record : arrived) {
+      if (record.timestampType() != TimestampType.LOG_APPEND_TIME) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Checks the consumer's cached metadata, which it refreshes when a read fails. */
+  private boolean arePartitionsMissing(KafkaSettings settings, Duration timeout) {
+    try {
+      return consumer.assignment().stream()
+          .map(TopicPartition::topic)
+          .anyMatch(
+              topic ->
+                  consumer.partitionsFor(topic, timeout).size()
+                      < KafkaTopics.usedPartitions(settings, topic, messagePartitions));
+    } catch (TimeoutException e) {
+      return false; // The brokers are unavailable, which the missing heartbeats show.
+    }
   }
 
   /** Lets an executor limit how often it fetches presence records. */
@@ -116,7 +162,7 @@ final class KafkaClients {
   }
 
   /** Closes all clients, and makes the next connection validate the topics. */
-  void disconnectAfterRejection() {
+  void reset() {
     skipValidation = false;
     disconnect();
   }
@@ -138,8 +184,7 @@ final class KafkaClients {
 
   /**
    * Checks the topics and returns the partition count of the message topic. Executors, of which
-   * there may be hundreds, skip the full validation unless the brokers have rejected a request from
-   * this node.
+   * there may be hundreds, skip the full validation until a connection has failed.
    */
   private int partitions(KafkaSettings settings) throws LinkException, RetriableBrokerException {
     int found = 0;
@@ -152,7 +197,7 @@ final class KafkaClients {
 
   private void disconnect() {
     if (consumer != null) {
-      consumer.close();
+      consumer.close(CloseOptions.timeout(Duration.ZERO));
       consumer = null;
     }
     closeSender();
@@ -177,7 +222,8 @@ final class KafkaClients {
     Map<String, Object> properties = settings.common();
     properties.put("isolation.level", "read_committed");
     properties.put("enable.auto.commit", "false");
-    properties.put("auto.offset.reset", "latest");
+    // Report an invalid offset, because it shows that the brokers have lost data.
+    properties.put("auto.offset.reset", "none");
     // Auto-created topics would get the brokers' default settings.
     properties.put("allow.auto.create.topics", "false");
     properties.put("default.api.timeout.ms", String.valueOf(BROKER_CONNECT_TIMEOUT_MS));

@@ -3,17 +3,21 @@ package io.rulemaker.transport.kafka;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -21,6 +25,8 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
@@ -28,13 +34,17 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates missing topics, and checks the settings of existing ones. */
+/**
+ * Creates missing topics, and repairs the settings of existing ones. A Kafka producer always asks
+ * the brokers to create a missing topic, so after a loss of data, topics may have default settings.
+ */
 final class KafkaTopics {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaTopics.class);
 
   /** The maximum record size in bytes, set on both the topics and the producers. */
   static final int MAX_RECORD_BYTES = 64 << 20;
 
+  private static final String TIMESTAMP_TYPE = "message.timestamp.type";
   private static final int MESSAGE_PARTITIONS = 16;
   private static final int NEW_TOPIC_MAX_ATTEMPTS = 50;
   private static final int NEW_TOPIC_WAIT_MS = 200;
@@ -57,12 +67,12 @@ final class KafkaTopics {
   }
 
   /**
-   * Creates any missing topics and validates all of them.
+   * Creates any missing topics and repairs the others.
    *
-   * @return the partition count of the message topic, which equals that of the leader's topic
+   * @return the number of partitions that both the message topic and the leader's topic have
    * @throws LinkException if the settings in node.yaml are unusable
    * @throws RetriableBrokerException if no broker responds, the brokers reject a request, or a
-   *     topic is misconfigured
+   *     misconfigured topic cannot be repaired
    */
   int ensureTopics() throws LinkException, RetriableBrokerException {
     Map<String, Object> properties = settings.common();
@@ -73,19 +83,20 @@ final class KafkaTopics {
       Map<String, TopicDescription> existing = describe(admin, 0);
       if (existing.size() < names().size()) {
         create(admin, existing.keySet());
-        existing = describe(admin, NEW_TOPIC_MAX_ATTEMPTS);
+        existing = describeAll(admin);
       }
       new KafkaAclChecker(settings).check(existing.values());
-      operation = AclOperation.DESCRIBE_CONFIGS;
-      check(admin, existing, settings.presenceTopic(), 1);
-      check(admin, existing, settings.executorsTopic(), 1);
-      int partitions = check(admin, existing, settings.messagesTopic(), 0);
-      check(admin, existing, settings.actionsTopic(), partitions);
+      for (TopicDescription topic : existing.values()) {
+        repair(admin, topic);
+      }
+      existing = describeAll(admin); // This node or another may have added partitions.
       warnIfUnderReplicated(existing.values());
       if (!settings.executor()) {
         checkTransactions(admin);
       }
-      return partitions;
+      return Math.min(
+          existing.get(settings.messagesTopic()).partitions().size(),
+          existing.get(settings.actionsTopic()).partitions().size());
     } catch (ExecutionException | KafkaException e) {
       throw BrokerErrors.of(settings, e, operation);
     } catch (InterruptedException e) {
@@ -141,23 +152,33 @@ final class KafkaTopics {
   }
 
   /**
-   * Returns the message topic's partition count, or 0 if any topic is missing or has the wrong
-   * number of partitions.
+   * Returns what {@link #ensureTopics} would, without checking any settings; 0 if a topic is
+   * missing or may still get more partitions.
    */
   static int find(KafkaSettings settings, Consumer<byte[], byte[]> client) {
-    int partitions = client.partitionsFor(settings.messagesTopic()).size();
+    int partitions =
+        Math.min(
+            client.partitionsFor(settings.messagesTopic()).size(),
+            client.partitionsFor(settings.actionsTopic()).size());
     boolean complete =
-        client.partitionsFor(settings.actionsTopic()).size() == partitions
-            && client.partitionsFor(settings.presenceTopic()).size() == 1
-            && client.partitionsFor(settings.executorsTopic()).size() == 1;
+        partitions >= MESSAGE_PARTITIONS
+            && !client.partitionsFor(settings.presenceTopic()).isEmpty()
+            && !client.partitionsFor(settings.executorsTopic()).isEmpty();
     return complete ? partitions : 0;
+  }
+
+  /** Returns how many partitions of a topic are used if the message topic has a given number. */
+  static int usedPartitions(KafkaSettings settings, String topic, int messagePartitions) {
+    boolean presence =
+        topic.equals(settings.presenceTopic()) || topic.equals(settings.executorsTopic());
+    return presence ? 1 : messagePartitions;
   }
 
   private static Map<String, String> required() {
     Map<String, String> required = new TreeMap<>();
     required.put("cleanup.policy", "delete");
     // Use broker timestamps, so that the times being compared come from one clock.
-    required.put("message.timestamp.type", "LogAppendTime");
+    required.put(TIMESTAMP_TYPE, "LogAppendTime");
     return required;
   }
 
@@ -176,23 +197,20 @@ final class KafkaTopics {
       if (existing.contains(name)) {
         continue;
       }
-      boolean singlePartition =
-          name.equals(settings.presenceTopic()) || name.equals(settings.executorsTopic());
-      NewTopic topic =
-          new NewTopic(
-              name, singlePartition ? 1 : MESSAGE_PARTITIONS, (short) settings.replication());
-      topic.configs(newTopicSettings());
+      int partitions = usedPartitions(settings, name, MESSAGE_PARTITIONS);
+      NewTopic topic = new NewTopic(name, partitions, (short) settings.replication());
+      topic.configs(newTopicSettings(settings.replication()));
       // Another member may create the topic first.
       getUnless(TopicExistsException.class, admin.createTopics(List.of(topic)).all());
     }
   }
 
-  private Map<String, String> newTopicSettings() {
+  private static Map<String, String> newTopicSettings(int replicas) {
     Map<String, String> configs = required();
     configs.put("retention.ms", RETENTION_MS);
     configs.put("segment.ms", RETENTION_MS); // Retention deletes only whole segments.
     configs.put("max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
-    configs.put("min.insync.replicas", String.valueOf(settings.replication() / 2 + 1));
+    configs.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
     return configs;
   }
 
@@ -219,43 +237,91 @@ final class KafkaTopics {
     }
   }
 
-  /**
-   * Validates a topic and returns its partition count. If {@code partitions} is 0, any count is
-   * accepted.
-   */
-  private int check(Admin admin, Map<String, TopicDescription> topics, String name, int partitions)
+  private Map<String, TopicDescription> describeAll(Admin admin)
       throws RetriableBrokerException, ExecutionException, InterruptedException {
-    TopicDescription topic = topics.get(name);
-    if (topic == null) {
-      throw invalidTopic(name, "was created, but is not visible", "check the broker logs");
-    }
-    int actual = topic.partitions().size();
-    if (partitions != 0 && actual != partitions) {
-      throw invalidTopic(
-          name,
-          "has " + actual + " partitions, but must have " + partitions,
-          "stop all members and delete the topic; it is recreated automatically");
-    }
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-    Config config = admin.describeConfigs(List.of(resource)).all().get().get(resource);
-    for (Map.Entry<String, String> expected : required().entrySet()) {
-      if (!expected.getValue().equals(value(config, expected.getKey()))) {
-        throw invalidSetting(name, config, expected.getKey(), expected.getValue());
+    Map<String, TopicDescription> existing = describe(admin, NEW_TOPIC_MAX_ATTEMPTS);
+    for (String name : names()) {
+      if (!existing.containsKey(name)) {
+        throw invalidTopic(name, "was created, but is not visible", "check the broker logs");
       }
     }
-    int replicas = replicas(topic);
-    int inSync = Integer.parseInt(value(config, "min.insync.replicas"));
-    if (replicas > 2 && inSync < 2) {
-      // With one in-sync replica, acknowledged records could be lost.
-      throw invalidSetting(name, config, "min.insync.replicas", "2");
+    return existing;
+  }
+
+  /** Corrects the unsuitable settings of a topic, and waits until the brokers report them. */
+  private void repair(Admin admin, TopicDescription topic)
+      throws RetriableBrokerException, ExecutionException, InterruptedException {
+    Config config = config(admin, topic);
+    Map<String, String> corrections = corrections(config, replicas(topic));
+    if (corrections.isEmpty()) {
+      return;
     }
-    if (inSync > replicas) {
-      throw invalidSetting(name, config, "min.insync.replicas", String.valueOf(replicas / 2 + 1));
+    try {
+      alter(admin, topic, corrections);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RetriableException) {
+        throw e;
+      }
+      throw invalidSettings(topic.name(), config, corrections);
+    }
+    for (int left = NEW_TOPIC_MAX_ATTEMPTS;
+        !corrections(config(admin, topic), replicas(topic)).isEmpty();
+        left--) {
+      if (left == 0) {
+        throw invalidSettings(topic.name(), config, corrections);
+      }
+      Thread.sleep(NEW_TOPIC_WAIT_MS);
+    }
+    LOG.warn("Repaired topic '{}' by setting {}", topic.name(), corrections);
+  }
+
+  private void alter(Admin admin, TopicDescription topic, Map<String, String> corrections)
+      throws ExecutionException, InterruptedException {
+    Map<String, String> changes = corrections;
+    // No node uses a topic with the default timestamp type, so it can be set up like a new one.
+    // The partitions come first, because nodes begin to use it once its settings are correct.
+    if (corrections.containsKey(TIMESTAMP_TYPE)) {
+      changes = newTopicSettings(replicas(topic));
+      int partitions = usedPartitions(settings, topic.name(), MESSAGE_PARTITIONS);
+      if (topic.partitions().size() < partitions) {
+        getUnless(
+            InvalidPartitionsException.class, // Another node has added them.
+            admin
+                .createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(partitions)))
+                .all());
+      }
+    }
+    List<AlterConfigOp> operations = new ArrayList<>();
+    changes.forEach(
+        (name, value) ->
+            operations.add(
+                new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
+    admin.incrementalAlterConfigs(Map.of(resource(topic), operations)).all().get();
+  }
+
+  private Config config(Admin admin, TopicDescription topic)
+      throws ExecutionException, InterruptedException {
+    operation = AclOperation.DESCRIBE_CONFIGS;
+    return admin.describeConfigs(List.of(resource(topic))).all().get().get(resource(topic));
+  }
+
+  private static ConfigResource resource(TopicDescription topic) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+  }
+
+  /** Returns the correct value of each unsuitable setting. */
+  private static Map<String, String> corrections(Config config, int replicas) {
+    Map<String, String> corrections = required();
+    corrections.entrySet().removeIf(each -> each.getValue().equals(value(config, each.getKey())));
+    int inSync = Integer.parseInt(value(config, "min.insync.replicas"));
+    // With one in-sync replica of three, acknowledged records could be lost.
+    if ((replicas > 2 && inSync < 2) || inSync > replicas) {
+      corrections.put("min.insync.replicas", String.valueOf(replicas / 2 + 1));
     }
     if (Integer.parseInt(value(config, "max.message.bytes")) < MAX_RECORD_BYTES) {
-      throw invalidSetting(name, config, "max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
+      corrections.put("max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
     }
-    return actual;
+    return corrections;
   }
 
   private static int replicas(TopicDescription topic) {
@@ -287,15 +353,22 @@ final class KafkaTopics {
     return entry == null ? "" : entry.value();
   }
 
-  private RetriableBrokerException invalidSetting(
-      String topic, Config config, String name, String expected) {
+  private RetriableBrokerException invalidSettings(
+      String topic, Config config, Map<String, String> corrections) {
+    StringJoiner actual = new StringJoiner(",");
+    StringJoiner expected = new StringJoiner(",");
+    corrections.forEach(
+        (name, value) -> {
+          actual.add(name + "=" + value(config, name));
+          expected.add(name + "=" + value);
+        });
     return invalidTopic(
         topic,
-        "has '" + name + "=" + value(config, name) + "', but must have '" + expected + "'",
+        "has '" + actual + "', which the brokers do not let this node change",
         String.format(
             "run: kafka-configs.sh --bootstrap-server %s --alter --entity-type topics"
-                + " --entity-name %s --add-config %s=%s",
-            settings.brokers(), topic, name, expected));
+                + " --entity-name %s --add-config %s",
+            settings.brokers(), topic, expected));
   }
 
   private static RetriableBrokerException invalidTopic(String topic, String what, String remedy) {

@@ -1,6 +1,8 @@
 package io.rulemaker.transport.kafka;
 
 import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,14 +23,16 @@ final class KafkaViewTracker {
 
   private final Supplier<KafkaSettings> settings;
   private final String instance;
-  private final Consumer<ClusterView> listener;
+  private final Consumer<Arrival> listener;
   private final PresenceTracker memberPresence;
   private final PresenceTracker executors;
   private volatile ClusterView view = new ClusterView(0, List.of());
   private volatile Map<String, String> instances = Map.of();
 
-  KafkaViewTracker(
-      Supplier<KafkaSettings> settings, String instance, Consumer<ClusterView> listener) {
+  /** The link to the brokers, as last reported; null unless this node is isolated. */
+  private PeerLink link;
+
+  KafkaViewTracker(Supplier<KafkaSettings> settings, String instance, Consumer<Arrival> listener) {
     this.settings = settings;
     this.instance = instance;
     this.listener = listener;
@@ -66,11 +70,21 @@ final class KafkaViewTracker {
     }
   }
 
-  void reportIsolated() {
+  /** Reports that this node cannot use the brokers, with a reason for the operator. */
+  void reportIsolated(String reason) {
     reportView(List.of(settings.get().node()), true);
+    if (link == null || !reason.equals(link.obstacle())) {
+      long sinceMs = link == null ? System.currentTimeMillis() : link.sinceMs();
+      link = new PeerLink(PeerLink.BROKERS, 0, settings.get().brokers(), false, sinceMs, reason);
+      listener.accept(new Arrival.Links(List.of(link)));
+    }
   }
 
   void reportPresent() {
+    if (link != null) {
+      link = null;
+      listener.accept(new Arrival.Links(List.of()));
+    }
     reportView(present(), false);
   }
 
@@ -122,6 +136,6 @@ final class KafkaViewTracker {
       LOG.info("Connection to brokers '{}' restored", settings.get().brokers());
     }
     view = new ClusterView(view.number() + 1, members, true, cutOff);
-    listener.accept(view);
+    listener.accept(new Arrival.View(view));
   }
 }

@@ -89,6 +89,7 @@ final class PresencePublisher implements AutoCloseable {
       return rank >= 0;
     }
     return instance.equals(members.instance(settings.node()))
+        && members.rank(settings.node()) >= 0
         && members.members().contains(settings.node());
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ final class PresenceTracker {
   private long newestMs;
   private long excludedTimeMs;
   private long clockPausedUntilMs;
+  private boolean resumed;
 
   PresenceTracker(int lossDetectionMs) {
     this.lossDetectionMs = lossDetectionMs;
@@ -54,6 +56,15 @@ final class PresenceTracker {
                   : new Seen(last.instance(), last.rank(), newestMs - ms));
     }
     lossDetectionMs = ms;
+  }
+
+  /**
+   * Continues with a new consumer. The topic may have been replaced, in which case all nodes are
+   * reconnecting, and their earlier ranks cannot be compared with the new offsets.
+   */
+  void resume() {
+    resumed = !seen.isEmpty();
+    seen.replaceAll((node, last) -> new Seen(last.instance(), -1, last.atMs()));
   }
 
   void recordPresence(Presence presence, long offset, long brokerMs) {
@@ -74,7 +85,13 @@ final class PresenceTracker {
             && before != null
             && before.rank() == rank
             && atMs - before.atMs() >= lossDetectionMs;
-    if (!late && (before == null || before.rank() <= rank)) {
+    // A lower rank in a join record, or of a node that has timed out, comes from a new topic.
+    boolean outdated =
+        before != null
+            && rank < before.rank()
+            && presence.rank() >= 0
+            && atMs - before.atMs() < lossDetectionMs;
+    if (!late && !outdated) {
       seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
     }
   }
@@ -91,14 +108,14 @@ final class PresenceTracker {
 
   /**
    * Converts a broker timestamp to this tracker's clock and returns the result. The clock excludes
-   * long gaps in which no node writes, and a grace period of {@code lossDetectionMs} after each
-   * gap.
+   * long gaps in which no node writes, and the time that nodes need to reconnect after each gap.
    */
   private long advanceClock(long brokerMs) {
     long atMs = brokerMs - excludedTimeMs;
     boolean noWrites = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
-    if (noWrites) {
-      clockPausedUntilMs = brokerMs + lossDetectionMs;
+    if (noWrites || resumed) {
+      resumed = false;
+      clockPausedUntilMs = brokerMs + new FailureTimeout(lossDetectionMs).reconnectMs();
     }
     if (brokerMs < clockPausedUntilMs && atMs > newestMs) {
       excludedTimeMs += atMs - newestMs;
@@ -117,7 +134,7 @@ final class PresenceTracker {
         .toList();
   }
 
-  /** Returns a node's rank in the join order; negative if it was never seen. */
+  /** Returns a node's rank in the join order; negative if it is unknown. */
   long rank(String node) {
     Seen known = seen.get(node);
     return known == null ? -1 : known.rank();

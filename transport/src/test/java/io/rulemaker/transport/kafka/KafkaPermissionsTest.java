@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
@@ -102,6 +103,30 @@ class KafkaPermissionsTest {
   }
 
   @Test
+  void reportsCommandIfNotPermittedToRepairTopic() throws Exception {
+    broker.allow(AclCommand.documented("fixed", "fixed"));
+    try (WatchedMember creator = member("fixed")) {
+      creator.awaitView(0);
+    }
+    try (Admin admin = broker.admin()) {
+      KafkaTopicsTest.alter(admin, "rulemaker.fixed.messages", "cleanup.policy", "compact");
+      try (WatchedMember member = member("fixed")) {
+        assertEquals(
+            "LINK topic 'rulemaker.fixed.messages' has 'cleanup.policy=compact', which the brokers"
+                + " do not let this node change; run: kafka-configs.sh --bootstrap-server "
+                + broker.sasl()
+                + " --alter --entity-type topics --entity-name rulemaker.fixed.messages"
+                + " --add-config cleanup.policy=delete",
+            member.await(0, line -> line.startsWith("LINK topic"), "the invalid setting"));
+
+        int mark = member.mark();
+        KafkaTopicsTest.alter(admin, "rulemaker.fixed.messages", "cleanup.policy", "delete");
+        member.awaitView(mark);
+      }
+    }
+  }
+
+  @Test
   void executorNeedsFewerPermissionsThanMember() throws Exception {
     broker.allow(AclCommand.documented("maker", "less"));
     broker.setPassword("maker", "secret");
@@ -141,7 +166,7 @@ class KafkaPermissionsTest {
       line =
           member.await(
               mark,
-              text -> text.contains("on transactional id"),
+              text -> text.startsWith("LOG") && text.contains("on transactional id"),
               "the remaining missing permission");
       runSuggestedCommand(line);
       member.awaitView(mark);

@@ -10,6 +10,7 @@ import io.rulemaker.fixtures.BrokerSettings;
 import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.transport.TestKeys;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -92,44 +93,36 @@ class KafkaTopicsTest {
     "orders, min.insync.replicas, 2, 1",
     "executors, max.message.bytes, 1000000, 67108864",
   })
-  void reportsWrongTopicSettingWithRemedy(String topic, String name, String wrong, String right)
+  void repairsWrongTopicSetting(String topic, String name, String wrong, String right)
       throws Exception {
     String cluster = "wrong-" + topic;
     KafkaSettings settings = settings(cluster, 1);
     new KafkaTopics(settings, TIMEOUT_MS).ensureTopics();
     String fullName = "rulemaker." + cluster + "." + topic;
     alter(fullName, name, wrong);
-    assertEquals(
-        "topic '"
-            + fullName
-            + "' has '"
-            + name
-            + "="
-            + wrong
-            + "', but must have '"
-            + right
-            + "'; run: kafka-configs.sh --bootstrap-server "
-            + broker.address()
-            + " --alter --entity-type topics --entity-name "
-            + fullName
-            + " --add-config "
-            + name
-            + "="
-            + right,
-        error(settings));
+
+    new KafkaTopics(settings, TIMEOUT_MS).ensureTopics();
+
+    try (Admin admin = admin()) {
+      awaitSetting(admin, fullName, name, right);
+    }
   }
 
   private static void alter(String topic, String name, String value) throws Exception {
+    try (Admin admin = admin()) {
+      alter(admin, topic, name, value);
+    }
+  }
+
+  static void alter(Admin admin, String topic, String name, String value) throws Exception {
     Collection<AlterConfigOp> change =
         List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
-    try (Admin admin = admin()) {
-      admin
-          .incrementalAlterConfigs(
-              Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), change))
-          .all()
-          .get();
-      awaitSetting(admin, topic, name, value);
-    }
+    admin
+        .incrementalAlterConfigs(
+            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), change))
+        .all()
+        .get();
+    awaitSetting(admin, topic, name, value);
   }
 
   /** Waits until a setting has propagated from the Kafka controller to the brokers. */
@@ -147,16 +140,42 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void recoversAutomaticallyOnceTopicIsFixed(@TempDir Path dir) throws Exception {
-    Path key = new TestKeys(dir).of("a");
-    new KafkaTopics(settings("repaired", 1), TIMEOUT_MS).ensureTopics();
-    alter("rulemaker.repaired.messages", "cleanup.policy", "compact");
-    try (WatchedMember member =
-        new WatchedMember("a", "repaired", broker.address(), Map.of(), key, 1)) {
-      member.await(0, line -> line.contains("cleanup.policy=compact"), "the invalid setting");
-      int mark = member.mark();
-      alter("rulemaker.repaired.messages", "cleanup.policy", "delete");
-      member.awaitView(mark);
+  void membersResumeAfterTheirTopicsAreDeleted(@TempDir Path dir) throws Exception {
+    TestKeys keys = new TestKeys(dir);
+    Path keyOfA = keys.of("a");
+    Path keyOfB = keys.of("b");
+    KafkaSettings settings = settings("deleted", 1);
+    try (WatchedMember a =
+            new WatchedMember("a", "deleted", broker.address(), Map.of(), keyOfA, 1);
+        WatchedMember b = new WatchedMember("b", "deleted", broker.address(), Map.of(), keyOfB, 1);
+        Admin admin = admin()) {
+      List<WatchedMember> members = List.of(a, b);
+      for (WatchedMember member : members) {
+        member.channel().setFailureTimeout(TIMEOUT_MS); // Only the deletion may isolate a member.
+        member.await(0, line -> line.matches("VIEW .(a, b|b, a)."), "both members");
+      }
+      List<Integer> marks = List.of(a.mark(), b.mark());
+
+      admin
+          .deleteTopics(
+              List.of(
+                  settings.presenceTopic(),
+                  settings.executorsTopic(),
+                  settings.messagesTopic(),
+                  settings.actionsTopic()))
+          .all()
+          .get();
+
+      for (int i = 0; i < members.size(); i++) {
+        WatchedMember member = members.get(i);
+        String reason = member.await(marks.get(i), line -> line.startsWith("LINK"), "the reason");
+        assertTrue(reason.contains("have lost records or topics"), reason);
+        int isolated = member.since(0).lastIndexOf(reason);
+        member.await(isolated, line -> line.matches("VIEW .(a, b|b, a)."), "both members again");
+      }
+      a.lead();
+      a.channel().send("b", "an action".getBytes(StandardCharsets.UTF_8));
+      b.await(marks.get(1), "GOT an action"::equals, "a message from the leader");
     }
   }
 
@@ -205,15 +224,20 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void rejectsPresenceTopicWithMultiplePartitions() throws Exception {
+  void repairsTopicsThatHaveDefaultSettingsOfBrokers() throws Exception {
     KafkaSettings settings = settings("third", 1);
     try (Admin admin = admin()) {
-      admin.createTopics(List.of(new NewTopic(settings.presenceTopic(), 3, (short) 1))).all().get();
+      List<NewTopic> topics =
+          List.of(
+              new NewTopic(settings.presenceTopic(), 3, (short) 1),
+              new NewTopic(settings.messagesTopic(), 1, (short) 1));
+      admin.createTopics(topics).all().get();
+
+      assertEquals(16, new KafkaTopics(settings, TIMEOUT_MS).ensureTopics());
+
+      awaitSetting(admin, settings.presenceTopic(), "message.timestamp.type", "LogAppendTime");
+      awaitSetting(admin, settings.messagesTopic(), "retention.ms", "3600000");
     }
-    assertEquals(
-        "topic 'rulemaker.third.presence' has 3 partitions, but must have 1; stop"
-            + " all members and delete the topic; it is recreated automatically",
-        error(settings));
   }
 
   @Test

@@ -57,16 +57,39 @@ class PresenceTrackerTest {
         heartbeat("b", 2), 3, 60_000); // The brokers were down for a minute.
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // One member reconnects to the brokers sooner than the other.
-    presenceTracker.recordPresence(heartbeat("b", 2), 4, 60_400);
-    presenceTracker.recordPresence(heartbeat("b", 2), 5, 60_800);
+    for (long atMs = 60_400; atMs <= 70_000; atMs += 400) {
+      presenceTracker.recordPresence(heartbeat("b", 2), 4, atMs);
+    }
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.recordPresence(heartbeat("b", 2), 6, 61_200);
-    presenceTracker.recordPresence(heartbeat("b", 2), 7, 61_300);
-    assertEquals(List.of("a", "b"), presenceTracker.members());
-    // Node a has now been silent for over 1 s: 390 ms before the outage, plus 700 ms after the
-    // grace period.
-    presenceTracker.recordPresence(heartbeat("b", 2), 8, 61_500);
+    // Node a has now been silent for over 1 s: 390 ms before the outage, plus 900 ms after the
+    // last record of the grace period of 10 s.
+    presenceTracker.recordPresence(heartbeat("b", 2), 5, 70_500);
     assertEquals(List.of("b"), presenceTracker.members());
+  }
+
+  @Test
+  void keepsMembersWhoseRanksRestartInReplacedTopic() {
+    presenceTracker.recordPresence(heartbeat("a", 500), 600, 10);
+    presenceTracker.recordPresence(heartbeat("b", 501), 601, 10);
+    presenceTracker.resume();
+
+    for (long atMs = 100; atMs < 5_000; atMs += 100) {
+      presenceTracker.recordPresence(heartbeat("b", 0), atMs, atMs);
+      assertEquals(2, presenceTracker.members().size(), "a may still be reconnecting");
+    }
+    presenceTracker.recordPresence(heartbeat("a", 7), 5_000, 5_000);
+
+    assertEquals(List.of("b", "a"), presenceTracker.members());
+    assertEquals(7, presenceTracker.rank("a"));
+  }
+
+  @Test
+  void acceptsRestartedMemberAfterUnnoticedReplacementOfTopic() {
+    presenceTracker.recordPresence(heartbeat("a", 500), 600, 10);
+
+    presenceTracker.recordPresence(new Presence("a", "a2", -1, false, false, 0), 3, 20);
+
+    assertEquals("a2", presenceTracker.instance("a"));
   }
 
   @Test

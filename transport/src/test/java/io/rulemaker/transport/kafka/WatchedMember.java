@@ -76,6 +76,9 @@ final class WatchedMember implements AutoCloseable {
     if (arrival instanceof Arrival.View view) {
       return (view.view().cutOff() ? "ISOLATED " : "VIEW ") + view.view().members();
     }
+    if (arrival instanceof Arrival.Links state) {
+      return state.links().isEmpty() ? "CONNECTED" : "LINK " + state.links().get(0).obstacle();
+    }
     return arrival instanceof Arrival.Outranked outranked
         ? "OUTRANKED " + outranked.why()
         : arrival instanceof Arrival.Bytes bytes

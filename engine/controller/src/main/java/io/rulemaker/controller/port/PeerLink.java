@@ -17,6 +17,9 @@ public record PeerLink(
   /** The name used for the witness, which is not a member. */
   public static final String WITNESS = "witness";
 
+  /** The name used for the Kafka brokers, whose link is reported only while it is unusable. */
+  public static final String BROKERS = "the Kafka brokers";
+
   /** Creates a link to a connected member. */
   public PeerLink(String node, int number, String address, boolean up, long sinceMs) {
     this(node, number, address, up, sinceMs, null);
