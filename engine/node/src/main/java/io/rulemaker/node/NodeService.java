@@ -367,6 +367,7 @@ public final class NodeService {
 
   private void onView(ClusterView view) {
     watchdog.join();
+    timeline.setIsolated(view.cutOff());
     String status = "Disconnected from the brokers; reconnecting";
     if (!view.cutOff()) {
       // Log only while connected, because the bus itself logs that this node is isolated.

@@ -146,6 +146,17 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
+  void statusOfIsolatedNodeBlamesBrokersInsteadOfHosts() {
+    cluster.members = List.of("n1");
+    cluster.quorate = false;
+    cluster.links.add(new PeerLink(PeerLink.BROKERS, 0, "k:9092", false, 0, "wrong password"));
+
+    assertFalse(ok("status").contains("Power on"), output);
+    assertTrue(output.contains("Restore access to the Kafka brokers at k:9092"), output);
+    assertTrue(output.contains("cannot see them: wrong password"), output);
+  }
+
+  @Test
   void statusReportsWhetherWitnessWouldGrantVote() {
     cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", true, 0));
     for (Voting.WitnessVerdict verdict : Voting.WitnessVerdict.values()) {

@@ -83,7 +83,7 @@ public record StatusText(
   /** Returns the problems that require operator action. */
   private List<String> hints() {
     List<String> hints = new ArrayList<>(OperatorHints.of(cluster));
-    quorumHint().ifPresent(hints::add);
+    brokerHint().or(this::quorumHint).ifPresent(hints::add);
     hints.addAll(new VotingText(state).problems());
     hints.addAll(failedFencingHints());
     hints.addAll(failedDeviceHints());
@@ -96,6 +96,17 @@ public record StatusText(
   private static String revertHint(UnconfirmedChange change) {
     return "The unconfirmed change (version %s) will be reverted at %s unless you run 'rulemaker configure confirm'."
         .formatted(change.after(), Instant.ofEpochSecond(change.untilMs() / 1000));
+  }
+
+  /** Returns a hint if this node cannot use the brokers, and so knows nothing about other nodes. */
+  private Optional<String> brokerHint() {
+    String hint =
+        "Restore access to the Kafka brokers at %s. The other nodes may be healthy, but this node"
+            + " cannot see them: %s";
+    return state.links().stream()
+        .filter(link -> link.node().equals(PeerLink.BROKERS))
+        .map(link -> hint.formatted(link.address(), link.obstacle()))
+        .findFirst();
   }
 
   /**

@@ -52,6 +52,7 @@ public final class TimelineBuilder {
   public static final long POLL_INTERVAL_MS = 1_000;
 
   static final String NO_QUORUM = "no quorum";
+  private static final String BROKER_OUTAGE = "the Kafka brokers were unavailable to this member";
   private static final String QUORUM_REGAINED = "quorum regained";
 
   private final List<TimelineEvent> events = new ArrayList<>();
@@ -69,6 +70,9 @@ public final class TimelineBuilder {
 
   /** The time up to which no message has been missed; -1 unless the recording is live. */
   private long confirmedMs = -1;
+
+  private volatile boolean isolated;
+  private volatile boolean brokerOutageUnrecorded;
 
   /** Creates an empty timeline. {@code detectionMs} is the time needed to detect a node failure. */
   public TimelineBuilder(long detectionMs) {
@@ -122,6 +126,7 @@ public final class TimelineBuilder {
   /** Adds the next line of a recording and returns the resulting timeline events. */
   public List<TimelineEvent> take(Recording line) {
     int before = events.size();
+    recordBrokerOutage(line);
     if (line instanceof Recording.SegmentBegun beginning) {
       begin(beginning);
     } else if (line instanceof Recording.StepTaken step) {
@@ -134,6 +139,29 @@ public final class TimelineBuilder {
       }
     }
     return List.copyOf(events.subList(before, events.size()));
+  }
+
+  /**
+   * Sets whether the recording member is isolated from the Kafka brokers. Unlike the other methods,
+   * this one may be called on any thread.
+   */
+  public void setIsolated(boolean now) {
+    if (now != isolated) {
+      isolated = now;
+      brokerOutageUnrecorded = true;
+    }
+  }
+
+  /** Adds a broker outage just before its consequences, so that it is the cause of the incident. */
+  private void recordBrokerOutage(Recording line) {
+    if (brokerOutageUnrecorded && fromMs >= 0) {
+      long atMs =
+          line instanceof Recording.SegmentBegun segment
+              ? segment.atMs()
+              : ((Recording.StepTaken) line).atMs();
+      events.add(new TimelineEvent(atMs, Kind.FAILURE, "", BROKER_OUTAGE, List.of()));
+    }
+    brokerOutageUnrecorded = false;
   }
 
   /** Adds a controller's input event or output effect to the timeline. */

@@ -582,4 +582,16 @@ class IncidentTest {
 
     assertEquals("s3 was lost: no downtime", incidents().get(0).account());
   }
+
+  @Test
+  void namesBrokerOutageAsCauseOfNodeLosses() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    builder.setIsolated(true);
+    newLeader(builder, 60_000);
+    loss(60_000, "s1");
+
+    assertEquals(
+        List.of("the Kafka brokers were unavailable to this member"),
+        incidents().stream().map(Incident::summary).toList());
+  }
 }

@@ -69,6 +69,7 @@ public final class ExecutorNode implements Participant {
   /** The members whose last heartbeat announced no quorum. */
   private final Set<String> minorityLeaders = new HashSet<>();
 
+  private boolean cutOff;
   private String leader;
   private boolean registered;
   private long registrationDueMs = Long.MIN_VALUE;
@@ -168,6 +169,7 @@ public final class ExecutorNode implements Participant {
 
   private void handleInput(MemberInput input) {
     if (input instanceof MemberInput.ViewChanged change) {
+      cutOff = change.view().cutOff();
       handleViewChange(change.view().members());
     } else if (input instanceof MemberInput.MessageReceived received) {
       String sender = received.sender();
@@ -484,7 +486,10 @@ public final class ExecutorNode implements Participant {
       requests.reply(request, new Reply.Done(what));
       leaveAlone();
     } else {
-      String reason = executor + "is not connected to a quorate leader; connected nodes: " + view;
+      String reason =
+          executor
+              + "is not connected to a quorate leader; "
+              + (cutOff ? "it cannot reach the message brokers" : "connected nodes: " + view);
       // An agent that waited for a leader would use up the timeout of its stop.
       Reply.Kind kind = isolated ? Reply.Kind.ISOLATED : Reply.Kind.NO_LEADER;
       requests.reply(request, new Reply.Refused(kind, reason));

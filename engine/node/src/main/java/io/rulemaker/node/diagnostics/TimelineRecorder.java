@@ -376,6 +376,11 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
+  /** Records whether this node is isolated from the Kafka brokers. */
+  public void setIsolated(boolean isolated) {
+    timeline.setIsolated(isolated);
+  }
+
   public void setFailureDetectionMs(long ms) {
     timeline.setFailureDetectionMs(ms);
   }
