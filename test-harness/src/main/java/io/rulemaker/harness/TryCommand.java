@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.harness.bench.ExecutorBench;
 import io.rulemaker.harness.differential.DifferentialRun;
 import io.rulemaker.harness.fuzz.FuzzRun;
+import io.rulemaker.harness.sim.ClusterShape;
 import io.rulemaker.harness.sim.InputFuzzer;
 import io.rulemaker.harness.sim.InterleavingExplorer;
 import io.rulemaker.harness.sim.InterleavingExplorer.ExplorationCase;
@@ -187,6 +188,13 @@ final class TryCommand extends HarnessCommand {
               names = "--witness",
               description = "Simulate only clusters with two members and a witness.")
           boolean witness,
+      @Option(names = "--executors", description = "Simulate only clusters with executors.")
+          boolean executors,
+      @Option(
+              names = "--bus",
+              paramLabel = "BUS",
+              description = "Simulate only clusters on this bus: jgroups or kafka (default: both).")
+          ClusterShape.Bus bus,
       @Option(
               names = "--liveness",
               description =
@@ -200,10 +208,11 @@ final class TryCommand extends HarnessCommand {
           ExitCodes.USAGE,
           "--witness cannot be combined with --liveness, which includes clusters with a witness.");
     }
+    ClusterShape shape = new ClusterShape(witness, executors, bus);
     if (liveness) {
-      return simulate(seeds, LivenessRun::run);
+      return simulate(seeds, (seed, trace) -> LivenessRun.run(seed, shape, trace));
     }
-    return simulate(seeds, witness ? SimulationRun::runWithWitness : SimulationRun::run);
+    return simulate(seeds, (seed, trace) -> SimulationRun.run(seed, shape, trace));
   }
 
   @Command(

@@ -32,7 +32,7 @@ final class LivenessChecker implements Watcher {
   /**
    * Creates a checker.
    *
-   * @param core the healthy members, which form a quorum
+   * @param core the healthy nodes, whose members form a quorum
    * @param resources the primitives that must run
    * @param maxOutageMs the longest acceptable outage of a resource
    */
@@ -125,7 +125,9 @@ final class LivenessChecker implements Watcher {
       // healthy member is no longer a violation.
       forbidsDisruption = false;
     }
-    if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
+    boolean service =
+        !request.agent().standard().equals("stonith") && !request.agent().isRemoteConnection();
+    if (request.task().equals("stop") && service) {
       handleDisruption(node, "stopped " + request.resource());
     }
   }

@@ -46,7 +46,7 @@ public final class LivenessRun {
   private final List<SimulatedMachine> faulty = new ArrayList<>();
   private final List<String> history = new ArrayList<>();
 
-  private LivenessRun(long seed, Consumer<String> trace) {
+  private LivenessRun(long seed, ClusterShape shape, Consumer<String> trace) {
     this.seed = seed;
     this.random = new RandomChoices(seed);
     int size = random.pick(List.of(2, 2, 3, 3, 3, 4, 5, 5, 5));
@@ -54,7 +54,7 @@ public final class LivenessRun {
     this.fencing =
         random.percent(10)
             ? Fencing.DISABLED
-            : random.percent(50) ? Fencing.DEVICE : Fencing.WATCHDOG;
+            : random.percent(50) || shape.executors() ? Fencing.DEVICE : Fencing.WATCHDOG;
     // Skip recovery runs with two members: the survivor may have missed configuration changes.
     this.recovery = size > 2 && random.percent(40);
     this.timeout = RandomSettings.initialTimeout(random);
@@ -65,12 +65,25 @@ public final class LivenessRun {
     this.cluster =
         new VirtualCluster(
             votes, PolicySet.builtIn(), cib, SimulationRun.START_MS, random.split(), trace);
-    if (random.percent(20)) {
+    if (shape.usesKafka(random)) {
       cluster.network().useBrokers();
     }
     core.addAll(cluster.machines());
     while (core.size() > (size == 2 ? 1 : size / 2 + 1)) {
       faulty.add(core.remove(random.between(0, core.size() - 1)));
+    }
+    if (shape.executors()) {
+      addExecutors();
+    }
+  }
+
+  /** Adds executors, which outlast any acceptable outage. The first is healthy, like the core. */
+  private void addExecutors() {
+    List<String> names =
+        IntStream.rangeClosed(1, random.between(1, 3)).mapToObj(i -> "x" + i).toList();
+    cluster.addExecutors(names, maxOutageMs(), random.split());
+    for (SimulatedMachine executor : cluster.executors()) {
+      (executor.name().equals("x1") || random.percent(50) ? core : faulty).add(executor);
     }
   }
 
@@ -95,16 +108,24 @@ public final class LivenessRun {
 
   /** Runs the simulation for one seed. {@code trace} receives each event; null disables tracing. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
-    LivenessRun run = new LivenessRun(seed, trace);
+    return run(seed, ClusterShape.ANY, trace);
+  }
+
+  /** Like {@link #run(long, Consumer)}, but with the executors and the bus of the given shape. */
+  public static SimulationVerdict run(long seed, ClusterShape shape, Consumer<String> trace) {
+    LivenessRun run = new LivenessRun(seed, shape, trace);
     return SimulationVerdict.of(
-        seed, "faults --liveness", run.cluster, run::simulate, run::summary);
+        seed, "faults --liveness" + shape.options(), run.cluster, run::simulate, run::summary);
   }
 
   private void simulate() {
     SafetyChecker.watch(cluster);
     cluster.all().forEach(cluster::boot);
-    ConvergenceChecker.await(
-        cluster, new SimulatedOperator(cluster, random), "at the start", () -> {});
+    SimulatedOperator operator = new SimulatedOperator(cluster, random);
+    ConvergenceChecker.await(cluster, operator, "at the start", () -> {});
+    new BrokerOutages(cluster, random)
+        .runOnHealthyCluster(
+            () -> ConvergenceChecker.await(cluster, operator, "after a broker outage", () -> {}));
     cluster.pass(5 * timeout.ms()); // Let the members arm watchdogs and register with the witness.
     if (recovery) {
       injectTransientFaults();
@@ -135,7 +156,7 @@ public final class LivenessRun {
     int periodMs = random.between(10, 40) * (int) timeout.ms();
     List<HostFault> coreFaults = new ArrayList<>();
     for (int i = random.between(2, 8); i > 0; i--) {
-      SimulatedMachine machine = random.pick(cluster.machines());
+      SimulatedMachine machine = random.pick(cluster.all());
       Kind kind = random.pick(List.of(Kind.values()));
       long forMs = random.skewedLow(200, periodMs);
       Runnable inject =

@@ -60,6 +60,10 @@ final class NetworkFaults {
 
   /** Temporarily isolates all machines, to simulate an outage of the switch or the brokers. */
   void disconnectAll() {
+    if (cluster.network().usesBrokers() && !ended) {
+      new BrokerOutages(cluster, random).inject();
+      return;
+    }
     long forMs = random.skewedLow(200, 40_000);
     cluster.all().forEach(machine -> isolate(machine, forMs));
   }

@@ -37,6 +37,7 @@ public final class SimulationRun {
   private static final long OBSERVER_SALT = 0x0b5e;
   private static final long MIGRATION_SALT = 0x316a;
   private static final long SESSION_SALT = 0x09e4;
+  private static final long OUTAGE_SALT = 0xb40c;
 
   private final long seed;
   private final List<String> nodes;
@@ -54,8 +55,9 @@ public final class SimulationRun {
   private final DiskLossFaults diskLosses;
 
   private SimulationRun(
-      long seed, boolean forceWitness, boolean checkReports, Consumer<String> trace) {
+      long seed, ClusterShape shape, boolean checkReports, Consumer<String> trace) {
     this.seed = seed;
+    boolean forceWitness = shape.witness();
     RandomChoices random = new RandomChoices(seed);
     int size = random.percent(60) ? 3 : random.between(1, 5);
     size = forceWitness ? 2 : size;
@@ -71,7 +73,9 @@ public final class SimulationRun {
         forceWitness
             || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS_SALT).percent(60));
     boolean watchdogs =
-        fencing && new RandomChoices(seed ^ WATCHDOG_SALT).percent(witness ? 70 : 25);
+        fencing
+            && !shape.executors()
+            && new RandomChoices(seed ^ WATCHDOG_SALT).percent(witness ? 70 : 25);
     if (watchdogs) {
       SmallClusters.set(cib, "stonith-watchdog-timeout", "-1");
       boolean watchdogsFence = size > 2 || witness;
@@ -101,12 +105,12 @@ public final class SimulationRun {
             clusterRandom,
             trace);
     cluster.setDeciderFactory(MirroredDecider::new);
-    if (options.percent(20)) {
+    if (shape.usesKafka(options)) {
       cluster.network().useBrokers();
     }
     this.safety = SafetyChecker.watch(cluster);
     if (!watchdogs) {
-      attachExecutors(new RandomChoices(~seed)); // Executors cannot use a watchdog.
+      attachExecutors(shape, new RandomChoices(~seed)); // Executors cannot use a watchdog.
     }
     this.operator = new SimulatedOperator(cluster, random.split());
     ServiceTruth truth = new ServiceTruth(cluster);
@@ -128,8 +132,8 @@ public final class SimulationRun {
   }
 
   /** Adds executors to about a third of the clusters. */
-  private void attachExecutors(RandomChoices random) {
-    if (random.percent(34)) {
+  private void attachExecutors(ClusterShape shape, RandomChoices random) {
+    if (random.percent(34) || shape.executors()) {
       List<String> names =
           IntStream.rangeClosed(1, random.between(1, 3)).mapToObj(i -> "x" + i).toList();
       cluster.addExecutors(names, random.between(5_000, 60_000), random.split());
@@ -138,19 +142,19 @@ public final class SimulationRun {
 
   /** Runs the simulation for one seed. {@code trace} receives each event; null disables tracing. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
-    return run(seed, false, true, trace);
+    return run(seed, ClusterShape.ANY, trace);
   }
 
-  /** Like {@link #run(long, Consumer)}, but always with two members and a witness. */
-  public static SimulationVerdict runWithWitness(long seed, Consumer<String> trace) {
-    return run(seed, true, true, trace);
+  /** Like {@link #run(long, Consumer)}, but always with a cluster of the given shape. */
+  public static SimulationVerdict run(long seed, ClusterShape shape, Consumer<String> trace) {
+    return run(seed, shape, true, trace);
   }
 
   /** Runs a simulation; {@code checkReports} adds the checks of status and downtime reports. */
   static SimulationVerdict run(
-      long seed, boolean forceWitness, boolean checkReports, Consumer<String> trace) {
-    SimulationRun run = new SimulationRun(seed, forceWitness, checkReports, trace);
-    String arguments = forceWitness ? "faults --witness" : "faults";
+      long seed, ClusterShape shape, boolean checkReports, Consumer<String> trace) {
+    SimulationRun run = new SimulationRun(seed, shape, checkReports, trace);
+    String arguments = "faults" + shape.options();
     return SimulationVerdict.of(seed, arguments, run.cluster, run::simulate, run::summary);
   }
 
@@ -161,7 +165,8 @@ public final class SimulationRun {
    */
   static Set<String> acceptedOperations(
       long seed, boolean forceWitness, Set<String> preferred, Consumer<VirtualCluster> prepare) {
-    SimulationRun run = new SimulationRun(seed, forceWitness, false, null);
+    SimulationRun run =
+        new SimulationRun(seed, new ClusterShape(forceWitness, false, null), false, null);
     prepare.accept(run.cluster);
     run.session.focusOn(preferred);
     run.simulate();
@@ -195,6 +200,10 @@ public final class SimulationRun {
     awaitConvergence("at the start");
     if (isNew) {
       loadConfiguration();
+    }
+    if (!"suicide".equals(CibQueries.property(cib, "no-quorum-policy"))) {
+      new BrokerOutages(cluster, new RandomChoices(seed ^ OUTAGE_SALT))
+          .runOnHealthyCluster(() -> awaitConvergence("after a broker outage", () -> {}));
     }
     if (start.percent(10)) {
       cluster
@@ -250,7 +259,11 @@ public final class SimulationRun {
   }
 
   private void awaitConvergence(String when) {
-    ConvergenceChecker.await(cluster, operator, when, this::intervene).inspect();
+    awaitConvergence(when, this::intervene);
+  }
+
+  private void awaitConvergence(String when, Runnable intervention) {
+    ConvergenceChecker.await(cluster, operator, when, intervention).inspect();
   }
 
   /** Intervenes as an operator would while the cluster fails to converge. */

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +18,13 @@ class SimulationRunTest {
   @Test
   @Tag("system")
   void clustersSurviveRandomFaults() {
-    assertClean(COUNT, seed -> SimulationRun.run(seed, false, false, null));
+    assertClean(COUNT, seed -> SimulationRun.run(seed, ClusterShape.ANY, false, null));
   }
 
   @Test
   void smallSampleOfEveryKindOfRunPassesAllChecks() {
     assertClean(20, seed -> SimulationRun.run(seed, null));
-    assertClean(2, seed -> SimulationRun.runWithWitness(seed, null));
+    assertClean(2, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
     assertClean(3, seed -> LivenessRun.run(seed, null));
   }
 
@@ -31,13 +32,14 @@ class SimulationRunTest {
   @Tag("long")
   void statusAndDowntimeMatchActualResourceState() {
     assertClean(COUNT, seed -> SimulationRun.run(seed, null));
-    assertClean(COUNT / 10, seed -> SimulationRun.runWithWitness(seed, null));
+    assertClean(COUNT / 10, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, null));
   }
 
   @Test
   @Tag("system")
   void twoMembersWithWitnessSurviveRandomFaults() {
-    assertClean(COUNT / 10, seed -> SimulationRun.run(seed, true, false, null));
+    assertClean(
+        COUNT / 10, seed -> SimulationRun.run(seed, ClusterShape.WITH_WITNESS, false, null));
   }
 
   private static void assertClean(long count, LongFunction<SimulationVerdict> simulation) {
@@ -58,8 +60,13 @@ class SimulationRunTest {
   }
 
   @Test
-  void reproductionCommandOfWitnessRunIncludesWitnessOption() {
-    assertEquals("faults --witness", SimulationRun.runWithWitness(1, null).arguments());
+  void reproductionCommandIncludesOptionsThatRestrictCluster() {
+    ClusterShape shape = new ClusterShape(true, true, ClusterShape.Bus.KAFKA);
+    SimulationVerdict verdict = SimulationRun.run(1, shape, null);
+
+    assertEquals("faults --witness --executors --bus kafka", verdict.arguments());
+    String expected = "2 nodes and a witness on Kafka, [1-3] executors.*";
+    assertTrue(verdict.summary().matches(expected), verdict.summary());
   }
 
   @Test
