@@ -18,6 +18,7 @@ record FaultInjection(
     SafetyFault fault, Lab lab, ClusterStack stack, String active, String leader, Random random) {
   private static final long FREEZE_MS = 10_000;
   private static final int BROKER_DOWNTIME_MS = 6_000;
+  private static final int MAX_BROKER_OUTAGE_MS = 60_000;
   private static final int WITNESS_DOWNTIME_MS = 5_000;
 
   /** The longest gap between HTTP responses allowed for faults that must cause no outage. */
@@ -39,6 +40,8 @@ record FaultInjection(
       case KILL_ONE_OF_THREE_BROKERS -> rulemaker().brokers().kill(1);
       case KILL_TWO_OF_THREE_BROKERS ->
           restartBrokers(2, BROKER_DOWNTIME_MS + random.nextInt(2 * BROKER_DOWNTIME_MS));
+      case BROKER_OUTAGE -> interruptBrokers();
+      case ROLLING_BROKER_RESTART -> rulemaker().brokers().restartGracefully();
       case PARTITION -> lab.network().partition(List.of(randomHost()));
       case PARTITION_OF_ACTIVE -> lab.network().partition(List.of(active));
       case ONE_WAY_PARTITION -> mute(randomHost());
@@ -95,7 +98,9 @@ record FaultInjection(
     }
     List<String> anomalies = new ArrayList<>();
     boolean mustBeUnaffected =
-        fault == SafetyFault.LOSE_WITNESS || fault == SafetyFault.POWER_OFF_LEADER_OF_EXECUTOR;
+        fault == SafetyFault.LOSE_WITNESS
+            || fault == SafetyFault.POWER_OFF_LEADER_OF_EXECUTOR
+            || fault == SafetyFault.ROLLING_BROKER_RESTART;
     if (mustBeUnaffected && !acquisitions.isEmpty()) {
       anomalies.add("the address was reassigned: " + acquisitions);
     }
@@ -104,6 +109,11 @@ record FaultInjection(
     }
     if (fault == SafetyFault.POWER_OFF_LEADER_OF_EXECUTOR && !powerOffTimes.isEmpty()) {
       anomalies.add(active + " was fenced");
+    }
+    if (fault.sparesAllHosts()) {
+      powerEvents.stream()
+          .filter(line -> line.contains(" off "))
+          .forEach(line -> anomalies.add(line.split(" ")[2] + " was fenced"));
     }
     return anomalies;
   }
@@ -152,6 +162,21 @@ record FaultInjection(
     rulemaker().brokers().kill(count);
     Lab.pause(downtimeMs);
     rulemaker().brokers().restart();
+  }
+
+  private void interruptBrokers() throws LabException {
+    LabBrokers brokers = rulemaker().brokers();
+    long downtimeMs = random.nextInt(1_000, MAX_BROKER_OUTAGE_MS + 1);
+    switch (random.nextInt(3)) {
+      case 0 -> brokers.pause(downtimeMs);
+      case 1 -> restartBrokers(stack.brokerCount(), downtimeMs);
+      default -> {
+        brokers.kill(stack.brokerCount());
+        brokers.wipe();
+        Lab.pause(downtimeMs);
+        brokers.restart();
+      }
+    }
   }
 
   private void mute(String host) throws LabException {

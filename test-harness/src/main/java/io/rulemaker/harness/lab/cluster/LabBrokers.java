@@ -14,9 +14,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Runs Kafka brokers with replicated topics on the lab's client, which all hosts can reach. */
+/**
+ * Runs Kafka brokers with replicated topics on the lab's client, which all hosts can reach. Several
+ * brokers use TLS, as in production.
+ */
 final class LabBrokers implements AutoCloseable {
   private static final int PORT = 9092;
+  private static final String TRUST_STORE = "/etc/rulemaker/brokers.p12";
+  private static final String STORE_PASSWORD = "only-for-tests";
+
+  /** How long a restarted broker gets to catch up with the others, in ms. */
+  private static final long CATCH_UP_MS = 10_000;
 
   /**
    * Gives a broker its own session (autogroup) with a large CPU share. Linux divides CPU time
@@ -35,7 +43,11 @@ final class LabBrokers implements AutoCloseable {
       throws IOException, InterruptedException, LabException {
     directory = Files.createTempDirectory("rulemaker-brokers");
     int[] ports = IntStream.range(PORT, PORT + 2 * count).toArray();
-    for (BrokerSettings each : BrokerSettings.together(count, lab.plan().clientAddress(), ports)) {
+    if (count > 1) {
+      installCertificate(lab);
+    }
+    for (BrokerSettings plain : BrokerSettings.together(count, lab.plan().clientAddress(), ports)) {
+      BrokerSettings each = count > 1 ? plain.withTls(keyStore(), STORE_PASSWORD) : plain;
       Path own = Files.createDirectory(directory.resolve(each.address()));
       brokers.add(new LocalBroker(own, classPath, lab.inside(Lab.CLIENT, PRIORITIZED), each));
     }
@@ -44,9 +56,66 @@ final class LabBrokers implements AutoCloseable {
     }
   }
 
-  /** Returns the brokers' addresses, {@code host:port,…}. */
-  String addresses() {
-    return brokers.stream().map(LocalBroker::address).collect(Collectors.joining(","));
+  private Path keyStore() {
+    return directory.resolve("brokers.p12");
+  }
+
+  /** Generates the brokers' key. The hosts use its key store as their trust store. */
+  private void installCertificate(Lab lab) throws IOException, LabException {
+    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+    String script =
+        "\"$0\" -genkeypair -keyalg EC -dname CN=brokers -ext san=ip:$1 -keystore \"$2\""
+            + " -storepass $3";
+    String address = lab.plan().clientAddress();
+    lab.run(
+        Lab.CLIENT, "sh", "-c", script, keytool, address, keyStore().toString(), STORE_PASSWORD);
+    for (String host : lab.plan().hostNames()) {
+      lab.write(host, TRUST_STORE, "600", Files.readAllBytes(keyStore()));
+    }
+  }
+
+  /** Returns the {@code bus} entry of the hosts' {@code node.yaml}. */
+  String busSetting() {
+    String tls =
+        ", properties: {security.protocol: SSL, ssl.truststore.type: PKCS12,"
+            + (" ssl.truststore.location: " + TRUST_STORE)
+            + (", ssl.truststore.password: " + STORE_PASSWORD + "}");
+    return "bus: {kafka: {bootstrap: '%s', replication: %d%s}}\n"
+        .formatted(
+            brokers.stream().map(LocalBroker::address).collect(Collectors.joining(",")),
+            brokers.size(),
+            brokers.size() > 1 ? tls : "");
+  }
+
+  /** Suspends all brokers for a time in ms. */
+  void pause(long ms) throws LabException {
+    // Use a separate script, so that the brokers are resumed even if this JVM dies.
+    List<String> command =
+        new ArrayList<>(List.of("sh", "-c", "kill -STOP $@; sleep $0; kill -CONT $@"));
+    command.add(Double.toString(ms / 1000.0));
+    brokers.forEach(broker -> command.add(Long.toString(broker.process().pid())));
+    if (LabIo.get("pause the brokers", () -> new ProcessBuilder(command).start().waitFor()) != 0) {
+      throw new LabException("cannot pause the brokers, because one of them has exited");
+    }
+  }
+
+  /** Replaces the storage of all brokers, which must not be running, with an empty one. */
+  void wipe() throws LabException {
+    for (LocalBroker broker : brokers) {
+      Path data = directory.resolve(broker.address()).resolve("data");
+      LabIo.run("remove " + data, () -> PrivateFiles.delete(data));
+      LabIo.run("format a broker", broker::format);
+    }
+  }
+
+  /** Shuts down and starts one broker after the other. */
+  void restartGracefully() throws LabException {
+    for (LocalBroker broker : brokers) {
+      broker.process().destroy();
+      WebCluster.await("a broker has shut down", 60_000, () -> !broker.process().isAlive());
+      restart();
+      Lab.pause(CATCH_UP_MS);
+    }
   }
 
   /**

@@ -204,8 +204,7 @@ public final class RulemakerStack implements ClusterStack {
       }
     }
     if (brokers != null) {
-      String bus = "bus: {kafka: {bootstrap: '%s', replication: %d}}\n";
-      text.append(bus.formatted(brokers.addresses(), brokerCount));
+      text.append(brokers.busSetting());
     }
     if (members.size() == 2) {
       text.append("quorum:\n  two_node: true\n");

@@ -28,13 +28,18 @@ public enum SafetyFault {
   POWER_LOSS_OF_ACTIVE,
   POWER_LOSS_OF_LEADER,
   POWER_OFF_EXECUTOR,
-  POWER_OFF_LEADER_OF_EXECUTOR;
+  POWER_OFF_LEADER_OF_EXECUTOR,
+  /** Pauses, kills, or kills and wipes all brokers for 1 to 60 s. No host may be fenced. */
+  BROKER_OUTAGE,
+  /** Restarts three brokers in turn. No resource may stop or move. */
+  ROLLING_BROKER_RESTART;
 
   /** Returns whether this fault can be injected into the given cluster stack. */
   public boolean isSupportedBy(ClusterStack stack) {
     return switch (this) {
-      case KILL_BROKER -> stack.brokerCount() > 0;
-      case KILL_ONE_OF_THREE_BROKERS, KILL_TWO_OF_THREE_BROKERS -> stack.brokerCount() == 3;
+      case KILL_BROKER, BROKER_OUTAGE -> stack.brokerCount() > 0;
+      case KILL_ONE_OF_THREE_BROKERS, KILL_TWO_OF_THREE_BROKERS, ROLLING_BROKER_RESTART ->
+          stack.brokerCount() == 3;
       // With a witness, the isolated host may win the witness's vote and keep the web server.
       // Members that use Kafka do not notice a partition, because they still reach the brokers.
       case HANGING_STOP, PARTITION_OF_ACTIVE -> !stack.hasWitness() && stack.brokerCount() == 0;
@@ -47,7 +52,12 @@ public enum SafetyFault {
 
   /** Returns whether this fault requires the web service to run on executors. */
   public boolean needsExecutors() {
-    return this == POWER_OFF_EXECUTOR || this == POWER_OFF_LEADER_OF_EXECUTOR;
+    return this == POWER_OFF_EXECUTOR || this == POWER_OFF_LEADER_OF_EXECUTOR || sparesAllHosts();
+  }
+
+  /** Returns whether fencing any host is a violation. */
+  boolean sparesAllHosts() {
+    return this == BROKER_OUTAGE || this == ROLLING_BROKER_RESTART;
   }
 
   /**
@@ -55,7 +65,7 @@ public enum SafetyFault {
    * converge while the brokers are down.
    */
   boolean isTimedFromFaultEnd() {
-    return this == KILL_BROKER || this == KILL_TWO_OF_THREE_BROKERS;
+    return this == KILL_BROKER || this == KILL_TWO_OF_THREE_BROKERS || sparesAllHosts();
   }
 
   /**
