@@ -512,4 +512,13 @@ class MutualExclusionTest {
 
     assertRunsOn("x");
   }
+
+  @Test
+  void unmanagedResourceWhoseAgentIsReplacedIsReportedAsHeld() {
+    start(preferring("c"));
+    configure(preferring("c").replace("Dummy", "Delay meta is-managed=false"));
+
+    assertRunsOn("c");
+    assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());
+  }
 }

@@ -75,12 +75,24 @@ final class HolderResolver {
     if (effect instanceof Effect.Decided) {
       dispatcher.refused().clear();
       findOverlooked(control.controller().decision());
-    } else if (effect instanceof PerformOperation action && !action.request().is(Task.NOTIFY)) {
-      overlooked.remove(Holder.connected(action.request().node(), action.request().resource()));
+    } else if (effect instanceof PerformOperation action) {
+      observe(action.request());
     } else if (effect instanceof Effect.TransitionEnded) {
       // Until now, an action of the transition could have released the holder.
       dispatcher.refused().forEach(this::resolve);
       statusChanged = true;
+    }
+  }
+
+  private void observe(OperationRequest request) {
+    Holder holder = Holder.connected(request.node(), request.resource());
+    if (request.is(Task.DELETE)) {
+      // The scheduler deletes the history after a change of the agent, even if it cannot stop it.
+      guard.holds(request.node()).stream()
+          .filter(hold -> hold.resource().equals(request.resource()))
+          .forEach(hold -> overlooked.putIfAbsent(holder, hold));
+    } else if (!request.is(Task.NOTIFY)) {
+      overlooked.remove(holder);
     }
   }
 
