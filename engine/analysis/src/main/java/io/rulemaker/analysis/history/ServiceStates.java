@@ -57,10 +57,17 @@ final class ServiceStates {
     /** Whether the state is unknown only until the node has been probed. */
     boolean unprobed;
 
+    /** Whether the state is unknown, but counts as down because fencing is disabled. */
+    boolean assumedDown;
+
     Run(Instance instance, long fromMs) {
       this.instance = instance;
       this.fromMs = fromMs;
       this.seenMs = fromMs;
+    }
+
+    boolean mayBeRunning() {
+      return state != State.STOPPED && !assumedDown;
     }
 
     RunPeriod toPeriod() {
@@ -124,6 +131,26 @@ final class ServiceStates {
   }
 
   /**
+   * Records that a monitor found an instance running. If the instance was never seen to stop, it
+   * may have run all the time, so the interruption that this ends is not an outage.
+   */
+  void foundRunning(Instance instance, long atMs, boolean monitored) {
+    Run previous = active(instance);
+    if (previous != null && previous.state == State.UNKNOWN && previous.missingMs == 0) {
+      long lastBeginMs =
+          runsOf(instance.service())
+              .mapToLong(run -> run.fromMs)
+              .filter(fromMs -> fromMs <= atMs)
+              .max()
+              .orElse(ONGOING);
+      runsOf(instance.service())
+          .filter(run -> run.downMs > lastBeginMs)
+          .forEach(run -> run.downMs = ONGOING);
+    }
+    running(instance, atMs, monitored);
+  }
+
+  /**
    * Applies an operation history that shows an instance as running. The previous run continues if
    * the history has nothing newer than that run.
    *
@@ -151,6 +178,7 @@ final class ServiceStates {
     }
     run.state = State.RUNNING;
     run.unprobed = false;
+    run.assumedDown = false;
     run.toMs = ONGOING;
     run.noticedMs = ONGOING;
     run.downMs = ONGOING;
@@ -184,6 +212,12 @@ final class ServiceStates {
     runsOf(instance).forEach(run -> run.unprobed = run.state == State.UNKNOWN);
   }
 
+  /** Records that an unknown instance counts as down until it is seen again. */
+  void assumeDown(Instance instance, long atMs) {
+    unknown(instance, atMs, atMs);
+    runsOf(instance).forEach(run -> run.assumedDown = true);
+  }
+
   /** Records that an instance is not running, although its service may be running elsewhere. */
   void gone(Instance instance, long confirmedMs, long noticedMs) {
     unknown(instance, confirmedMs, noticedMs);
@@ -193,7 +227,7 @@ final class ServiceStates {
   /** Records that an instance was seen to stop. Its service is down if no other one may run. */
   void stopped(Instance instance, long confirmedMs, long atMs) {
     gone(instance, confirmedMs, atMs);
-    markDownUnless(instance.service(), atMs, state -> state != State.STOPPED);
+    markDownUnless(instance.service(), atMs, Run::mayBeRunning);
   }
 
   /**
@@ -237,20 +271,31 @@ final class ServiceStates {
     }
   }
 
-  /** Records that the cluster starts an instance. Its service was down unless another one runs. */
-  void starting(Instance instance, long atMs) {
+  /**
+   * Records that the cluster starts an instance. Its service was down unless another one runs.
+   *
+   * @param undecided selects the unknown instances that may be running despite this start
+   */
+  void starting(Instance instance, long atMs, Predicate<Instance> undecided) {
     unknown(instance, atMs, atMs); // Its stop may have been implied, as on a restarted guest node.
-    markDownUnless(instance.service(), atMs, state -> state == State.RUNNING);
+    markDownUnless(
+        instance.service(),
+        atMs,
+        run -> run.state == State.RUNNING || (run.mayBeRunning() && undecided.test(run.instance)));
+    // An outage that is already known precedes this start, even if this node's clock is behind.
+    runsOf(instance.service())
+        .filter(run -> run.downMs != ONGOING)
+        .forEach(run -> run.downMs = Math.min(run.downMs, atMs));
   }
 
   /** Records that all nodes have been probed, so that a service without an instance is down. */
   void idle(long atMs) {
     all().filter(run -> run.unprobed).forEach(run -> gone(run.instance, atMs, atMs));
-    runs.keySet().forEach(name -> markDownUnless(name, atMs, state -> state != State.STOPPED));
+    runs.keySet().forEach(name -> markDownUnless(name, atMs, Run::mayBeRunning));
   }
 
-  private void markDownUnless(String service, long atMs, Predicate<State> alive) {
-    if (runsOf(service).noneMatch(run -> alive.test(run.state))) {
+  private void markDownUnless(String service, long atMs, Predicate<Run> alive) {
+    if (runsOf(service).noneMatch(alive)) {
       runsOf(service)
           .filter(run -> run.neededMs == ONGOING)
           .forEach(run -> run.downMs = Math.min(run.downMs, atMs));

@@ -8,12 +8,14 @@ import io.rulemaker.analysis.history.ServiceStates.Instance;
 import io.rulemaker.analysis.history.ServiceStates.State;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Derives {@link ServiceStates} from operation results, operation histories and node failures. */
 final class ServiceTracker {
@@ -28,6 +30,12 @@ final class ServiceTracker {
   /** The instances on executors that are unknown only because the leader has no quorum. */
   private final Set<Instance> awaitingQuorum = new HashSet<>();
 
+  /** The instances that their nodes did not stop before shutting down, such as unmanaged ones. */
+  private final Set<Instance> leftRunning = new HashSet<>();
+
+  /** When the last gap in the recording ended. */
+  private long gapEndMs;
+
   /** The loss of a node. A node that is {@code down} is known to run nothing. */
   private record Absence(long contactMs, long noticedMs, boolean down) {}
 
@@ -39,11 +47,30 @@ final class ServiceTracker {
     executors.add(node);
   }
 
-  /** Records that the cluster has not been observed since the given time. */
-  void unobserved(long sinceMs) {
+  /**
+   * Records that the cluster has not been observed between the given times.
+   *
+   * @param holders the committed holders at the end of the gap
+   */
+  void unobserved(long sinceMs, long untilMs, Set<Holder> holders) {
+    gapEndMs = untilMs;
     states.activeOn(node -> true).forEach(each -> states.unknown(each, sinceMs, ONGOING));
     absences.clear();
     awaitingQuorum.clear();
+    leftRunning.clear();
+    for (Holder holder : holders) {
+      if (holder.contact() == Holder.Contact.LEFT) {
+        states.activeOn(holder.node()::equals).stream()
+            .filter(instance -> holds(holder, instance.service()))
+            .forEach(leftRunning::add);
+      }
+    }
+  }
+
+  private static boolean holds(Holder holder, String service) {
+    return holder.mayHold(service)
+        || (holder.promoted()
+            && service.equals(Observation.promotedOf(holder.resource(), holder.node()).service()));
   }
 
   /** Records whether the leader has quorum. If not, executors may follow another leader. */
@@ -66,7 +93,19 @@ final class ServiceTracker {
     absent(node, new Absence(contactMs, atMs, false));
   }
 
-  /** Records that a node runs nothing, because it was fenced or has left. */
+  /** Records that a node has shut down gracefully. An instance that it did not stop is unknown. */
+  void left(String node, long contactMs, long atMs) {
+    for (Instance instance : states.activeOn(node::equals)) {
+      if (states.isRunning(instance)) {
+        leftRunning.add(instance);
+      } else if (!leftRunning.contains(instance)) {
+        states.stopped(instance, contactMs, atMs);
+      }
+    }
+    lost(node, contactMs, atMs);
+  }
+
+  /** Records that a node runs nothing, because it was fenced. */
   void down(String node, long contactMs, long atMs) {
     absent(node, new Absence(contactMs, atMs, true));
   }
@@ -85,17 +124,20 @@ final class ServiceTracker {
 
   /** Without fencing, the cluster itself treats a lost node as down. */
   void assumeLostNodesAreDown(long atMs) {
-    states.activeOn(absences::containsKey).forEach(instance -> states.gone(instance, atMs, atMs));
+    states.activeOn(absences::containsKey).forEach(instance -> states.assumeDown(instance, atMs));
   }
 
   /** Records that a node went down during a gap, in which its services may have moved. */
   void shutDownUnobserved(String node, long atMs) {
-    states.activeOn(node::equals).forEach(instance -> states.gone(instance, atMs, atMs));
+    states.activeOn(node::equals).stream()
+        .filter(instance -> !leftRunning.contains(instance))
+        .forEach(instance -> states.gone(instance, atMs, atMs));
   }
 
   /** Records that a node has joined. It may have restarted before its absence was noticed. */
   void joined(String node, long contactMs) {
     absences.remove(node);
+    leftRunning.removeIf(instance -> instance.node().equals(node));
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
     states.activeOn(node::equals).forEach(instance -> states.unprobed(instance, contactMs));
   }
@@ -135,9 +177,9 @@ final class ServiceTracker {
     }
     String resource = request.resource();
     if (request.is(Task.START)) {
-      states.starting(Observation.serviceOf(resource, request.node()), fromMs);
+      starting(Observation.serviceOf(resource, request.node()), fromMs);
     } else if (request.is(Task.PROMOTE)) {
-      states.starting(Observation.promotedOf(resource, request.node()), fromMs);
+      starting(Observation.promotedOf(resource, request.node()), fromMs);
     } else if (request.is(Task.MIGRATE_FROM)) {
       Instance source =
           Observation.serviceOf(resource, request.meta().getOrDefault("migrate_source", ""));
@@ -154,12 +196,29 @@ final class ServiceTracker {
     }
   }
 
+  /**
+   * Records a start, which may only add an instance to a clone. The result of a start that began
+   * during a gap can arrive before the executors have reported their instances to the new leader.
+   */
+  private void starting(Instance instance, long atMs) {
+    Predicate<String> awaited =
+        node ->
+            atMs < gapEndMs
+                && executors.contains(node)
+                && !absences.containsKey(node)
+                && !node.equals(instance.node());
+    states.starting(
+        instance, atMs, other -> leftRunning.contains(other) || awaited.test(other.node()));
+  }
+
   private void apply(
       OperationRequest request, Instance instance, State state, long fromMs, long toMs) {
     if (awaitingQuorum.remove(instance)) {
       states.resume(instance);
     }
-    if (state == RUNNING) {
+    if (state == RUNNING && request.is(Task.MONITOR)) {
+      states.foundRunning(instance, toMs, request.recurring());
+    } else if (state == RUNNING) {
       states.running(instance, toMs, request.recurring());
     } else if (request.is(Task.MONITOR)) {
       states.monitorFailed(

@@ -12,6 +12,7 @@ import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
@@ -186,7 +187,7 @@ public final class TimelineBuilder {
       term = beginning.controller().term();
       addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
     }
-    services.unobserved(gapMs);
+    services.unobserved(gapMs, atMs, Holder.read(beginning.cib(), Holder.COMMITTED));
     configured(atMs, beginning.cib().child("configuration"));
     StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state, gapMs));
     quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
@@ -288,7 +289,7 @@ public final class TimelineBuilder {
     change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
     for (String node : change.left()) {
       addEvent(atMs, Kind.NEWS, node, node + " left");
-      services.down(node, lastContactMs(atMs), atMs);
+      services.left(node, lastContactMs(atMs), atMs);
     }
     quorum(lastContactMs(atMs), atMs, change.quorate());
   }

@@ -12,6 +12,7 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
@@ -264,16 +265,19 @@ class IncidentTest {
   }
 
   /** Begins a recording segment of a new leader, whose CIB has no status of connected nodes. */
-  private void newLeader(TimelineBuilder timeline, long atMs) throws CibException {
+  private void newLeader(TimelineBuilder timeline, long atMs, Holder... holders)
+      throws CibException {
     Element cib =
         CibReader.parse(
             """
             <cib have-quorum="1"><configuration><crm_config/><nodes/><resources>
               <primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/>
+              <primitive id="mail" class="ocf" provider="heartbeat" type="Dummy"/>
             </resources><constraints/></configuration><status/></cib>
             """,
             "test",
             "cib");
+    Holder.write(cib, Holder.COMMITTED, List.of(holders));
     Controller.Identity leader = new Controller.Identity("id", "s2", 2);
     timeline.take(
         new Recording.SegmentBegun(BEGIN_MS + atMs, leader, cib, 0, 0, Map.of(), List.of(), 0));
@@ -542,8 +546,7 @@ class IncidentTest {
     assertEquals(web("s1", "", 61_000, 61_000, 62_000), incidents().get(0).unknown());
   }
 
-  @Test
-  void reportsServiceOnLostNodeAsDownIfFencingIsDisabled() throws CibException {
+  private void disableFencing() throws CibException {
     Element configuration =
         CibReader.parse(
             """
@@ -555,12 +558,95 @@ class IncidentTest {
             """,
             "test",
             "configuration");
-    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     builder.take(BEGIN_MS, new Event.ConfigurationChanged(configuration, "a change", "test"));
+  }
+
+  @Test
+  void reportsServiceOnLostNodeAsDownIfFencingIsDisabled() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    disableFencing();
     loss(60_000, "s1");
     builder.idle(BEGIN_MS + 60_000);
 
     assertEquals("s1 was lost: ONGOING: web down since 11:07:40.0Z", incidents().get(0).account());
+  }
+
+  @Test
+  void reportsNoOutageIfProbeFindsInstanceThatWasAssumedDown() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    disableFencing();
+    loss(60_000, "s1");
+    builder.idle(BEGIN_MS + 60_000);
+    operation(62_000, "start", "web", "s2", 0, 1_000);
+    operation(65_000, "stop", "web", "s2", 0, 1_000);
+    operation(66_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(web("s1", "s2", 59_000, 60_000, 62_000), incidents().get(0).outages());
+    assertEquals(web("s2", "s1", 64_000, 64_000, 66_000), incidents().get(0).unknown());
+  }
+
+  @Test
+  void reportsNoOutageIfLostNodeRunsServiceBeforeItsRecoveryEnds() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(60_000, "s1");
+    operation(63_000, "start", "web", "s2", 0, 2_000);
+    operation(62_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(List.of(), incidents().get(0).outages());
+    assertEquals(web("s1", "s1", 59_000, 60_000, 62_000), incidents().get(0).unknown());
+  }
+
+  @Test
+  void reportsOutageIfSecondInstanceStartsOnNodeWhoseClockIsBehind() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(60_000, "s1");
+    operation(66_000, "start", "web", "s2", 0, 100);
+    operation(65_000, "start", "web", "s3", 0, 100);
+
+    assertEquals(web("s1", "s3", 59_000, 60_000, 65_000), incidents().get(0).outages());
+  }
+
+  @Test
+  void reportsNoOutageIfStartFromGapIsReportedBeforeExecutorJoins() throws CibException {
+    List<String> x1 = List.of("x1");
+    builder.take(
+        BEGIN_MS,
+        new Event.MembershipChanged(
+            "s1", x1, List.of(), List.of(), true, List.of(), List.of(), x1));
+    operation(1_000, "start", "web", "x1", 0, 10);
+    newLeader(builder, 60_000);
+    operation(60_000, "start", "web", "s2", 0, 5_000);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  private void leave(long atMs, String node) {
+    builder.take(
+        BEGIN_MS + atMs,
+        new Event.MembershipChanged("s2", List.of(), List.of(), List.of(node), true));
+  }
+
+  @Test
+  void reportsNoOutageIfNodeShutsDownWithoutStoppingService() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    leave(60_000, "s1");
+    builder.idle(BEGIN_MS + 61_000);
+    operation(90_000, "start", "web", "s2", 0, 100);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsOutageAfterShutdownOfLeaderOnlyIfItStoppedService() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s1")));
+    builder.confirm(BEGIN_MS + 59_000, true);
+    newLeader(builder, 60_000, new Holder("s1", Holder.Contact.LEFT, "mail", false));
+    leave(60_000, "s1");
+    builder.idle(BEGIN_MS + 61_000);
+    operation(90_000, "start", "web", "s2", 0, 100);
+    builder.addClusterEvent(BEGIN_MS + 91_000, "later");
+
+    assertEquals(web("s1", "s2", 59_000, 60_000, 90_000), incidents().get(0).outages());
   }
 
   @Test
