@@ -52,9 +52,8 @@ public record WebCluster(Lab lab, ClusterStack stack, String address) implements
         cluster.lab.run(host.name(), "lab-service", "start");
         Lab.pause(pauseMs);
       }
-      // Wait only for members: executors cannot connect until fencing is configured.
       long limitMs = 60_000L * plan.members().size();
-      await("the membership converges", limitMs, () -> cluster.isSettled(plan.members()));
+      await("the membership converges", limitMs, () -> cluster.isSettled(plan.hosts()));
       return cluster;
     } catch (LabException e) {
       cluster.close();
