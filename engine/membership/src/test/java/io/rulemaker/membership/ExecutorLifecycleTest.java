@@ -138,6 +138,14 @@ class ExecutorLifecycleTest {
                 .set("node", "b")
                 .set("score", "100"));
 
+    change(
+        configuration ->
+            configuration
+                .child("constraints")
+                .add("rsc_order", "x-first")
+                .set("first", "x")
+                .set("then", "db"));
+
     Cluster observed = ExecutorNodes.showConnections(observe());
     assertEquals("remote", observed.nodes.named("x").attribute("#kind"));
     assertEquals(List.of(observed.dc()), observed.resource("x").seen.activeOn);

@@ -39,7 +39,8 @@ public final class OrderConstraints {
       Cluster cluster, Element constraint, String firstId, String thenId) {
     List<Resource> firsts = resolve(cluster, constraint, firstId);
     List<Resource> thens = resolve(cluster, constraint, thenId);
-    if (firsts == null || thens == null) {
+    // The connection to an executor resolves to no resource.
+    if (firsts == null || thens == null || firsts.isEmpty() || thens.isEmpty()) {
       return;
     }
     Resource first = firsts.get(0);
@@ -122,6 +123,9 @@ public final class OrderConstraints {
       OrderSet set = readSet(cluster, constraint, element);
       if (set == null) {
         return;
+      }
+      if (set.members().isEmpty() && !cluster.executorConnections.isEmpty()) {
+        continue; // A set of connections to executors must not separate its neighbors.
       }
       set.storeInternalOrderings(cluster);
       if (previous != null) {
