@@ -73,8 +73,8 @@ class NvSetsTest {
             + block("x", "", "s", "1")
             + "</other>"
             + "<meta_attributes id-ref='x'/>"
-            + "<meta_attributes id='y'><nvpair id-ref='x-0' name='ignored'/></meta_attributes>";
-    assertEquals("{s=1}", merged(blocks, null));
+            + "<meta_attributes id='y'><nvpair id-ref='x-0' name='renamed'/></meta_attributes>";
+    assertEquals("{renamed=1, s=1}", merged(blocks, null));
   }
 
   @Test
