@@ -92,7 +92,10 @@ public final class ElectionTimer {
    */
   private long backoffMs() {
     int doublings = Math.min(MAX_DOUBLINGS, failedElections() - IMMEDIATE_ELECTIONS - 1);
-    if (doublings < 0 || watchdog.isReliedUpon() || view.isIsolated()) {
+    if (doublings < 0
+        || watchdog.isReliedUpon()
+        || view.isIsolated()
+        || view.members().size() == 1) {
       return 0;
     }
     long baseMs = self.leaseMs() << doublings;
