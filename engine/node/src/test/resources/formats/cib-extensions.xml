@@ -23,7 +23,7 @@
       <event type="node-left" time="3" node="n1" term="65"/>
       <event type="node-lost" time="4" node="n1" term="65"/>
       <event type="node-fenced" time="5" node="n1" term="65"/>
-      <event type="failure" time="6" node="n1" term="65"/>
+      <event type="failure" time="6" node="n1" term="65" rc-code="1"/>
       <event type="start" time="7" node="n1" term="65"/>
       <event type="stop" time="8" node="n1" term="65"/>
       <event type="promotion" time="9" node="n1" term="65"/>

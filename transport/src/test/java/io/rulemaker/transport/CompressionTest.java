@@ -32,7 +32,10 @@ class CompressionTest {
   void readsGoldenMessage() throws IOException {
     byte[] json = Compression.decompress(new GoldenFile("compressed-message.hex").bytes());
 
-    String expected = new GoldenFile("messages.jsonl").text().lines().findFirst().orElseThrow();
+    String expected =
+        """
+        {"schema":1,"sender":"web2","number":9,"body":{"is":"MembershipChanged","leader":"web2",\
+        "joined":["web3"],"lost":["web1"],"left":[],"quorate":true,"histories":[]}}""";
     assertEquals(expected, new String(json, StandardCharsets.UTF_8));
   }
 

@@ -514,11 +514,13 @@ class MutualExclusionTest {
   }
 
   @Test
-  void unmanagedResourceWhoseAgentIsReplacedIsReportedAsHeld() {
-    start(preferring("c"));
-    configure(preferring("c").replace("Dummy", "Delay meta is-managed=false"));
+  void instanceInMaintenanceWhoseAgentIsReplacedIsReportedAsHeld() {
+    String clone = DB + "clone dbs db\nlocation members dbs -inf: x\n";
+    start(clone);
+    submit(new Event.AttributeChanged("c", "maintenance", "true"));
+    configure(clone.replace("Dummy", "Delay"));
 
-    assertRunsOn("c");
+    assertRunsOn("a", "b", "c");
     assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());
   }
 }

@@ -165,7 +165,11 @@ class SafetyCheckerTest {
 
   private void decideShutdownOfN1(String maintenanceMode) {
     Element cib = new Element("cib");
-    cib.add(new ConfigurationEdit(cib).property("maintenance-mode", maintenanceMode).result());
+    cib.add(
+        new ConfigurationEdit(cib)
+            .property("stonith-enabled", "false")
+            .property("maintenance-mode", maintenanceMode)
+            .result());
     cib.getOrCreateChild("status")
         .add("node_state", "1")
         .set("uname", "n1")
