@@ -13,6 +13,7 @@ import io.rulemaker.rules.runtime.RuleProfiler;
 import io.rulemaker.rules.safety.SplitBrainRisk;
 import io.rulemaker.rules.sandbox.EvaluationBudget;
 import io.rulemaker.rules.sandbox.RuleFailure;
+import io.rulemaker.rules.sandbox.RuleSite;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -139,7 +140,7 @@ public final class UserPolicies {
   PolicySession open(KieBase knowledge, BooleanSupplier cancelled, boolean keepMatches) {
     return new PolicySession(
         knowledge,
-        KnowledgeBaseBuilder::origin,
+        UserPolicies::derivation,
         () -> limits(new EvaluationBudget(cancelled)),
         keepMatches);
   }
@@ -339,5 +340,10 @@ public final class UserPolicies {
   /** Returns the number of enabled rules. */
   public int size() {
     return rules().size();
+  }
+
+  private static Derivation derivation(org.kie.api.definition.rule.Rule rule) {
+    RuleSite site = KnowledgeBaseBuilder.origin(rule);
+    return new Derivation(site.file(), site.rule());
   }
 }

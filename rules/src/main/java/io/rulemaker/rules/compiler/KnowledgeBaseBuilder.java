@@ -1,6 +1,5 @@
 package io.rulemaker.rules.compiler;
 
-import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.check.PolicySummary;
 import io.rulemaker.rules.sandbox.JoinMeter;
 import io.rulemaker.rules.sandbox.RuleSite;
@@ -41,7 +40,7 @@ public final class KnowledgeBaseBuilder {
     addDeclarations(model);
     for (Rule rule : model.getRules()) {
       if (ruleNames.test(rule.getName())) {
-        addRule(rule, new Derivation(rule.getPackage(), rule.getName()));
+        addRule(rule, new RuleSite(rule.getPackage(), 0, rule.getName()));
       }
     }
     return this;
@@ -60,8 +59,8 @@ public final class KnowledgeBaseBuilder {
     for (Rule rule : policy.model().getRules()) {
       PolicySummary.Rule known = policy.rule(rule.getName()).filter(rules).orElse(null);
       if (known != null) {
-        String name = addRule(rule, new Derivation(policy.file(), known.name()));
-        sites.put(name, new RuleSite(policy.file(), known.line(), known.name()));
+        RuleSite site = new RuleSite(policy.file(), known.line(), known.name());
+        sites.put(addRule(rule, site), site);
       }
     }
     return this;
@@ -73,7 +72,7 @@ public final class KnowledgeBaseBuilder {
   }
 
   /** Adds a rule, and returns its name in the knowledge base, which must be unique. */
-  private String addRule(Rule rule, Derivation origin) {
+  private String addRule(Rule rule, RuleSite origin) {
     String name = rule.getName();
     for (int copy = 2; !names.add(name); copy++) {
       name = rule.getName() + " (" + copy + ")";
@@ -90,11 +89,11 @@ public final class KnowledgeBaseBuilder {
   }
 
   /** Returns the file (or built-in package) and name of a rule in a base that this class built. */
-  public static Derivation origin(org.kie.api.definition.rule.Rule rule) {
-    return (Derivation) rule.getMetaData().get(ORIGIN);
+  public static RuleSite origin(org.kie.api.definition.rule.Rule rule) {
+    return (RuleSite) rule.getMetaData().get(ORIGIN);
   }
 
-  private record MovedRule(Rule rule, String name, Derivation origin) implements Rule {
+  private record MovedRule(Rule rule, String name, RuleSite origin) implements Rule {
     @Override
     public String getPackage() {
       return PACKAGE;
