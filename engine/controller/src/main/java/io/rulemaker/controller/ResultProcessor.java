@@ -83,6 +83,11 @@ final class ResultProcessor {
     }
     controller.records().recordResult(action, event, step.nowSeconds());
     recordEvent(event);
+    if (action.is(Task.CANCEL)
+        && cib.status().operations(cib.nodeState(request.node()), request.resource()).isEmpty()) {
+      // After a refresh, the monitor may have been the only evidence that the resource is active.
+      controller.requestDecision(request.resource() + " has no history on " + request.node());
+    }
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
       controller.transition().confirm(action.id());

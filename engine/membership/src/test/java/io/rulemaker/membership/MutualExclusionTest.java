@@ -17,6 +17,7 @@ import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -522,5 +523,28 @@ class MutualExclusionTest {
 
     assertRunsOn("a", "b", "c");
     assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());
+  }
+
+  @Test
+  void resourceIsProbedIfCancelingItsMonitorErasesItsHistory() {
+    start(preferring("c"));
+    cluster.virtual.watch(
+        new Watcher() {
+          private int refreshes;
+
+          @Override
+          public void called(String node, OperationRequest request) {
+            if (request.intervalMs() == 7_000 && refreshes++ == 0) {
+              Event refresh = new Event.HistoryCleared("db", "c", false);
+              cluster.after(0, () -> cluster.machine("a").ask(new Command.SubmitEvent(refresh)));
+            }
+          }
+        });
+    String changed = preferring("c").replace("10s", "7s");
+    configure(changed);
+    configure(changed + MAINTENANCE);
+
+    Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "c").orElseThrow();
+    assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
   }
 }
