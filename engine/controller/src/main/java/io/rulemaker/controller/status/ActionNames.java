@@ -1,5 +1,6 @@
 package io.rulemaker.controller.status;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.transition.GraphAction;
@@ -21,6 +22,10 @@ public final class ActionNames {
     for (Resource resource : cluster.resourcesById.values()) {
       names.add(resource.id);
       names.add(resource.historyId());
+      if (cluster.options().isRulemakerCluster() && !resource.isUnique()) {
+        // A numbered history belongs to a formerly unique instance, not to this one (ST-19a).
+        names.add(InstanceIds.stripInstanceNumber(resource.id));
+      }
     }
     return names;
   }
