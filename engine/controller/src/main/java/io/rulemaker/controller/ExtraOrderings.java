@@ -83,7 +83,7 @@ final class ExtraOrderings {
         inputs.add(other.head());
       }
     }
-    Synapse extended = new Synapse(synapse.priority(), action, inputs);
+    Synapse extended = new Synapse(synapse.priority(), action, inputs, synapse.advisory());
     synapses.put(action.id(), extended);
     return extended;
   }

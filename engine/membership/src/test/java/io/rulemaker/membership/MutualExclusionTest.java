@@ -27,6 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -546,5 +547,37 @@ class MutualExclusionTest {
 
     Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "c").orElseThrow();
     assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Optional, 1", "Serialize, 1", "Mandatory, 0"})
+  void blockedGroupBlocksOnlyResourcesThatRequireIt(String kind, int instances) {
+    leaveResourceRunningOn("c");
+    configure(
+        DB
+            + "primitive app Dummy\ngroup g db app\nprimitive web Dummy\norder o "
+            + kind
+            + ": g web\n");
+
+    assertRunsOn("c");
+    assertEquals(Set.of(), cluster.nodesOf("app"));
+    assertEquals(instances, cluster.nodesOf("web").size());
+  }
+
+  @Test
+  void promotableCloneConvergesAfterBecomingAnonymous() {
+    String clone =
+        """
+        primitive db ocf:pacemaker:Stateful
+        clone dbs db meta promotable=true globally-unique=%s clone-max=3 clone-node-max=1
+        location members dbs -inf: x
+        location primary dbs rule $role=Promoted 100: defined #uname
+        """;
+    start(clone.formatted(true));
+    configure(clone.formatted(false));
+
+    assertTrue(cluster.machine("b").state().settled());
+    assertRunsOn("a", "b", "c");
+    assertEquals(1, cluster.virtual.actualState().promotedNodesOf("db").size());
   }
 }

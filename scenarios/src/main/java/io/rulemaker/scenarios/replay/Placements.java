@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.replay;
 
+import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scenarios.virtual.ActualState;
 import java.util.ArrayList;
@@ -35,6 +36,10 @@ record Placements(Element cib, ActualState actualState, View view) {
 
   private String remark(String primitive, Set<String> running) {
     Set<String> reportedNodes = view.nodesOf(primitive);
+    if (reportedNodes.isEmpty()
+        && Uncertainty.recordedIn(view.cluster().cib).mayBeHeld(primitive)) {
+      return "the cluster reports its state as unknown";
+    }
     if (!reportedNodes.equals(running)) {
       return reportedNodes.isEmpty()
           ? "the cluster reports it as stopped"

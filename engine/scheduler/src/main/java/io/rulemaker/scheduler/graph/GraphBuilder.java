@@ -1,12 +1,14 @@
 package io.rulemaker.scheduler.graph;
 
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Bundle.Replica;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Resource;
@@ -15,11 +17,16 @@ import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Converts a finished plan into a transition graph without modifying the plan (OG-38 to OG-45). */
 public final class GraphBuilder {
+  private static final Set<Task> ACTIVATIONS =
+      EnumSet.of(Task.START, Task.RUNNING, Task.PROMOTE, Task.PROMOTED);
+
   private final Consumer<Synapse> synapses;
   private final ActionRecords records;
   private final BitSet added = new BitSet();
@@ -103,12 +110,26 @@ public final class GraphBuilder {
       priority = Score.INFINITY;
     }
     List<ActionHead> inputs = new ArrayList<>();
+    List<Integer> advisory = new ArrayList<>(0);
     for (Link link : action.inputs) {
       if (link.inGraph()) {
         inputs.add(ActionRecords.head(link.other));
+        if (isAdvisory(link, action)) {
+          advisory.add(link.other.id);
+        }
       }
     }
-    synapses.accept(new Synapse(priority, records.full(action), inputs));
+    synapses.accept(new Synapse(priority, records.full(action), inputs, advisory));
+  }
+
+  /** Returns whether an action merely waits for the activation of another resource. */
+  private static boolean isAdvisory(Link input, Action action) {
+    Action first = input.other;
+    return !input.has(~(Kind.ORDER | Kind.SERIAL))
+        && ACTIVATIONS.contains(first.task())
+        && first.resource != null
+        && action.resource != null
+        && first.resource.rootIncludingBundle() != action.resource.rootIncludingBundle();
   }
 
   /**

@@ -39,10 +39,19 @@ public record TransitionGraph(Options options, List<Synapse> synapses) {
    * @param priority INFINITY for actions that run even after a failure: completion events and their
    *     notifications
    * @param inputs the actions that it waits for
+   * @param advisory the ids of the inputs that it does not need, because only an optional or
+   *     serializing constraint orders them before it
    */
-  public record Synapse(int priority, GraphAction action, List<ActionHead> inputs) {
+  public record Synapse(
+      int priority, GraphAction action, List<ActionHead> inputs, List<Integer> advisory) {
     public Synapse {
       inputs = List.copyOf(inputs);
+      advisory = List.copyOf(advisory);
+    }
+
+    /** Creates a synapse whose action needs all of its inputs. */
+    public Synapse(int priority, GraphAction action, List<ActionHead> inputs) {
+      this(priority, action, inputs, List.of());
     }
   }
 

@@ -38,12 +38,15 @@ public final class TransitionRun {
     final int position;
     final int priority;
     final GraphAction action;
+    final List<Integer> advisory;
     int unconfirmed;
+    boolean blocked;
 
     Item(int position, Synapse synapse) {
       this.position = position;
       this.priority = synapse.priority();
       this.action = synapse.action();
+      this.advisory = synapse.advisory();
       this.unconfirmed = synapse.inputs().size();
     }
   }
@@ -242,8 +245,22 @@ public final class TransitionRun {
    */
   public void block(int action) {
     remove(action);
+    blockDependents(action);
     done++;
     aborted = true;
+  }
+
+  private void blockDependents(int action) {
+    for (Item waiting : waitingFor.getOrDefault(action, List.of())) {
+      if (waiting.advisory.contains(action)) {
+        if (--waiting.unconfirmed == 0) {
+          nextPass.add(waiting);
+        }
+      } else if (!waiting.blocked) {
+        waiting.blocked = true;
+        blockDependents(waiting.action.id());
+      }
+    }
   }
 
   private Item remove(int action) {
