@@ -10,6 +10,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.fencing.FencingHistory;
@@ -127,7 +128,17 @@ public final class FencingChanges {
    */
   public static Change confirmDown(String node) {
     return context -> {
-      Cibs.requireNode(context.state().cib(), node);
+      Reply.State state = context.state();
+      Cibs.requireNode(state.cib(), node);
+      if (!state.quorate()
+          && Members.of(state.cib())
+              .filter(all -> all.twoNode() && all.names().contains(node))
+              .isPresent()) {
+        context.warn(
+            "%s continues with its own configuration, so changes that only %s has stored are lost."
+                    .formatted(state.node(), node)
+                + " If possible, start the member that was running last instead.");
+      }
       if (!context.options().force()) {
         throw UNCONFIRMED.exception(
             "If %s is still running, this causes a split brain and can lose data. Verify that it is"

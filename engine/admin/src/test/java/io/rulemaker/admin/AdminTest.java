@@ -17,6 +17,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.fencing.FencingHistory;
@@ -279,5 +280,18 @@ class AdminTest {
 
   private static Reply.Fencing fencing(String action, String origin, String outcome) {
     return new Reply.Fencing("n2", action, origin, 1, outcome, "by n1", 0);
+  }
+
+  @Test
+  void confirmingPeerWithoutQuorumWarnsOfLostChanges() {
+    Members.first(List.of("n1", "n2"), Map.of(), true).writeTo(cluster.cib);
+    Admin admin = new Admin(cluster, Caller.local());
+    ChangeOptions forced = ChangeOptions.DEFAULT.withForce(true);
+    assertEquals(List.of(), admin.apply(FencingChanges.confirmDown("n2"), forced).warnings());
+
+    cluster.quorate = false;
+    List<String> warnings = admin.apply(FencingChanges.confirmDown("n2"), forced).warnings();
+
+    assertTrue(warnings.toString().contains("only n2 has stored are lost"), warnings::toString);
   }
 }

@@ -110,7 +110,9 @@ final class AdminOperations {
 
   /** The caller must keep the machine off until the command can no longer take effect. */
   static final AdminOperation CONFIRM_DOWN =
-      followUp("FencingChanges.confirmDown", t -> FencingChanges.confirmDown(t.node()));
+      followUp(
+          "FencingChanges.confirmDown",
+          t -> t.isOutdatedPeer() ? null : FencingChanges.confirmDown(t.node()));
 
   private static final AdminOperation UNDO =
       define("ConfigurationChanges.undo", 2, t -> ConfigurationChanges.undo(null));
