@@ -186,7 +186,7 @@ class StatusHintsTest extends LiveConnectionTest {
 
   @Test
   void suggestsFixWhenAllNodesAreInStandbyOrMaintenance() {
-    assertFalse(ok("status").contains("stays stopped"), output);
+    assertFalse(ok("status").contains("are in standby, so"), output);
     cluster.carriesOut = true;
     ok("node", "standby", "--all", "--force");
     assertTrue(ok("status").contains("are in standby, so web"), output);

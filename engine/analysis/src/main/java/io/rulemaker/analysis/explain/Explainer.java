@@ -51,7 +51,9 @@ public final class Explainer {
     return new ResourceExplanation(
         resource.id,
         resource.config.agent().toString(),
-        PlacementText.text(resource, PlacementText.now(resource)),
+        !holders.isEmpty() && resource.primitives().stream().noneMatch(each -> each.seen.active())
+            ? "in an unknown state"
+            : PlacementText.text(resource, PlacementText.now(resource)),
         PlacementText.text(resource, outcome().of(resource)),
         obstacle.isEmpty() ? describeChoice(resource, choice) : obstacle,
         !obstacle.isEmpty(),

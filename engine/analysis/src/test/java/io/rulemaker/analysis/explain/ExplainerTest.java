@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -142,6 +143,22 @@ class ExplainerTest {
     assertMentions(
         ExplanationText.of(explainer.action("B_start_0").get(0)), "after  A_start_0 on n1");
     assertEquals(List.of(), explainer.action("nothing_start_0"));
+  }
+
+  @Test
+  void doesNotCallResourceWithPossibleHolderStopped() throws CibException {
+    Element cib = decision.cluster().cib.copy();
+    cib.descendants("lrm_resource").forEach(Element::detach);
+    Holder.write(cib, Holder.REPORTED, List.of(Holder.connected("n2", "A")));
+    PlacementReasons recording = new PlacementReasons();
+    Scheduler scheduler = new Scheduler(PolicySet.builtIn());
+    Decision held =
+        scheduler.decide(
+            scheduler.observe(new ClusterSnapshot(cib, 1_000_000), recording), ScoreListener.NONE);
+    Explainer explained = new Explainer(held, recording);
+
+    assertEquals("in an unknown state", explained.resource(held.cluster().resource("A")).now());
+    assertEquals("stopped", explained.resource(held.cluster().resource("C")).now());
   }
 
   @Test

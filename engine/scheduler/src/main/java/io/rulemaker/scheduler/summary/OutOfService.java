@@ -72,7 +72,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
         : !wanted.isEmpty() && wanted.stream().allMatch(inactive);
   }
 
-  /** Returns the cause and its effect, such as "all nodes are in standby, so web stays stopped". */
+  /** Returns the cause and its effect, such as "all nodes are in standby, so web cannot start". */
   public String problem() {
     List<String> names =
         stopped.stream().limit(MAX_LISTED_NAMES).map(resource -> resource.id).toList();
@@ -81,7 +81,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
         + ", so "
         + String.join(", ", names)
         + (omittedCount > 0 ? " and " + omittedCount + " more" : "")
-        + (stopped.size() == 1 ? " stays stopped" : " stay stopped");
+        + " cannot start";
   }
 
   /** Returns the commands that the operator can run to fix the problem. */
