@@ -110,6 +110,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       channel.setName(settings.node());
       channel.addAddressGenerator(() -> NodeAddress.of(settings.node(), addresses));
       channel.setReceiver(this);
+      mergeGrace().setExpiryListener(this::reportMembers);
       channel.connect(settings.cluster());
       TimeScheduler timer = channel.getProtocolStack().getTransport().getTimer();
       timer.scheduleWithFixedDelay(
@@ -239,13 +240,23 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   @Override
   public void viewAccepted(View view) {
-    for (ViewTracker.Members seen : tracker.next(view.getMembers())) {
-      if (!members.addresses().keySet().containsAll(seen.addresses().keySet())) {
-        keys.requestAnnouncement();
+    reportMembers();
+  }
+
+  private MergeGrace mergeGrace() {
+    return channel.getProtocolStack().findProtocol(MergeGrace.class);
+  }
+
+  private void reportMembers() {
+    synchronized (tracker) {
+      for (ViewTracker.Members seen : tracker.next(mergeGrace().members())) {
+        if (!members.addresses().keySet().containsAll(seen.addresses().keySet())) {
+          keys.requestAnnouncement();
+        }
+        members = seen;
+        LOG.info("JGroups membership changed; connected nodes: {}", seen.view().members());
+        arrivalListener.accept(new Arrival.View(seen.view()));
       }
-      members = seen;
-      LOG.info("JGroups membership changed; connected nodes: {}", seen.view().members());
-      arrivalListener.accept(new Arrival.View(seen.view()));
     }
   }
 

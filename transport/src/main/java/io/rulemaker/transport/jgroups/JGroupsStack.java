@@ -48,6 +48,15 @@ final class JGroupsStack {
   /** The timeout after which an unfinished merge is abandoned and retried, in ms. */
   private static final int MERGE_TIMEOUT_MS = 2_000;
 
+  /** How long a node that a merge has left out stays connected: enough for two more merges. */
+  private static final int MERGE_GRACE_MS = 2 * (MERGE_INTERVAL_MS + MERGE_TIMEOUT_MS);
+
+  /**
+   * The interval between requests for missing broadcasts, in ms. A node discards the broadcasts of
+   * another partition until it has installed the merged view, and they hold up all later views.
+   */
+  private static final int RETRANSMIT_INTERVAL_MS = 250;
+
   /** The maximum number of in-flight messages to one member; beyond it, senders block. */
   private static final int MAX_IN_FLIGHT_MESSAGES = 16_384;
 
@@ -78,11 +87,12 @@ final class JGroupsStack {
             List.of(
                 transport,
                 new FanOut(),
+                new MergeGrace(MERGE_GRACE_MS),
                 discovery(peers),
                 new AdaptiveMerge(MERGE_INTERVAL_MS, MERGE_RESPONSE_TIMEOUT_MS, members),
                 new AdjustableFailureDetector(silenceMs),
                 new SuspectVerifier(),
-                new NAKACK4().logDiscardMessages(false),
+                new NAKACK4().logDiscardMessages(false).setXmitInterval(RETRANSMIT_INTERVAL_MS),
                 new UNICAST4().capacity(MAX_IN_FLIGHT_MESSAGES),
                 new GMS()
                     .setMembershipChangePolicy(new ViewOrder())

@@ -1,5 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.transport.Loopback;
@@ -8,8 +9,11 @@ import io.rulemaker.transport.identity.NodeIdentity;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -19,6 +23,7 @@ import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
+import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.ViewId;
 import org.jgroups.conf.ClassConfigurator;
@@ -132,6 +137,54 @@ class AdaptiveMergeTest {
     excluded.isolated = false;
 
     await("the merge", this::haveCommonView);
+  }
+
+  @Test
+  void nodeThatMergeOmitsStaysConnectedUnlessItHasFailed() throws Exception {
+    start();
+    // With this timeout, only a merge can remove a node from a view.
+    nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, 2 * (int) TIMEOUT_MS));
+    await("a common view", this::haveCommonView);
+    MergeGrace grace = protocol(nodes.get(0).getAddress(), MergeGrace.class);
+    List<Integer> connectedWhileOmitted = new CopyOnWriteArrayList<>();
+    nodes
+        .get(0)
+        .setReceiver(
+            new Receiver() {
+              @Override
+              public void viewAccepted(View view) {
+                if (view.size() == 2) {
+                  connectedWhileOmitted.add(grace.members().size());
+                }
+              }
+            });
+
+    executor.isolated = true;
+    await(
+        "a merge that omits the executor",
+        () -> {
+          requestMergeOfOutdatedViews();
+          return !connectedWhileOmitted.isEmpty();
+        });
+
+    assertEquals(3, connectedWhileOmitted.get(0));
+    await("the end of the grace period", () -> grace.members().size() == 2);
+    executor.isolated = false;
+    await("the merge", () -> haveCommonView() && grace.members().size() == 3);
+  }
+
+  /**
+   * Asks the members to merge the views that they had before they met. JGroups ignores the request
+   * while another merge is running.
+   */
+  private void requestMergeOfOutdatedViews() {
+    for (JChannel receiver : nodes.subList(0, 2)) {
+      Map<Address, View> outdated = new HashMap<>();
+      for (JChannel node : nodes.subList(0, 2)) {
+        outdated.put(node.getAddress(), View.create(node.getAddress(), 0, node.getAddress()));
+      }
+      protocol(receiver.getAddress(), GMS.class).up(new Event(Event.MERGE, outdated));
+    }
   }
 
   @Test
