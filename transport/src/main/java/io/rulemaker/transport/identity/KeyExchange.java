@@ -105,13 +105,19 @@ public final class KeyExchange implements AutoCloseable {
         requested.get()
             ? TimeUnit.SECONDS.toNanos(sharedList().entries().size() / KEYS_PER_SECOND)
             : REPEAT_INTERVAL_NS;
-    if (content.equals(announced) && System.nanoTime() - announcedNs < pauseNs) {
+    if (!hasKeysToAnnounce()
+        || (content.equals(announced) && System.nanoTime() - announcedNs < pauseNs)) {
       return Optional.empty();
     }
     requested.set(false);
     announced = content;
     announcedNs = System.nanoTime();
     return Optional.of(announcement());
+  }
+
+  /** Returns false for an executor that still has its enrolled key, which the members know. */
+  public boolean hasKeysToAnnounce() {
+    return identity.isMember(identity.node()) || identity.key().chain().size() > 1;
   }
 
   private KeyList sharedList() {

@@ -94,7 +94,9 @@ public final class KafkaChannel implements MemberChannel {
             new PresencePublisher(
                 settings, instance, records, views.members(), views.executors(), warnings),
         this::outranked);
-    clients.presence().announce(keys.announcement());
+    if (keys.hasKeysToAnnounce()) {
+      clients.presence().announce(keys.announcement());
+    }
     views.members().resume();
     views.executors().resume();
     deniedAtStartup = false;

@@ -80,7 +80,9 @@ final class RecordCipher {
     authenticator.deriveMemberSecrets();
     Label label = new Label("warm-up", identity.node(), "", identity.node(), "", 0);
     encrypt(label, new byte[1]).ifPresent(value -> decrypt(label, value));
-    authenticator.verify(label.from(), label.text(cluster), sign(label, new byte[1]));
+    if (identity.isMember(identity.node())) { // Executors do not sign their heartbeats.
+      authenticator.verify(label.from(), label.text(cluster), sign(label, new byte[1]));
+    }
   }
 
   /** Returns the sequence number for the next record that this node writes. */

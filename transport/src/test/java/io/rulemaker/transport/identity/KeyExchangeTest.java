@@ -99,6 +99,17 @@ class KeyExchangeTest {
   }
 
   @Test
+  void executorAnnouncesNothingUntilItRenewsItsKey() throws IOException {
+    Node x = new Node("x");
+    assertTrue(a.exchange.poll(Instant.now()).isPresent());
+    assertTrue(x.exchange.poll(Instant.now()).isEmpty());
+
+    a.exchange.receive("x", x.exchange.poll(Instant.now().plus(Duration.ofDays(11))).orElseThrow());
+
+    assertEquals(x.identity.key().publicKey(), a.identity.list().find("x").orElseThrow().key());
+  }
+
+  @Test
   void renewsOnlyAnOldCertificateAndStoresTheNewKey() throws IOException {
     PublicNodeKey first = a.identity.key().publicKey();
     a.exchange.poll(Instant.now().plus(Duration.ofDays(9)));
