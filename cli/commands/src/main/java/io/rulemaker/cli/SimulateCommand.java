@@ -6,7 +6,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
@@ -33,9 +32,7 @@ import io.rulemaker.tools.simulate.SchedulerProfiler;
 import io.rulemaker.tools.simulate.SimulateOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -170,9 +167,7 @@ final class SimulateCommand implements Callable<Integer> {
       output.show(json.document());
       return result;
     }
-    SimulationPrinter.Options options =
-        new SimulationPrinter.Options(shown.quiet, shown.scores, shown.utilization, sections());
-    return run(cib, outputs, new SimulationPrinter(console::line, console::error, options));
+    return run(cib, outputs, new SimulationPrinter(console::line, console::error, shown.printed()));
   }
 
   private Simulation.Result run(Element cib, OutputFiles outputs, SimulationListener listener)
@@ -183,18 +178,6 @@ final class SimulateCommand implements Callable<Integer> {
     List<SimulationListener> listeners = List.of(new PolicyAdvice(console), outputs, listener);
     return new Simulation(new SchedulerSession(scheduler), request, listeners, Cibs.nowSeconds())
         .run(cib);
-  }
-
-  private Set<Section> sections() {
-    Set<Section> sections = EnumSet.noneOf(Section.class);
-    if (shown.attributes) {
-      sections.add(Section.NODE_ATTRIBUTES);
-    }
-    if (shown.failCounts) {
-      sections.add(Section.MIGRATION_SUMMARY);
-      sections.add(Section.FAILED_ACTIONS);
-    }
-    return sections;
   }
 
   private record Timing(String file, double cpuSeconds) {}

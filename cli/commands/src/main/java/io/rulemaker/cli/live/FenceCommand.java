@@ -3,8 +3,8 @@ package io.rulemaker.cli.live;
 import io.rulemaker.admin.FenceCheck;
 import io.rulemaker.admin.FencingChanges;
 import io.rulemaker.admin.change.ChangeListener;
+import io.rulemaker.admin.status.FencingSection;
 import io.rulemaker.admin.status.SafetyWarning;
-import io.rulemaker.admin.status.StatusDocuments;
 import io.rulemaker.admin.status.StatusText;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Reply;
@@ -32,7 +32,7 @@ public final class FenceCommand extends ClusterChangeCommand {
     session.output.show(
         fencings,
         () -> fencings.forEach(fencing -> session.line(StatusText.line(fencing))),
-        () -> StatusDocuments.fencings(fencings));
+        () -> FencingSection.xml(fencings));
   }
 
   @Command(name = "node", description = "Fence a node immediately, even if it is healthy.")

@@ -4,7 +4,8 @@ import io.rulemaker.admin.ClusterQueries;
 import io.rulemaker.admin.NodeChanges;
 import io.rulemaker.admin.ValueSet;
 import io.rulemaker.analysis.report.NodeListFormatter;
-import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.NodeSection;
+import io.rulemaker.analysis.report.View;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,7 +32,7 @@ public final class NodeCommand extends ClusterChangeCommand {
         () ->
             cluster.nodes.forEach(
                 node -> session.line(node.name + ": " + NodeListFormatter.state(node))),
-        () -> StatusXml.nodes(cluster));
+        () -> NodeSection.xml(View.ofNative(cluster)).toElement());
   }
 
   @Command(name = "standby", description = "Put nodes in standby, moving all resources off them.")

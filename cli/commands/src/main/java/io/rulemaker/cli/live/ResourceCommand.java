@@ -4,18 +4,24 @@ import io.rulemaker.admin.ClusterQueries;
 import io.rulemaker.admin.ValueSet;
 import io.rulemaker.admin.common.ElementJson;
 import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.StatusReport;
-import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.ResourceSection;
+import io.rulemaker.analysis.report.ResourceText;
+import io.rulemaker.analysis.report.ResourceXml;
+import io.rulemaker.analysis.report.Selection;
+import io.rulemaker.analysis.report.View;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,12 +45,11 @@ public final class ResourceCommand extends ClusterChangeCommand {
     checks.exclusive("--ids", "--services", "--devices");
     ClusterQueries.ResourceList all = session.admin().cluster().resources();
     Cluster cluster = all.cluster();
-    StatusReport report = new StatusReport(cluster, true, Set.of());
+    View view = View.ofNative(cluster);
     OutlineWriter text = new OutlineWriter(session::line);
     if (services || devices) {
       ClusterQueries.ResourceList filtered = all.only(devices);
-      session.output.show(
-          filtered, () -> report.writeResources(text, filtered.resources()::contains));
+      session.output.show(filtered, () -> print(view, filtered.resources(), text));
     } else if (ids) {
       session.output.list(
           cluster.resources.stream()
@@ -53,7 +58,9 @@ public final class ResourceCommand extends ClusterChangeCommand {
               .toList());
     } else {
       session.output.show(
-          all, () -> report.writeResources(text), () -> StatusXml.resources(cluster));
+          all,
+          () -> new ResourceSection(view, Page.ofText(text)).write(),
+          () -> new ResourceXml(view).all().toElement());
     }
   }
 
@@ -93,6 +100,15 @@ public final class ResourceCommand extends ClusterChangeCommand {
     ClusterQueries.ResourceLocation location = session.admin().cluster().locate(id, promoted);
     session.output.show(location, () -> print(session, id, location.nodes()), () -> xml(location));
     return ExitCodes.OK;
+  }
+
+  private static void print(View view, List<? extends Resource> resources, OutlineWriter text) {
+    Set<String> ids = resources.stream().map(resource -> resource.id).collect(Collectors.toSet());
+    text.begin();
+    if (!new ResourceText(view.with(new Selection(null, ids))).writeAll(text)) {
+      text.item("No resources");
+    }
+    text.end();
   }
 
   private static void print(LiveSession session, String id, Map<String, String> nodes) {

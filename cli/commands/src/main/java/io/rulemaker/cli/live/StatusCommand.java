@@ -3,13 +3,10 @@ package io.rulemaker.cli.live;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.admin.status.OperationList;
 import io.rulemaker.admin.status.StatusDocuments;
 import io.rulemaker.admin.status.StatusText;
 import io.rulemaker.admin.status.StatusView;
-import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.StatusReport.Section;
-import io.rulemaker.cib.Element;
+import io.rulemaker.analysis.report.Section;
 import io.rulemaker.cli.console.OptionChecks;
 import io.rulemaker.common.command.ExitCodes;
 import java.util.EnumSet;
@@ -103,24 +100,22 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
     StatusView view = session.admin().status();
     session.output.show(
         view,
-        () -> {
-          new StatusText(view.state(), view.cluster(), sections(), notes, byNode)
-              .write(session::line);
-          Element status = view.state().cib().child("status");
-          if (operations && status != null) {
-            OperationList.write(status, view.cluster(), new OutlineWriter(session::line));
-          }
-        },
-        () -> StatusDocuments.xml(view.state(), view.cluster()));
+        () ->
+            new StatusText(view.state(), view.cluster(), sections(), notes, byNode)
+                .write(session::line),
+        () -> StatusDocuments.xml(view.state()));
   }
 
   private Set<Section> sections() {
-    Set<Section> sections = EnumSet.of(Section.FAILED_ACTIONS);
+    Set<Section> sections = EnumSet.noneOf(Section.class);
     if (attributes) {
-      sections.add(Section.NODE_ATTRIBUTES);
+      sections.add(Section.ATTRIBUTES);
     }
     if (failCounts) {
-      sections.add(Section.MIGRATION_SUMMARY);
+      sections.add(Section.FAILCOUNTS);
+    }
+    if (operations) {
+      sections.add(Section.OPERATIONS);
     }
     return sections;
   }

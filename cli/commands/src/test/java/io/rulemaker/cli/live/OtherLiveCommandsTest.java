@@ -83,7 +83,9 @@ Fencing History:
     assertEquals(3, json.get("nodes").size());
     assertEquals("no space left", json.get("failures").get(0).get("exitreason").asText());
     String xml = ok("status", "--output-as=xml");
-    assertTrue(xml.contains("<current_dc present=\"true\" name=\"n1\" id=\"1\" with_quorum"), xml);
+    assertTrue(
+        xml.matches("(?s).*<current_dc present=\"true\"[^>]* name=\"n1\" id=\"1\" with_quorum.*"),
+        xml);
     assertTrue(xml.contains("<resource id=\"vip\" resource_agent=\"ocf:heartbeat:IPaddr2\""), xml);
     assertTrue(xml.contains("<failure op_key=\"db_start_0\" node=\"n2\""), xml);
     assertTrue(xml.contains("<attribute name=\"pingd\" value="), xml);

@@ -4,19 +4,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.analysis.Survival;
-import io.rulemaker.analysis.report.InstanceCounts;
-import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.FailureSection;
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Selection;
+import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.Uncertainty;
+import io.rulemaker.analysis.report.View;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.place.LocationBan;
 import io.rulemaker.scheduler.policy.PolicyRecord;
-import java.time.Instant;
-import java.util.List;
-import java.util.Locale;
+import java.util.EnumSet;
 
 /** Renders the status of the running cluster as JSON, and as XML in the format of crm_mon. */
 public final class StatusDocuments {
@@ -53,7 +55,9 @@ public final class StatusDocuments {
     json.set("resources", status.get("resources"));
     json.set("tickets", MAPPER.valueToTree(TicketState.of(cluster)));
     ArrayNode failures = json.putArray("failures");
-    for (Element failure : StatusXml.failures(cluster).children()) {
+    Page page = Page.ofXml(new XmlNode("status"), Times.UTC);
+    new FailureSection(View.ofNative(cluster), page).write();
+    for (Element failure : page.xml.toElement().descendants("failure")) {
       failure.forEachAttribute(failures.addObject()::put);
     }
     json.set("fencings", MAPPER.valueToTree(state.fencings()));
@@ -75,94 +79,25 @@ public final class StatusDocuments {
     return json;
   }
 
-  public static Element xml(Reply.State state, Cluster cluster) {
-    Element root = new Element("pacemaker-result").set("request", "rulemaker status");
-    root.add(summary(state, cluster));
-    root.add(StatusXml.nodes(cluster));
-    root.add(StatusXml.resources(cluster));
-    root.add(StatusXml.attributes(cluster));
-    root.add(StatusXml.failures(cluster));
-    root.add(fencings(state.fencings()));
-    root.add(bans(cluster));
+  /**
+   * Returns the document of {@code crm_mon}, with the member's own view of quorum and its links.
+   */
+  public static Element xml(Reply.State state) {
+    XmlNode result = new XmlNode("pacemaker-result").set("request", "rulemaker status");
+    Page page = Page.ofXml(result, Times.UTC);
+    FencingSection fencing = new FencingSection(Selection.ALL, page, state.fencings(), true);
+    View view = View.ofNative(StatusView.of(state).cluster());
+    new StatusPage(view, page, fencing, "").write(EnumSet.allOf(Section.class));
+    Element root = result.toElement();
+    root.child("summary")
+        .child("current_dc")
+        .set("present", Boolean.toString(state.leader() != null))
+        .set("name", state.leader())
+        .set("with_quorum", Boolean.toString(state.quorate()));
     if (!state.links().isEmpty()) {
       root.add(LinkStatus.of(state).xml());
     }
     root.add(new Element("status").set("code", "0").set("message", "OK"));
     return root;
-  }
-
-  private static Element summary(Reply.State state, Cluster cluster) {
-    Element summary = new Element("summary");
-    summary.add(new Element("stack")).set("type", "rulemaker");
-    summary
-        .add(new Element("current_dc"))
-        .set("present", Boolean.toString(state.leader() != null))
-        .set("name", state.leader())
-        .set("id", cluster.dc() == null ? null : cluster.dc().id)
-        .set("with_quorum", Boolean.toString(state.quorate()));
-    summary.add(new Element("last_update")).set("time", Instant.now().toString());
-    summary
-        .add(new Element("last_change"))
-        .set("time", state.cib().get("cib-last-written"))
-        .set("user", state.cib().get("update-user"))
-        .set("client", state.cib().get("update-client"))
-        .set("origin", state.cib().get("update-origin"));
-    InstanceCounts counts = InstanceCounts.of(cluster);
-    summary
-        .add(new Element("nodes_configured"))
-        .set("number", Integer.toString(cluster.nodes.size()));
-    summary
-        .add(new Element("resources_configured"))
-        .set("number", Integer.toString(counts.total()))
-        .set("disabled", Integer.toString(counts.disabled()))
-        .set("blocked", Integer.toString(counts.blocked()));
-    summary
-        .add(new Element("cluster_options"))
-        .set("stonith-enabled", Boolean.toString(cluster.options().fencingEnabled))
-        .set("symmetric-cluster", Boolean.toString(cluster.options().symmetric))
-        .set("no-quorum-policy", cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT))
-        .set("maintenance-mode", Boolean.toString(cluster.options().maintenanceMode))
-        .set("stop-all-resources", Boolean.toString(cluster.options().stopAllResources));
-    return summary;
-  }
-
-  /**
-   * Returns the {@code bans} element. DRBD's fence handlers read it to check whether their own node
-   * is already banned.
-   */
-  private static Element bans(Cluster cluster) {
-    Element bans = new Element("bans");
-    for (LocationBan ban : LocationBan.of(cluster)) {
-      bans.add(new Element("ban"))
-          .set("id", ban.constraint())
-          .set("resource", ban.resource())
-          .set("node", ban.node())
-          .set("weight", Integer.toString(ban.score()))
-          .set("promoted-only", Boolean.toString(ban.promotedOnly()));
-    }
-    return bans;
-  }
-
-  /** Returns the {@code fence_history} element. */
-  public static Element fencings(List<Reply.Fencing> fencings) {
-    Element history = new Element("fence_history").set("status", "0");
-    for (Reply.Fencing fencing : fencings) {
-      history
-          .add(new Element("fence_event"))
-          .set("target", fencing.target())
-          .set("action", fencing.action())
-          .set("origin", fencing.origin())
-          .set("status", status(fencing.outcome()))
-          .set("exit-reason", fencing.detail())
-          .set("completed", Instant.ofEpochMilli(fencing.atMs()).toString());
-    }
-    return history;
-  }
-
-  private static String status(String outcome) {
-    return switch (outcome) {
-      case "pending", "failed" -> outcome;
-      default -> "success";
-    };
   }
 }

@@ -50,7 +50,7 @@ public final class StatusJson {
     json.put("name", node.name)
         .put("id", node.id)
         .put("kind", NodeListFormatter.kind(node))
-        .put("state", unknown.contradicts(node) ? "UNKNOWN" : NodeListFormatter.state(node))
+        .put("state", NodeListFormatter.state(node, unknown))
         .put("online", node.online() && !unknown.covers(node))
         .put("unknown", unknown.covers(node))
         .put("unclean", node.unclean())

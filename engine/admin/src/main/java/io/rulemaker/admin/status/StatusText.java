@@ -1,11 +1,16 @@
 package io.rulemaker.admin.status;
 
+import static io.rulemaker.analysis.report.SummarySection.count;
+
 import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.StatusReport;
-import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Show;
+import io.rulemaker.analysis.report.StatusSections;
 import io.rulemaker.analysis.report.Uncertainty;
+import io.rulemaker.analysis.report.View;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Dates;
@@ -20,6 +25,7 @@ import io.rulemaker.scheduler.policy.PolicyRecord;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +39,7 @@ import java.util.stream.Collectors;
 /**
  * Renders the status of the running cluster as text, in the layout of {@code crm_mon -1}.
  *
+ * @param sections the sections to show besides the nodes, resources and failed actions
  * @param notes whether to show the conditions that the leader reports
  * @param byNode whether to group resources by node
  */
@@ -58,13 +65,11 @@ public record StatusText(
     summary(out, hints.isEmpty() && warnings.isEmpty());
     out.end();
     out.spacer();
-    StatusReport report = new StatusReport(cluster, true, sections, unknown);
-    report.writeHeader(out);
-    if (byNode) {
-      report.writeByNode(out);
-    } else {
-      report.write(out);
-    }
+    View view = View.ofNative(cluster).with(unknown);
+    Set<Section> all = EnumSet.of(Section.NODES, Section.RESOURCES, Section.FAILURES);
+    all.addAll(sections);
+    StatusSections.writeHeader(view, out);
+    StatusSections.write(byNode ? view.with(Show.BY_NODE) : view, Page.ofText(out), all);
     if (!hints.isEmpty()) {
       out.spacer();
       out.begin("Action Required");
@@ -225,10 +230,6 @@ public record StatusText(
     connections(out);
     out.item(count(cluster.nodes.size(), "node") + " configured");
     out.item(count(InstanceCounts.of(cluster).total(), "resource instance") + " configured");
-  }
-
-  private static String count(int number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   private void policyState(OutlineWriter out, PolicyRecord policies) {

@@ -6,7 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.HiddenFailure;
-import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.analysis.report.Section;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -97,7 +97,7 @@ public record StatusView(Reply.State state, Cluster cluster) {
   /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */
   public String text() {
     StringBuilder text = new StringBuilder();
-    Set<Section> sections = EnumSet.of(Section.FAILED_ACTIONS, Section.MIGRATION_SUMMARY);
+    Set<Section> sections = EnumSet.of(Section.FAILCOUNTS);
     new StatusText(state, cluster, sections, true, false)
         .write(line -> text.append(line).append('\n'));
     return text.toString();
@@ -119,6 +119,6 @@ public record StatusView(Reply.State state, Cluster cluster) {
 
   /** Returns the XML output of {@code rulemaker status}. */
   public String xml() {
-    return CibWriter.write(StatusDocuments.xml(state, cluster));
+    return CibWriter.write(StatusDocuments.xml(state));
   }
 }

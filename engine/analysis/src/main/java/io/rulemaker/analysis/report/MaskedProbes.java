@@ -2,7 +2,6 @@ package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
-import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
@@ -27,12 +26,8 @@ public final class MaskedProbes {
   private final Map<String, List<Element>> byResource = new HashMap<>();
   private final IntFunction<String> exitText;
 
-  MaskedProbes(Cluster cluster) {
-    this(cluster, ExitText::of);
-  }
-
   /** Finds the masked probes; the function returns the display text of an exit code. */
-  public MaskedProbes(Cluster cluster, IntFunction<String> exitText) {
+  MaskedProbes(Cluster cluster, IntFunction<String> exitText) {
     this.exitText = exitText;
     for (FailedOperationEntry failed : cluster.failedOperations) {
       if (isMasked(failed.xml())) {
@@ -60,7 +55,7 @@ public final class MaskedProbes {
    *
    * @param node the node to check; null for any node
    */
-  public String text(Primitive resource, Node node) {
+  String text(Primitive resource, Node node) {
     if (resource.parent instanceof Group && resource.enclosingClone() != null) {
       return null;
     }

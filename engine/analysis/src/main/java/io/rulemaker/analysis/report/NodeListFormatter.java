@@ -1,16 +1,9 @@
 package io.rulemaker.analysis.report;
 
-import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 
-/**
- * Formats the node list of the status (SO-6 to SO-8). Nodes in a special state get their own line;
- * the others are grouped by label.
- */
+/** The words that describe nodes in the status (SO-6 to SO-8). */
 public final class NodeListFormatter {
   private NodeListFormatter() {}
 
@@ -33,32 +26,6 @@ public final class NodeListFormatter {
     }
   }
 
-  public static List<String> of(Cluster cluster, Uncertainty unknown) {
-    List<String> lines = new ArrayList<>();
-    Map<Label, List<String>> lists = new EnumMap<>(Label.class);
-    for (Node node : cluster.nodes) {
-      if (hasOwnLine(node)
-          || unknown.contradicts(node)
-          || HealthStatus.of(cluster, node) != HealthStatus.GREEN) {
-        lines.add(line(cluster, node, unknown));
-      } else if (label(node) != null) {
-        lists.computeIfAbsent(label(node), label -> new ArrayList<>()).add(node.name);
-      }
-    }
-    lists.forEach((label, names) -> lines.add(label.text + ": " + bracketed(names)));
-    return lines;
-  }
-
-  /** Returns the line of a single node: its kind, name, state and health. */
-  static String line(Cluster cluster, Node node, Uncertainty unknown) {
-    return kind(node)
-        + " "
-        + node.name
-        + ": "
-        + (unknown.contradicts(node) ? "UNKNOWN" : state(node))
-        + HealthStatus.of(cluster, node).suffix();
-  }
-
   /** Formats names as {@code [ a b c ]}. */
   public static String bracketed(List<String> names) {
     return "[ " + String.join(" ", names) + " ]";
@@ -79,6 +46,11 @@ public final class NodeListFormatter {
         || (node.standbyOnFail() && node.online())
         || node.standby()
         || node.maintenance();
+  }
+
+  /** Like {@link #state(Node)}, but does not call a node online unless that is known. */
+  public static String state(Node node, Uncertainty unknown) {
+    return unknown.contradicts(node) ? "UNKNOWN" : state(node);
   }
 
   /** Returns the display text for a node's state. The first matching condition wins (SO-7). */

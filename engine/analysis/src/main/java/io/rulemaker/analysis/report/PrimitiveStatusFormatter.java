@@ -11,34 +11,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
-public record PrimitiveStatusFormatter(
-    MaskedProbes maskedProbes, boolean showPending, Uncertainty unknown) {
-  /** Creates a formatter that shows the status as recorded. */
-  public PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
-    this(maskedProbes, showPending, Uncertainty.NONE);
-  }
-
-  /** Returns the status line of a resource using its display name and current node. */
-  String of(Primitive resource) {
-    return of(resource, DisplayNames.shown(resource), displayedNode(resource));
-  }
-
+public record PrimitiveStatusFormatter(View view, MaskedProbes maskedProbes) {
   /**
    * Returns the status line of a resource.
    *
-   * @param node the node to display; null if the resource is on no node or on several
+   * @param location the node to display if the resource is not on several; may be null
    */
-  String of(Primitive resource, String name, Node node) {
-    StringBuilder line = new StringBuilder(withoutFlags(resource, name, node));
-    line.append(ResourceListFormatter.suffix(flags(resource, node)));
-    if (resource.seen.activeOn.size() > 1) {
-      appendNodes(resource, line);
+  String line(Primitive resource, String name, Node location) {
+    boolean several = resource.seen.activeOn.size() > 1;
+    boolean withoutNode = view.shows(Show.WITHOUT_NODE);
+    Node node = several || withoutNode ? null : location;
+    String line = withoutFlags(resource, name, node) + ResourceText.suffix(flags(resource, node));
+    String description = resource.config.definition().get("description");
+    if (description != null && (several || withoutNode)) {
+      line += view.shows(Show.NATIVE) ? " (" + description + ")" : " " + description;
     }
-    return line.toString();
+    if (several && !withoutNode) {
+      List<String> names = resource.seen.activeOn.stream().map(each -> each.name).toList();
+      line += " " + NodeListFormatter.bracketed(names);
+    }
+    return line;
   }
 
   /** Returns the start of a status line: name, agent, state and node, which may be null. */
-  public String withoutFlags(Primitive resource, String name, Node node) {
+  private String withoutFlags(Primitive resource, String name, Node node) {
     Observation seen = resource.seen;
     Role role = displayedRole(resource);
     StringBuilder line = new StringBuilder();
@@ -46,12 +42,12 @@ public record PrimitiveStatusFormatter(
     if (seen.removed()) {
       line.append(" ORPHANED");
     }
-    if (unknown.covers(resource)) {
+    if (view.unknown().covers(resource)) {
       line.append(role == Role.STOPPED ? " UNKNOWN" : " UNKNOWN, last " + role.text());
     } else if (resource.hasFailed()) {
       line.append(role.above(Role.UNPROMOTED) ? " FAILED Promoted" : " FAILED");
     } else {
-      line.append(' ').append(stateLabel(resource));
+      line.append(' ').append(stateLabel(view, resource));
     }
     if (node != null) {
       line.append(' ').append(node.name);
@@ -65,15 +61,6 @@ public record PrimitiveStatusFormatter(
     return line.toString();
   }
 
-  private static void appendNodes(Primitive resource, StringBuilder line) {
-    String description = resource.config.definition().get("description");
-    if (description != null) {
-      line.append(" (").append(description).append(')');
-    }
-    List<String> names = resource.seen.activeOn.stream().map(node -> node.name).toList();
-    line.append(' ').append(NodeListFormatter.bracketed(names));
-  }
-
   /** Returns the current role. A started resource in a promotable clone is shown as unpromoted. */
   public static Role displayedRole(Resource resource) {
     return resource.role() == Role.STARTED && resource.top().config.promotable()
@@ -82,7 +69,7 @@ public record PrimitiveStatusFormatter(
   }
 
   /** Returns the node to display (SO-13), or null if the resource is on no node or on several. */
-  public static Node displayedNode(Primitive resource) {
+  static Node displayedNode(Primitive resource) {
     if (resource.seen.activeOn.size() > 1) {
       return null;
     }
@@ -96,8 +83,8 @@ public record PrimitiveStatusFormatter(
   }
 
   /** Returns the label of the pending operation, or the role if no operation is pending (SO-12). */
-  public String stateLabel(Primitive resource) {
-    Task task = showPending ? resource.seen.pendingTask() : null;
+  static String stateLabel(View view, Primitive resource) {
+    Task task = view.shows(Show.PENDING) ? resource.seen.pendingTask() : null;
     return switch (task == null ? Task.OTHER : task) {
       case START -> "Starting";
       case STOP -> "Stopping";
@@ -109,7 +96,7 @@ public record PrimitiveStatusFormatter(
   }
 
   /** Returns the flags that follow the state, such as "disabled". */
-  public List<String> flags(Primitive resource, Node node) {
+  private List<String> flags(Primitive resource, Node node) {
     Observation seen = resource.seen;
     List<String> flags = new ArrayList<>(2);
     if (node != null && !node.online() && node.unclean()) {
@@ -118,7 +105,7 @@ public record PrimitiveStatusFormatter(
     if (node != null && seen.lock() != null && node == seen.lock().node()) {
       flags.add("LOCKED");
     }
-    if (showPending && seen.pendingTask() == Task.MONITOR) {
+    if (view.shows(Show.PENDING) && seen.pendingTask() == Task.MONITOR) {
       flags.add("Monitoring");
     }
     if (resource.config.disabled()) {
@@ -130,7 +117,7 @@ public record PrimitiveStatusFormatter(
     if (resource.isBlocked()) {
       flags.add("blocked");
     } else if (seen.maintenance()) {
-      flags.add("maintenance");
+      flags.add(view.shows(Show.NATIVE) ? "maintenance" : "unmanaged");
     } else if (!resource.isManaged()) {
       flags.add("unmanaged");
     }

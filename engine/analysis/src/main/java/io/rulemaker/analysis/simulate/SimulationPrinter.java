@@ -1,12 +1,17 @@
 package io.rulemaker.analysis.simulate;
 
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.ScoreFormatter;
-import io.rulemaker.analysis.report.StatusReport;
+import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Show;
+import io.rulemaker.analysis.report.StatusSections;
+import io.rulemaker.analysis.report.View;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -26,8 +31,15 @@ public class SimulationPrinter implements SimulationListener {
    * @param utilization whether to print capacities and utilization
    * @param sections the optional sections to include in each status
    */
-  public record Options(
-      boolean quiet, boolean scores, boolean utilization, Set<StatusReport.Section> sections) {}
+  public record Options(boolean quiet, boolean scores, boolean utilization, Set<Section> sections) {
+
+    /** Writes the nodes, the resources and the optional sections. */
+    public void writeStatus(View view, Page page) {
+      Set<Section> all = EnumSet.of(Section.NODES, Section.RESOURCES);
+      all.addAll(sections);
+      StatusSections.write(view, page, all);
+    }
+  }
 
   public SimulationPrinter(
       Consumer<String> standardOut, Consumer<String> standardError, Options options) {
@@ -50,9 +62,10 @@ public class SimulationPrinter implements SimulationListener {
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
     writeTime(time);
-    writeHeader(cluster, out);
+    View view = view(cluster).with(Show.PENDING);
+    StatusSections.writeHeader(view, out);
     out.begin("Current cluster status");
-    writeStatus(cluster, true, out);
+    options.writeStatus(view, page(out));
     out.end();
   }
 
@@ -87,14 +100,14 @@ public class SimulationPrinter implements SimulationListener {
     return scores(list::item);
   }
 
-  /** Writes the notices that precede the current status. */
-  protected void writeHeader(Cluster cluster, OutlineWriter writer) {
-    new StatusReport(cluster, true, options.sections()).writeHeader(writer);
+  /** Returns the view of a status, without pending operations. */
+  protected View view(Cluster cluster) {
+    return View.of(cluster, Show.NATIVE, Show.INACTIVE, Show.FAILURE_FIELDS);
   }
 
-  /** Writes the current or the revised status. */
-  protected void writeStatus(Cluster cluster, boolean showPending, OutlineWriter writer) {
-    new StatusReport(cluster, showPending, options.sections()).write(writer);
+  /** Returns the page for one status. */
+  protected Page page(OutlineWriter writer) {
+    return Page.ofText(writer);
   }
 
   /** Returns the listener that formats scores as lines. */
@@ -144,7 +157,7 @@ public class SimulationPrinter implements SimulationListener {
     writeTime(time);
     out.spacer();
     out.begin("Revised Cluster Status");
-    writeStatus(cluster, false, out);
+    options.writeStatus(view(cluster), page(out));
     out.end();
   }
 

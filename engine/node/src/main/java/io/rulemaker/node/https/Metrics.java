@@ -9,12 +9,14 @@ import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.analysis.report.Activity;
+import io.rulemaker.analysis.report.DisplayNames;
+import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.NodeListFormatter;
-import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.PrimitiveStatusFormatter;
 import io.rulemaker.analysis.report.Uncertainty;
 import io.rulemaker.cib.CibVersion;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.PeerLink;
@@ -22,6 +24,7 @@ import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -214,37 +217,44 @@ public final class Metrics {
             gauge("resource_blocked", "Blocked instances of a resource."),
             "managed",
             gauge("resource_managed", "Managed instances of a resource."));
-    StatusXml.resources(cluster)
-        .walk(
-            element -> {
-              if (element.is("resource")) {
-                countInstance(element, active, byFlag);
-              }
-            });
+    cluster.resources.stream()
+        .filter(top -> !top.config.internal())
+        .flatMap(top -> top.primitives().stream())
+        .filter(each -> !Activity.isGone(each))
+        .forEach(each -> countInstance(each, active, byFlag));
   }
 
   /**
    * Counts a resource instance. All instances of a clone share one ID, and therefore one time
    * series.
    */
-  private void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
-    String id = instance.get("id");
-    List<Element> nodes = new ArrayList<>(instance.children());
-    if (nodes.removeIf(node -> unknown.covers(id, node.get("name")))
-        || (nodes.isEmpty() && unknown.mayBeHeld(id))) {
-      instance.set("unknown", "true").set("active", Boolean.toString(!nodes.isEmpty()));
-    }
+  private void countInstance(Primitive instance, Gauge active, Map<String, Gauge> byFlag) {
+    String id = DisplayNames.shown(instance);
+    List<Node> nodes = new ArrayList<>(instance.seen.activeOn);
+    boolean mayBeHeld = nodes.isEmpty() && unknown.mayBeHeld(instance.id);
+    boolean isUnknown = nodes.removeIf(node -> unknown.covers(id, node.name)) || mayBeHeld;
     if (unknown.stale()) {
       // Omit the other series, so that this node does not contradict nodes that have a leader.
       byFlag.get("unknown").add(1, "resource", id);
       return;
     }
-    byFlag.forEach(
-        (flag, gauge) -> gauge.add("true".equals(instance.get(flag)) ? 1 : 0, "resource", id));
-    String role = instance.get("role").toLowerCase(Locale.ROOT);
-    String agent = instance.get("resource_agent", "");
-    for (Element node : nodes) {
-      active.add(1, "resource", id, "node", node.get("name"), "role", role, "agent", agent);
+    Map<String, Boolean> flags =
+        Map.of(
+            "active",
+            isUnknown ? !nodes.isEmpty() : Activity.isActive(instance),
+            "unknown",
+            isUnknown,
+            "failed",
+            instance.hasFailed(),
+            "blocked",
+            mayBeHeld || instance.isBlocked(),
+            "managed",
+            instance.isManaged());
+    byFlag.forEach((flag, gauge) -> gauge.add(flags.get(flag) ? 1 : 0, "resource", id));
+    String role = PrimitiveStatusFormatter.displayedRole(instance).text().toLowerCase(Locale.ROOT);
+    String agent = instance.config.agent().toString();
+    for (Node node : nodes) {
+      active.add(1, "resource", id, "node", node.name, "role", role, "agent", agent);
     }
   }
 
@@ -257,9 +267,7 @@ public final class Metrics {
         .replaceAll((labels, sum) -> sum >= Score.INFINITY ? Double.POSITIVE_INFINITY : sum);
     Gauge failed = gauge("failed_operations", "Failed operations that were not cleaned up.");
     cluster.nodes.forEach(node -> failed.value(0, "node", node.name));
-    for (Element failure : StatusXml.failures(cluster).children()) {
-      failed.add(1, "node", failure.get("node"));
-    }
+    FailureSection.failures(cluster).forEach(failure -> failed.add(1, "node", failure.node()));
   }
 
   private static void addFailCounts(Node node, Gauge gauge) {

@@ -8,15 +8,15 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusView;
-import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.analysis.report.FailureSection;
 import io.rulemaker.analysis.report.Uncertainty;
-import io.rulemaker.cib.Element;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
@@ -165,9 +165,9 @@ final class ProblemList {
     }
     addFor(blocked, ERROR, "blocked", "Blocked by failures", "resource", "cleanup");
     List<String> failures = new ArrayList<>();
-    for (Element failure : StatusXml.failures(cluster).children()) {
-      String action = failure.get("op_key") + " on " + failure.get("node");
-      String reason = failure.get("exitreason", "");
+    for (FailedOperationEntry failure : FailureSection.failures(cluster)) {
+      String action = failure.key() + " on " + failure.node();
+      String reason = failure.xml().get("exit-reason", "");
       failures.add(reason.isEmpty() ? action : action + " (" + reason + ")");
     }
     addFor(failures, ERROR, "failed", "Failed actions", "resource", "cleanup");

@@ -2,6 +2,7 @@ package io.rulemaker.tools.attribute;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Invocation;
@@ -9,7 +10,6 @@ import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.Retry;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

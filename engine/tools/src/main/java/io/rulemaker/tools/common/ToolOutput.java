@@ -2,9 +2,13 @@ package io.rulemaker.tools.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.common.IoErrors;
 import io.rulemaker.common.Version;
+import io.rulemaker.scheduler.model.LocalTime;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -45,9 +49,13 @@ public final class ToolOutput {
     return new ToolOutput(call, Format.TEXT, null, false);
   }
 
-  /** Returns the format for times in the caller's time zone. */
+  /**
+   * Returns the format for times, in the zone that {@code TZ} names or else that of this machine.
+   */
   public Times times() {
-    return Times.of(call.process());
+    return new Times(
+        call.process().variable("TZ").flatMap(LocalTime::parse).orElseGet(ZoneId::systemDefault),
+        false);
   }
 
   /** Returns whether {@code --text-fancy} asks for the titles and bullets of lists. */

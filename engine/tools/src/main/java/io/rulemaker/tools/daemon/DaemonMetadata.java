@@ -2,10 +2,10 @@ package io.rulemaker.tools.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.common.Version;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Tool;
-import io.rulemaker.tools.common.XmlNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package io.rulemaker.tools.fencing;
 
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.FenceMetadata;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.common.XmlNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

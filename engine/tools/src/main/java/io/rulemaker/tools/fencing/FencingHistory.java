@@ -1,8 +1,8 @@
 package io.rulemaker.tools.fencing;
 
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -3,28 +3,25 @@ package io.rulemaker.tools.monitor;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.CibSchema;
+import io.rulemaker.admin.status.FencingSection;
+import io.rulemaker.admin.status.StatusPage;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.analysis.report.HtmlOutline;
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Selection;
+import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.View;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.place.Constraints;
 import io.rulemaker.tools.common.CibFile;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
-import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.FencingSection;
-import io.rulemaker.tools.status.HtmlOutline;
-import io.rulemaker.tools.status.Page;
-import io.rulemaker.tools.status.ResourceSection;
-import io.rulemaker.tools.status.Section;
-import io.rulemaker.tools.status.Selection;
-import io.rulemaker.tools.status.StatusSections;
-import io.rulemaker.tools.status.SummarySection;
-import io.rulemaker.tools.status.View;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -219,26 +216,11 @@ public final class CrmMon extends Tool {
     if (isOnFile() && !CibSchema.isEnabled(status.state().cib())) {
       call.process().printError(CibSchema.DISABLED + "\n");
     }
-    if (sections.contains(Section.BANS) || sections.contains(Section.TICKETS)) {
-      Constraints.read(cluster);
-    }
     Selection selection = Selection.of(cluster, display.node, display.resource);
     View view = new View(cluster, selection, display.options(isXml()));
     FencingSection fencing =
         new FencingSection(
-            view, page, status.state().fencings(), display.showsFullFenceHistory(isXml()));
-    new SummarySection(view, page, sections).write();
-    StatusSections.write(view, page, sections);
-    fencing.writeXml(sections);
-    if (sections.contains(Section.FENCING_FAILED)) {
-      fencing.writeFailed();
-    }
-    if (sections.contains(Section.TICKETS)) {
-      new ResourceSection(view, page).writeTickets();
-    }
-    if (sections.contains(Section.BANS)) {
-      new ResourceSection(view, page).writeBans(display.banPrefix());
-    }
-    fencing.writeOthers(sections);
+            selection, page, status.state().fencings(), display.showsFullFenceHistory(isXml()));
+    new StatusPage(view, page, fencing, display.banPrefix()).write(sections);
   }
 }

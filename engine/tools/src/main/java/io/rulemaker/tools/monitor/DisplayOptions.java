@@ -1,8 +1,8 @@
 package io.rulemaker.tools.monitor;
 
+import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Show;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.status.Section;
-import io.rulemaker.tools.status.Show;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rulemaker.tools.monitor;
 
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.HtmlOutline;
+import io.rulemaker.analysis.report.HtmlOutline;
+import io.rulemaker.analysis.report.XmlNode;
 import picocli.CommandLine.Option;
 
 /** The options of {@code crm_mon} that select and decorate an HTML page. */

@@ -1,10 +1,10 @@
 package io.rulemaker.tools.monitor;
 
 import io.rulemaker.analysis.report.InstanceCounts;
+import io.rulemaker.analysis.report.SummarySection;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.status.SummarySection;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Bundle;
@@ -13,7 +14,6 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.Constraints;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.cib.value.Durations;
@@ -12,7 +13,6 @@ import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

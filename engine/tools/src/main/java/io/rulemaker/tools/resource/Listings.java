@@ -1,7 +1,12 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.ResourceText;
+import io.rulemaker.analysis.report.ResourceXml;
+import io.rulemaker.analysis.report.Show;
 import io.rulemaker.analysis.report.Uncertainty;
+import io.rulemaker.analysis.report.View;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.scheduler.model.Bundle;
@@ -12,11 +17,6 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.ResourceText;
-import io.rulemaker.tools.status.ResourceXml;
-import io.rulemaker.tools.status.Show;
-import io.rulemaker.tools.status.View;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,8 +31,7 @@ record Listings(Request request) {
 
   void tree() {
     View view = View.of(request.cluster(), Show.INACTIVE, Show.PENDING, Show.WITHOUT_NODE);
-    XmlNode xml = request.output.xml().add("resources");
-    new ResourceXml(view).addAll(xml);
+    XmlNode xml = request.output.xml().add(new ResourceXml(view).all());
     OutlineWriter out = new OutlineWriter(request.output::line);
     out.begin("Full List of Resources");
     if (!new ResourceText(view).writeAll(out)) {

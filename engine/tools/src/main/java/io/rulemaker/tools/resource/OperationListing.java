@@ -1,15 +1,15 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.ResultText;
+import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.tools.common.Times;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.ResultText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

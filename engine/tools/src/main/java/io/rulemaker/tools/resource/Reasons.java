@@ -1,12 +1,12 @@
 package io.rulemaker.tools.resource;
 
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.Optional;
 

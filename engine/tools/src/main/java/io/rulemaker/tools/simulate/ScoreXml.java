@@ -1,10 +1,10 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.ScoreListener;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.TreeMap;
 
 /** Adds scores and utilization to an XML list. */

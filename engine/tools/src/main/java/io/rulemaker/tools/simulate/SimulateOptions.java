@@ -1,11 +1,15 @@
 package io.rulemaker.tools.simulate;
 
+import io.rulemaker.analysis.report.Section;
 import io.rulemaker.analysis.simulate.Injections;
+import io.rulemaker.analysis.simulate.SimulationPrinter;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options that {@code crm_simulate} and {@code rulemaker simulate} share (SO-38). */
@@ -98,6 +102,18 @@ public final class SimulateOptions {
             "With --save-dotfile, include action IDs. Specify twice to also print stack traces of"
                 + " errors.")
     public boolean[] verbose = {};
+
+    /** Returns what the options select for printing. */
+    public SimulationPrinter.Options printed() {
+      Set<Section> sections = EnumSet.noneOf(Section.class);
+      if (attributes) {
+        sections.add(Section.ATTRIBUTES);
+      }
+      if (failCounts) {
+        sections.addAll(List.of(Section.FAILCOUNTS, Section.FAILURES));
+      }
+      return new SimulationPrinter.Options(quiet, scores, utilization, sections);
+    }
   }
 
   /** Options that inject changes before scheduling and failures during the transition. */

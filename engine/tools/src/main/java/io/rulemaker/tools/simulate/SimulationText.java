@@ -1,23 +1,15 @@
 package io.rulemaker.tools.simulate;
 
-import io.rulemaker.analysis.report.InstanceCounts;
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.Show;
+import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.View;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
-import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.Page;
-import io.rulemaker.tools.status.Section;
-import io.rulemaker.tools.status.Selection;
-import io.rulemaker.tools.status.Show;
-import io.rulemaker.tools.status.StatusSections;
-import io.rulemaker.tools.status.SummarySection;
-import io.rulemaker.tools.status.View;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Prints a simulation as Pacemaker 2.1 does, which omits titles and bullets if it shows scores. */
@@ -33,7 +25,7 @@ final class SimulationText extends SimulationPrinter {
     super(
         output::line,
         output::error,
-        new Options(shown.quiet, shown.scores, shown.utilization, Set.of()),
+        shown.printed(),
         !output.isFancy() && (shown.scores || shown.utilization));
     this.shown = shown;
     this.times = times;
@@ -41,39 +33,13 @@ final class SimulationText extends SimulationPrinter {
   }
 
   @Override
-  protected void writeHeader(Cluster cluster, OutlineWriter out) {
-    boolean written = SummarySection.writeBanner(cluster, out);
-    InstanceCounts counts = InstanceCounts.of(cluster);
-    if (counts.hasDisabledOrBlocked()) {
-      if (written) {
-        out.spacer();
-      }
-      out.note(counts.toString());
-    }
-    if (written || counts.hasDisabledOrBlocked()) {
-      out.spacer();
-    }
+  protected View view(Cluster cluster) {
+    return View.of(cluster, Show.INACTIVE, Show.FAILURE_FIELDS);
   }
 
   @Override
-  protected void writeStatus(Cluster cluster, boolean showPending, OutlineWriter out) {
-    writeStatus(cluster, showPending, shown, new Page(out, new XmlNode("unused"), times));
-  }
-
-  static void writeStatus(
-      Cluster cluster, boolean showPending, SimulateOptions.DisplayOptions shown, Page page) {
-    Set<Section> sections = EnumSet.of(Section.NODES, Section.RESOURCES);
-    Set<Show> options = EnumSet.of(Show.INACTIVE, Show.FAILURE_FIELDS);
-    if (shown.attributes) {
-      sections.add(Section.ATTRIBUTES);
-    }
-    if (shown.failCounts) {
-      sections.addAll(List.of(Section.FAILCOUNTS, Section.FAILURES));
-    }
-    if (showPending) {
-      options.add(Show.PENDING);
-    }
-    StatusSections.write(new View(cluster, Selection.ALL, options), page, sections);
+  protected Page page(OutlineWriter writer) {
+    return new Page(writer, new XmlNode("unused"), times);
   }
 
   @Override

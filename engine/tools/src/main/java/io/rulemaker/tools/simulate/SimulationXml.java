@@ -1,6 +1,10 @@
 package io.rulemaker.tools.simulate;
 
-import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.Show;
+import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.View;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.Injections;
 import io.rulemaker.analysis.simulate.SimulationListener;
@@ -10,10 +14,7 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.TransitionSummary;
 import io.rulemaker.scheduler.transition.GraphAction;
-import io.rulemaker.tools.common.Times;
 import io.rulemaker.tools.common.ToolOutput;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.Page;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -45,13 +46,13 @@ final class SimulationXml implements SimulationListener {
     return section;
   }
 
-  private Page page(String name) {
-    return new Page(new OutlineWriter(line -> {}), begin(name), times);
+  private void writeStatus(String name, View view) {
+    shown.printed().writeStatus(view, Page.ofXml(begin(name), times));
   }
 
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
-    SimulationText.writeStatus(cluster, true, shown, page("cluster_status"));
+    writeStatus("cluster_status", View.of(cluster, Show.INACTIVE, Show.PENDING));
   }
 
   @Override
@@ -173,7 +174,7 @@ final class SimulationXml implements SimulationListener {
 
   @Override
   public void revised(Cluster cluster, EffectiveTime time) {
-    SimulationText.writeStatus(cluster, false, shown, page("revised_cluster_status"));
+    writeStatus("revised_cluster_status", View.of(cluster, Show.INACTIVE));
   }
 
   @Override

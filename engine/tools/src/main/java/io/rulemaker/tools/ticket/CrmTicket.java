@@ -1,12 +1,12 @@
 package io.rulemaker.tools.ticket;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.Retry;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

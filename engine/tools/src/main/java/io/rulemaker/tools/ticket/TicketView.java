@@ -1,10 +1,10 @@
 package io.rulemaker.tools.ticket;
 
+import io.rulemaker.analysis.report.Times;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.Times;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

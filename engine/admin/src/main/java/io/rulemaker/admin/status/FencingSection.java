@@ -1,7 +1,12 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.admin.status;
 
+import io.rulemaker.analysis.report.Page;
+import io.rulemaker.analysis.report.Section;
+import io.rulemaker.analysis.report.Selection;
+import io.rulemaker.analysis.report.Times;
+import io.rulemaker.analysis.report.XmlNode;
+import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -14,16 +19,17 @@ import java.util.Set;
  * @param history the operations, oldest first
  * @param full whether to list repeated operations, rather than only the latest of each kind
  */
-public record FencingSection(View view, Page page, List<Reply.Fencing> history, boolean full) {
+public record FencingSection(
+    Selection selection, Page page, List<Reply.Fencing> history, boolean full) {
   private static final String CLIENT = "rulemaker";
 
   /** Writes the failed operations as text. */
-  public void writeFailed() {
+  void writeFailed() {
     list("Failed Fencing Actions", Set.of(Section.FENCING_FAILED));
   }
 
   /** Writes the pending and successful operations as text. */
-  public void writeOthers(Set<Section> sections) {
+  void writeOthers(Set<Section> sections) {
     Set<Section> others = EnumSet.of(Section.FENCING_PENDING, Section.FENCING_SUCCEEDED);
     others.retainAll(sections);
     boolean succeeded = others.contains(Section.FENCING_SUCCEEDED);
@@ -31,12 +37,22 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
   }
 
   /** Writes all selected operations as XML. */
-  public void writeXml(Set<Section> sections) {
-    List<Reply.Fencing> events = events(sections);
-    if (!events.isEmpty()) {
-      XmlNode list = page.xml.add("fence_history");
-      events.forEach(event -> addXml(event, list.add("fence_event")));
+  void writeXml(Set<Section> sections) {
+    if (!events(sections).isEmpty()) {
+      addXml(sections, page.xml.add("fence_history"));
     }
+  }
+
+  /** Returns the {@code fence_history} element of the native commands, which may be empty. */
+  public static Element xml(List<Reply.Fencing> history) {
+    XmlNode list = new XmlNode("fence_history");
+    new FencingSection(Selection.ALL, Page.ofXml(list, Times.UTC), history, true)
+        .addXml(EnumSet.allOf(Section.class), list);
+    return list.toElement();
+  }
+
+  private void addXml(Set<Section> sections, XmlNode list) {
+    events(sections).forEach(event -> addXml(event, list.add("fence_event")));
   }
 
   private void list(String title, Set<Section> sections) {
@@ -52,7 +68,7 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
       boolean latest = kinds.add(List.of(event.target(), event.action(), section(event)));
       if ((full || latest)
           && sections.contains(section(event))
-          && view.selection().hasNode(event.target())) {
+          && selection.hasNode(event.target())) {
         events.add(event);
       }
     }
@@ -84,7 +100,7 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
   }
 
   private static String reason(Reply.Fencing event) {
-    return event.detail().isEmpty() ? "" : " (" + event.detail() + ")";
+    return event.detail() == null || event.detail().isEmpty() ? "" : " (" + event.detail() + ")";
   }
 
   private String time(Reply.Fencing event, String outcome) {
@@ -99,7 +115,7 @@ public record FencingSection(View view, Page page, List<Reply.Fencing> history, 
         .set("client", CLIENT)
         .set("origin", event.origin())
         .set("status", section == Section.FENCING_SUCCEEDED ? "success" : event.outcome());
-    if (section == Section.FENCING_FAILED && !event.detail().isEmpty()) {
+    if (section == Section.FENCING_FAILED && !reason(event).isEmpty()) {
       xml.set("exit-reason", event.detail());
     }
     if (section != Section.FENCING_PENDING) {

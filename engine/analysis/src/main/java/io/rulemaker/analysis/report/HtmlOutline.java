@@ -1,7 +1,5 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,4 +1,4 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
 /** The options that change how nodes and resources are displayed. */
 public enum Show {
@@ -19,5 +19,7 @@ public enum Show {
   /** Show the descriptions of primitives instead of their nodes. */
   WITHOUT_NODE,
   /** Show the times and results of recorded operations. */
-  TIMING
+  TIMING,
+  /** Use the wording of the native commands, which is that of Pacemaker 3 instead of 2.1. */
+  NATIVE
 }

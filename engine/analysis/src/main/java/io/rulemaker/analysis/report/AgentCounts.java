@@ -1,6 +1,5 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.cib.value.NaturalOrder;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;

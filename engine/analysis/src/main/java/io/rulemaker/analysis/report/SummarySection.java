@@ -1,7 +1,6 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.InstanceCounts;
-import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.HtmlOutline.Span;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
@@ -9,8 +8,6 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,15 +33,16 @@ public record SummarySection(View view, Page page, Set<Section> sections) {
     Predicate<Section> apart = part -> page.isHtml() && part == Section.OPTIONS;
     write("Cluster Summary", parts.stream().filter(apart.negate()).toList(), xml);
     write("Config Options", parts.stream().filter(apart).toList(), xml);
-    if (sections.contains(Section.MAINT_MODE) && writeBanner(view.cluster(), page.text)) {
+    if (sections.contains(Section.MAINT_MODE) && writeBanner(view, page.text)) {
       page.setWritten(true);
     }
   }
 
   /** Writes the banner if the cluster does not manage resources, and returns whether it did. */
-  public static boolean writeBanner(Cluster cluster, OutlineWriter out) {
-    boolean maintenance = cluster.options().maintenanceMode;
-    if (!maintenance && !cluster.options().stopAllResources) {
+  static boolean writeBanner(View view, OutlineWriter out) {
+    Options options = view.cluster().options();
+    boolean maintenance = options.maintenanceMode;
+    if (!maintenance && (!options.stopAllResources || view.shows(Show.NATIVE))) {
       return false;
     }
     out.spacer();

@@ -1,7 +1,6 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.Activity;
-import io.rulemaker.analysis.report.Uncertainty;
+import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -12,30 +11,59 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An observed cluster, with the part of it to display and the display options. */
-public record View(Cluster cluster, Selection selection, Set<Show> options) {
+/**
+ * An observed cluster, with the part of it to display and the display options.
+ *
+ * @param unknown the states to display as unknown
+ */
+public record View(Cluster cluster, Selection selection, Set<Show> options, Uncertainty unknown) {
+
+  /** Creates a view of the status as the CIB records it. */
+  public View(Cluster cluster, Selection selection, Set<Show> options) {
+    this(cluster, selection, options, Uncertainty.recordedIn(cluster.cib));
+  }
 
   /** Creates a view of the whole cluster. */
   public static View of(Cluster cluster, Show... options) {
     return new View(cluster, Selection.ALL, Set.of(options));
   }
 
-  Uncertainty unknown() {
-    return Uncertainty.recordedIn(cluster.cib);
+  /** Creates a view with the options that all native commands use. */
+  public static View ofNative(Cluster cluster) {
+    return of(cluster, Show.NATIVE, Show.INACTIVE, Show.PENDING, Show.FAILURE_FIELDS);
+  }
+
+  String exitText(int exitCode) {
+    return shows(Show.NATIVE) ? ExitText.of(exitCode) : ResultText.ofExitCode(exitCode);
+  }
+
+  String stateText(int state) {
+    return shows(Show.NATIVE) ? ExitText.ofState(state) : ResultText.ofState(state);
   }
 
   boolean shows(Show option) {
     return options.contains(option);
   }
 
-  View with(Show option) {
+  /** Returns a view that displays the given states as unknown. */
+  public View with(Uncertainty states) {
+    return new View(cluster, selection, options, states);
+  }
+
+  /** Returns a view of other nodes and resources. */
+  public View with(Selection selected) {
+    return new View(cluster, selected, options, unknown);
+  }
+
+  /** Returns a view with one more option. */
+  public View with(Show option) {
     Set<Show> more = EnumSet.of(option);
     more.addAll(options);
-    return new View(cluster, selection, more);
+    return new View(cluster, selection, more, unknown);
   }
 
   View withAllResources() {
-    return new View(cluster, selection.withAllResources(), options);
+    return with(selection.withAllResources());
   }
 
   List<Node> nodes() {
@@ -61,12 +89,12 @@ public record View(Cluster cluster, Selection selection, Set<Show> options) {
 
   /** Returns whether a part of a resource is active, or in an unknown state. */
   boolean mayBeActive(Resource resource) {
-    return Activity.isActive(resource)
-        || resource.primitives().stream().anyMatch(unknown()::covers);
+    return Activity.isActive(resource) || resource.primitives().stream().anyMatch(unknown::covers);
   }
 
   private boolean isListed(Resource resource) {
     return isInListedState(resource)
+        && !(shows(Show.NATIVE) && resource.config.internal())
         && (shows(Show.BY_NODE) || selection.hasNodeOf(resource))
         && selection.namesPartOf(resource);
   }

@@ -1,4 +1,4 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.value.HashOrder;
 import io.rulemaker.scheduler.model.Cluster;
@@ -7,8 +7,6 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.model.Ticket;
 import io.rulemaker.scheduler.place.LocationRule;
-import io.rulemaker.tools.common.Times;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +25,7 @@ public record ResourceSection(View view, Page page) {
       return;
     }
     if (view.cluster().resources.stream().anyMatch(view::isInListedState)) {
-      new ResourceXml(view).addAll(page.xml.add("resources"));
+      page.xml.add(new ResourceXml(view).all());
     }
     boolean wasWritten = page.isWritten();
     page.begin(

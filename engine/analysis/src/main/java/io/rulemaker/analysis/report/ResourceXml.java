@@ -1,9 +1,5 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.Activity;
-import io.rulemaker.analysis.report.CloneStatusFormatter;
-import io.rulemaker.analysis.report.DisplayNames;
-import io.rulemaker.analysis.report.PrimitiveStatusFormatter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Bundle;
@@ -14,16 +10,17 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Adds resources to an XML result. */
 public record ResourceXml(View view) {
 
-  /** Adds the top-level resources to an element. */
-  public void addAll(XmlNode parent) {
-    view.resources().forEach(resource -> add(resource, parent));
+  /** Returns the {@code resources} element. */
+  public XmlNode all() {
+    XmlNode list = new XmlNode("resources");
+    view.resources().forEach(resource -> add(resource, list));
+    return list;
   }
 
   /** Adds a resource with its parts to an element. */
@@ -40,8 +37,6 @@ public record ResourceXml(View view) {
   }
 
   private void addPrimitive(Primitive resource, XmlNode parent) {
-    PrimitiveStatusFormatter formatter =
-        new PrimitiveStatusFormatter(null, view.shows(Show.PENDING));
     boolean monitoring = view.shows(Show.PENDING) && resource.seen.pendingTask() == Task.MONITOR;
     boolean unknown = view.unknown().covers(resource);
     Lock lock = resource.seen.lock();
@@ -50,7 +45,9 @@ public record ResourceXml(View view) {
             .add("resource")
             .set("id", DisplayNames.shown(resource))
             .set("resource_agent", resource.config.agent())
-            .set("role", unknown ? Role.UNKNOWN.text() : formatter.stateLabel(resource))
+            .set(
+                "role",
+                unknown ? Role.UNKNOWN.text() : PrimitiveStatusFormatter.stateLabel(view, resource))
             .set("target_role", resource.config.meta("target-role"))
             .set("active", Activity.isActive(resource))
             .set("orphaned", resource.seen.removed())
@@ -86,7 +83,7 @@ public record ResourceXml(View view) {
             .filter(each -> view.selection().hasNodeOf(each) && view.selection().covers(each))
             .toList();
     if (!instances.isEmpty()) {
-      Role target = CloneStatusFormatter.targetRole(clone);
+      Role target = CloneText.targetRole(clone);
       XmlNode element =
           parent
               .add("clone")

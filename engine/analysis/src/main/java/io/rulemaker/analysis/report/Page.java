@@ -1,23 +1,30 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.tools.common.Times;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.HtmlOutline.Span;
+import io.rulemaker.analysis.report.HtmlOutline.Span;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** The destination of the status: text, in which empty lines separate sections, and XML. */
 public final class Page {
   final OutlineWriter text;
-  final XmlNode xml;
-  final Times times;
+  public final XmlNode xml;
+  public final Times times;
   private boolean written;
 
   public Page(OutlineWriter text, XmlNode xml, Times times) {
     this.text = text;
     this.xml = xml;
     this.times = times;
+  }
+
+  /** Creates a page of the native commands that has only text. */
+  public static Page ofText(OutlineWriter text) {
+    return new Page(text, new XmlNode("unused"), Times.UTC);
+  }
+
+  /** Creates a page that has only XML, which is added to the given element. */
+  public static Page ofXml(XmlNode xml, Times times) {
+    return new Page(new OutlineWriter(line -> {}), xml, times);
   }
 
   /** Begins a section, which the caller ends in {@link #text}. */
@@ -56,7 +63,7 @@ public final class Page {
   }
 
   /** Writes a section of lines, unless there are none. */
-  void list(String title, List<String> lines) {
+  public void list(String title, List<String> lines) {
     if (!lines.isEmpty()) {
       begin(title);
       lines.forEach(text::item);

@@ -1,39 +1,32 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.Activity;
-import io.rulemaker.analysis.report.DisplayNames;
-import io.rulemaker.analysis.report.MaskedProbes;
-import io.rulemaker.analysis.report.NodeListFormatter;
-import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.PrimitiveStatusFormatter;
-import io.rulemaker.analysis.report.ResourceListFormatter;
+import io.rulemaker.analysis.report.HtmlOutline.Span;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Group;
-import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes resources as text: one line for a primitive, and a nested list for the others. */
+/**
+ * Writes resources as text: a line for a primitive, and a nested list for others (SO-10 to SO-20).
+ */
 public final class ResourceText {
   private final View view;
   private final MaskedProbes maskedProbes;
   private final PrimitiveStatusFormatter formatter;
 
   public ResourceText(View view) {
-    this(view, new MaskedProbes(view.cluster(), ResultText::ofExitCode));
+    this(view, new MaskedProbes(view.cluster(), view::exitText));
   }
 
   private ResourceText(View view, MaskedProbes maskedProbes) {
     this.view = view;
     this.maskedProbes = maskedProbes;
-    this.formatter =
-        new PrimitiveStatusFormatter(maskedProbes, view.shows(Show.PENDING), view.unknown());
+    this.formatter = new PrimitiveStatusFormatter(view, maskedProbes);
   }
 
   /** Writes the top-level resources as items of the current list; false if there are none. */
@@ -95,27 +88,8 @@ public final class ResourceText {
 
   /** Returns the status line of a primitive. */
   public String line(Primitive resource) {
-    return line(
+    return formatter.line(
         resource, DisplayNames.shown(resource), PrimitiveStatusFormatter.displayedNode(resource));
-  }
-
-  private String line(Primitive resource, String name, Node location) {
-    boolean several = resource.seen.activeOn.size() > 1;
-    boolean withoutNode = view.shows(Show.WITHOUT_NODE);
-    Node node = several || withoutNode ? null : location;
-    List<String> flags = formatter.flags(resource, node);
-    flags.replaceAll(flag -> flag.equals("maintenance") ? "unmanaged" : flag);
-    String line =
-        formatter.withoutFlags(resource, name, node) + ResourceListFormatter.suffix(flags);
-    String description = resource.config.definition().get("description");
-    if (description != null && (several || withoutNode)) {
-      line += " " + description;
-    }
-    if (several && !withoutNode) {
-      List<String> names = resource.seen.activeOn.stream().map(each -> each.name).toList();
-      line += " " + NodeListFormatter.bracketed(names);
-    }
-    return line;
   }
 
   private void writeGroup(Group group, OutlineWriter out) {
@@ -135,8 +109,8 @@ public final class ResourceText {
     if (members.isEmpty()) {
       return;
     }
-    flags.addAll(collectiveFlags(group));
-    out.begin("Resource Group: " + group.id + ResourceListFormatter.suffix(flags));
+    flags.addAll(collectiveFlags(view, group));
+    out.begin("Resource Group: " + group.id + suffix(flags));
     if (view.shows(Show.BRIEF)) {
       new AgentCounts(view.with(Show.INACTIVE)).write(members, out);
     } else {
@@ -145,15 +119,25 @@ public final class ResourceText {
     out.end();
   }
 
-  static List<String> collectiveFlags(Resource resource) {
-    List<String> flags = new ArrayList<>();
-    if (!resource.isManaged()) {
-      flags.add("unmanaged");
-    }
-    if (isDisabled(resource)) {
-      flags.add("disabled");
+  /** Returns the status flags of a group or clone, such as "disabled" or "unmanaged". */
+  static List<String> collectiveFlags(View view, Resource resource) {
+    List<String> flags = new ArrayList<>(managementFlag(view, resource));
+    if (view.shows(Show.NATIVE) ? resource.config.disabled() : isDisabled(resource)) {
+      flags.add(view.shows(Show.NATIVE) ? 0 : flags.size(), "disabled");
     }
     return flags;
+  }
+
+  private static List<String> managementFlag(View view, Resource resource) {
+    if (view.shows(Show.NATIVE) && resource.seen.maintenance()) {
+      return List.of("maintenance");
+    }
+    return resource.isManaged() ? List.of() : List.of("unmanaged");
+  }
+
+  /** Formats flags in parentheses after a space; empty if there are none. */
+  static String suffix(List<String> flags) {
+    return flags.isEmpty() ? "" : " (" + String.join(", ", flags) + ")";
   }
 
   static boolean isDisabled(Resource resource) {
@@ -167,15 +151,17 @@ public final class ResourceText {
     if (replicas.isEmpty()) {
       return;
     }
+    String description = bundle.config.definition().get("description");
     boolean isSet = bundle.replicas.size() > 1;
     out.begin(
-        "Container bundle%s: %s [%s]%s%s"
+        "Container bundle%s: %s [%s]%s%s%s"
             .formatted(
                 isSet ? " set" : "",
                 bundle.id,
                 bundle.settings().image(),
                 bundle.isUnique() ? " (unique)" : "",
-                bundle.isManaged() ? "" : " (unmanaged)"));
+                description != null && view.shows(Show.NATIVE) ? " (" + description + ")" : "",
+                suffix(managementFlag(view, bundle))));
     for (Bundle.Replica replica : replicas) {
       if (view.shows(Show.IMPLICIT) || !view.selection().names(bundle)) {
         if (isSet) {
@@ -203,7 +189,7 @@ public final class ResourceText {
   private String line(Bundle.Replica replica) {
     Primitive container = replica.container();
     String name = Objects.requireNonNullElse(replica.connection(), container).id;
-    return line(
+    return formatter.line(
         Objects.requireNonNullElse(replica.instance(), container),
         replica.ipAddress() == null ? name : name + " (" + replica.ipAddress() + ")",
         container.currentNode());

@@ -1,8 +1,8 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
 import java.util.Set;
 
-/** Writes the sections that {@code crm_mon} and {@code crm_simulate} have in common. */
+/** Writes the sections that the status of a running cluster and of a simulation have in common. */
 public final class StatusSections {
   private StatusSections() {}
 
@@ -15,13 +15,28 @@ public final class StatusSections {
       new ResourceSection(view, page).write();
     }
     if (sections.contains(Section.ATTRIBUTES)) {
-      new NodeSection(view, page).writeAttributes();
+      new AttributeSection(view, page).write();
     }
     if (sections.contains(Section.OPERATIONS) || sections.contains(Section.FAILCOUNTS)) {
       new HistorySection(view, page, sections.contains(Section.OPERATIONS)).write();
     }
     if (sections.contains(Section.FAILURES)) {
       new FailureSection(view, page).write();
+    }
+  }
+
+  /**
+   * Writes the banner and instance counts that precede the status (SO-4, SO-5), followed by an
+   * empty line if anything was written.
+   */
+  public static void writeHeader(View view, OutlineWriter out) {
+    if (SummarySection.writeBanner(view, out)) {
+      out.spacer();
+    }
+    InstanceCounts counts = InstanceCounts.of(view.cluster());
+    if (counts.hasDisabledOrBlocked()) {
+      out.note(counts.toString());
+      out.spacer();
     }
   }
 }

@@ -11,13 +11,12 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the text status report (SO-2 to SO-19, SO-46). */
-class StatusReportTest {
+class StatusSectionsTest {
   private static final String UP = "in_ccm='true' crmd='online' join='member' expected='member'";
   private static final String DUMMY = " class='ocf' provider='heartbeat' type='Dummy'";
 
@@ -68,7 +67,7 @@ class StatusReportTest {
     options = "<nvpair id='o2' name='maintenance-mode' value='true'/>";
     resources = primitive("a", meta("target-role", "Stopped"));
     List<String> lines = new ArrayList<>();
-    new StatusReport(cluster(), true, Set.of()).writeHeader(new OutlineWriter(lines::add));
+    StatusSections.writeHeader(View.ofNative(cluster()), new OutlineWriter(lines::add));
     assertEquals(
         List.of(
             "",
@@ -149,9 +148,10 @@ class StatusReportTest {
                         + "</instance_attributes></transient_attributes><lrm ")
             + state("2", "n2", "");
     List<String> lines = new ArrayList<>();
-    EnumSet<StatusReport.Section> sections =
-        EnumSet.of(StatusReport.Section.MIGRATION_SUMMARY, StatusReport.Section.FAILED_ACTIONS);
-    new StatusReport(cluster(), true, sections).write(new OutlineWriter(lines::add));
+    StatusSections.write(
+        View.ofNative(cluster()),
+        Page.ofText(new OutlineWriter(lines::add)),
+        Set.of(Section.FAILCOUNTS, Section.FAILURES));
     String text = String.join("\n", lines);
     assertEquals(
         """
@@ -162,6 +162,27 @@ class StatusReportTest {
         Failed Resource Actions:
           * a_monitor_10000 on n1 'Error occurred' (1): call=3, status='Done', exitreason='gone'""",
         text.substring(text.indexOf("Migration")));
+  }
+
+  @Test
+  void listsFailCountOfCloneOnceEvenWithoutHistory() throws CibException {
+    resources = "<clone id='c'>" + primitive("a", "") + "</clone>";
+    status =
+        state("1", "n1", "")
+            .replace(
+                "<lrm ",
+                "<transient_attributes id='1'><instance_attributes id='s'>"
+                    + "<nvpair id='s1' name='fail-count-a#monitor_10000' value='3'/>"
+                    + "</instance_attributes></transient_attributes><lrm ");
+    List<String> lines = new ArrayList<>();
+    Page page = Page.ofText(new OutlineWriter(lines::add));
+    StatusSections.write(View.ofNative(cluster()), page, Set.of(Section.FAILCOUNTS));
+    assertEquals(
+        List.of(
+            "Migration Summary:",
+            "  * Node: n1:",
+            "    * a: migration-threshold=1000000 fail-count=3"),
+        lines);
   }
 
   private static String primitive(String id, String content) {
@@ -223,7 +244,11 @@ class StatusReportTest {
     List<String> lines = new ArrayList<>();
     OutlineWriter out = new OutlineWriter(lines::add);
     out.begin("Status");
-    new StatusReport(cluster(), showPending, Set.of()).write(out);
+    View view = View.of(cluster(), Show.NATIVE, Show.INACTIVE, Show.FAILURE_FIELDS);
+    StatusSections.write(
+        showPending ? view.with(Show.PENDING) : view,
+        Page.ofText(out),
+        Set.of(Section.NODES, Section.RESOURCES));
     return String.join("\n", lines.subList(1, lines.size())).indent(-2);
   }
 

@@ -1,6 +1,6 @@
 package io.rulemaker.analysis.report;
 
-import io.rulemaker.cib.Element;
+import io.rulemaker.analysis.report.HtmlOutline.Span;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.model.Cluster;
@@ -9,54 +9,59 @@ import io.rulemaker.scheduler.model.Primitive;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
-/** Formats the attributes of online nodes, omitting the cluster's internal attributes (SO-46). */
-public final class NodeAttributeFormatter {
+/** Writes the attributes of online nodes, omitting the cluster's internal attributes (SO-46). */
+record AttributeSection(View view, Page page) {
   /** The name prefixes of internal attributes. */
   private static final List<String> HIDDEN =
       List.of("fail-count-", "last-failure-", "shutdown", "terminate", "standby", "#");
 
-  private NodeAttributeFormatter() {}
-
-  static void write(Cluster cluster, OutlineWriter out) {
-    Map<String, Integer> expectedConnectivity = expectedConnectivity(cluster);
-    List<Node> nodes = cluster.nodes.stream().filter(node -> !shown(node).isEmpty()).toList();
+  void write() {
+    List<Node> nodes = view.nodes().stream().filter(node -> !shown(node).isEmpty()).toList();
     if (nodes.isEmpty()) {
       return;
     }
-    out.spacer();
-    out.begin("Node Attributes");
+    Map<String, Integer> expected = expectedConnectivity(view.cluster());
+    page.begin("Node Attributes");
+    XmlNode list = page.xml.add("node_attributes");
     for (Node node : nodes) {
-      out.begin("Node: " + node.name);
+      page.beginNode(NodeSection.name(view, node));
+      XmlNode xml = list.add("node").set("name", node.name);
       shown(node)
-          .forEach((name, value) -> out.item(text(name, value, expectedConnectivity.get(name))));
-      out.end();
+          .forEach(
+              (name, value) -> {
+                Integer full = runsPing(node) ? expected.get(name) : null;
+                writeAttribute(name, value, full);
+                xml.add("attribute").set("name", name).set("value", value).set("expected", full);
+              });
+      page.text.end();
     }
-    out.end();
+    page.text.end();
   }
 
-  /** Builds the {@code node_attributes} element of the {@code crm_mon} XML format. */
-  static Element xml(Cluster cluster) {
-    Map<String, Integer> expectedConnectivity = expectedConnectivity(cluster);
-    Element list = new Element("node_attributes");
-    for (Node node : cluster.nodes) {
-      Map<String, String> shown = shown(node);
-      if (!shown.isEmpty()) {
-        Element entry = list.add(new Element("node").set("name", node.name));
-        for (String name : shown.keySet()) {
-          entry
-              .add(new Element("attribute").set("name", name).set("value", shown.get(name)))
-              .set("expected", Objects.toString(expectedConnectivity.get(name), null));
-        }
-      }
+  private void writeAttribute(String name, String value, Integer expected) {
+    int reached = Integers.parse(value, 0);
+    if (!page.isHtml()) {
+      page.text.item(text(name, value, expected));
+    } else if (expected == null) {
+      page.text.item(name + ": " + value);
+    } else if (reached >= Math.max(1, expected)) {
+      page.item(List.of(Span.plain(name + ": " + value)));
+    } else {
+      String state = reached <= 0 ? "lost)" : "degraded -- expected " + expected;
+      page.item(List.of(Span.plain(name + ": " + value), Span.bold("(connectivity is " + state)));
     }
-    return list;
+  }
+
+  private static boolean runsPing(Node node) {
+    return node.active.stream()
+        .map(resource -> resource.config.agent().type())
+        .anyMatch(type -> "ping".equals(type) || "pingd".equals(type));
   }
 
   /** Returns the displayed attributes of a node, sorted by name. */
-  public static Map<String, String> shown(Node node) {
+  private static Map<String, String> shown(Node node) {
     if (!node.online()) {
       return Map.of();
     }
@@ -66,7 +71,7 @@ public final class NodeAttributeFormatter {
   }
 
   /** Returns the line of an attribute; the expected connectivity may be null. */
-  public static String text(String name, String value, Integer expected) {
+  private static String text(String name, String value, Integer expected) {
     String line = String.format("%-32s\t: %-10s", name, value);
     if (expected == null) {
       return line;
@@ -81,7 +86,7 @@ public final class NodeAttributeFormatter {
   }
 
   /** Returns the value that each ping attribute has when all of its target hosts are reachable. */
-  public static Map<String, Integer> expectedConnectivity(Cluster cluster) {
+  private static Map<String, Integer> expectedConnectivity(Cluster cluster) {
     Map<String, Integer> expected = new HashMap<>();
     for (Primitive primitive : cluster.primitives()) {
       String type = primitive.config.agent().type();

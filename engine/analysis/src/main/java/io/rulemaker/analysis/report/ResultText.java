@@ -1,4 +1,4 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.value.ExitText;
 import java.util.List;

@@ -1,23 +1,28 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.FailureFormatter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
-import io.rulemaker.tools.common.Times;
-import io.rulemaker.tools.common.XmlNode;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes the failed resource actions. */
+/** Writes the failed resource actions (SO-46). */
 public record FailureSection(View view, Page page) {
   private static final Pattern KEY = Pattern.compile("(.+?)_(migrate_to|migrate_from|[^_]*)_\\d+");
 
+  /** Returns the failed operations, except for masked probes. */
+  public static List<FailedOperationEntry> failures(Cluster cluster) {
+    return cluster.failedOperations.stream()
+        .filter(failed -> !MaskedProbes.isMasked(failed.xml()))
+        .toList();
+  }
+
   public void write() {
     List<FailedOperationEntry> failures =
-        FailureFormatter.failures(view.cluster()).stream().filter(this::isSelected).toList();
+        failures(view.cluster()).stream().filter(this::isSelected).toList();
     if (!failures.isEmpty()) {
       page.list(
           "Failed Resource Actions",
@@ -57,7 +62,7 @@ public record FailureSection(View view, Page page) {
       line.append(" returned '%s'".formatted(result(entry)));
       line.append(reason.isEmpty() ? "" : " (" + reason + ")");
     } else {
-      line.append(" could not be executed (").append(ResultText.ofState(state(entry)));
+      line.append(" could not be executed (").append(view.stateText(state(entry)));
       line.append(reason.isEmpty() ? ")" : ": " + reason + ")");
     }
     if (entry.has("last-rc-change")) {
@@ -67,8 +72,8 @@ public record FailureSection(View view, Page page) {
     return line + (took > 0 ? " after " + ResultText.ofDuration(took) : "");
   }
 
-  private static String result(Element entry) {
-    return ResultText.ofExitCode(HistorySection.exitCode(entry));
+  private String result(Element entry) {
+    return view.exitText(HistorySection.exitCode(entry));
   }
 
   private String fields(FailedOperationEntry failure) {
@@ -82,9 +87,12 @@ public record FailureSection(View view, Page page) {
                     result(entry),
                     HistorySection.exitCode(entry),
                     entry.get("call-id", "unknown"),
-                    ResultText.ofState(state(entry))));
+                    view.stateText(state(entry))));
     if (!entry.get("exit-reason", "").isEmpty()) {
       line.append(", exitreason='").append(entry.get("exit-reason")).append('\'');
+    }
+    if (view.shows(Show.NATIVE) && Times.read(entry, "last-rc-change") == 0) {
+      return line.toString();
     }
     if (entry.has("last-rc-change")) {
       String time = page.times.calendar(Times.read(entry, "last-rc-change"));
@@ -98,16 +106,16 @@ public record FailureSection(View view, Page page) {
 
   private void addXml(FailedOperationEntry failure, XmlNode xml) {
     Element entry = failure.xml();
-    xml.set(entry.has("operation_key") ? "op_key" : "id", failure.key())
+    xml.set(entry.has("operation_key") || view.shows(Show.NATIVE) ? "op_key" : "id", failure.key())
         .set("node", failure.node())
         .set("exitstatus", result(entry))
-        .set("exitreason", entry.get("exit-reason", "none"))
+        .set("exitreason", entry.get("exit-reason", view.shows(Show.NATIVE) ? "" : "none"))
         .set("exitcode", HistorySection.exitCode(entry))
         .set("call", entry.get("call-id"))
-        .set("status", ResultText.ofState(state(entry)));
+        .set("status", view.stateText(state(entry)));
     long changed = Times.read(entry, "last-rc-change");
-    if (changed > 0) {
-      xml.set("last-rc-change", page.times.iso(changed))
+    if (changed > 0 || view.shows(Show.NATIVE)) {
+      xml.set("last-rc-change", changed > 0 ? page.times.iso(changed) : null)
           .set("queued", entry.get("queue-time"))
           .set("exec", entry.get("exec-time"))
           .set("interval", entry.get("interval", "0"))

@@ -1,6 +1,5 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.DisplayNames;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
@@ -11,13 +10,14 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.FailCounts;
-import io.rulemaker.tools.common.Times;
-import io.rulemaker.tools.common.XmlNode;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +54,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
 
   private void writeNode(Node node, Element state, Map<String, Primitive> byName, XmlNode list) {
     XmlNode xml = null;
-    for (Element history : state.descendants("lrm_resource")) {
+    for (Element history : histories(node, state)) {
       Primitive resource = byName.get(history.id());
       if (resource != null && isSelected(resource) && isShown(resource, node, history)) {
         if (xml == null) {
@@ -69,15 +69,31 @@ public record HistorySection(View view, Page page, boolean withOperations) {
     }
   }
 
+  /** Returns a node's histories. The native commands also list a fail count that has none. */
+  private List<Element> histories(Node node, Element state) {
+    List<Element> histories = new ArrayList<>(state.descendants("lrm_resource"));
+    if (view.shows(Show.NATIVE) && !node.failures().isEmpty()) {
+      Set<String> ids = new HashSet<>();
+      histories.forEach(history -> ids.add(InstanceIds.stripInstanceNumber(history.id())));
+      for (Primitive primitive : view.cluster().primitives()) {
+        if (ids.add(InstanceIds.stripInstanceNumber(primitive.id))) {
+          histories.add(new Element("lrm_resource").set("id", DisplayNames.shown(primitive)));
+        }
+      }
+    }
+    return histories;
+  }
+
   private boolean isSelected(Primitive resource) {
     Resource root = resource.rootIncludingBundle();
     return view.selection().covers(root instanceof Group ? resource : root);
   }
 
   private boolean isShown(Primitive resource, Node node, Element history) {
+    boolean failed = FailCounts.recorded(resource, node).count() > 0;
     return withOperations
-        ? !operations(history).isEmpty()
-        : FailCounts.recorded(resource, node).count() > 0;
+        ? !operations(history).isEmpty() || (failed && view.shows(Show.NATIVE))
+        : failed;
   }
 
   private void writeResource(Primitive resource, Node node, Element history, XmlNode xml) {
@@ -129,7 +145,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
 
   private void writeOperation(Element entry, XmlNode xml) {
     int code = exitCode(entry);
-    String result = ResultText.ofExitCode(code);
+    String result = view.exitText(code);
     Map<String, String> values = new LinkedHashMap<>();
     if (!entry.get("interval", "0").equals("0")) {
       values.put("interval", entry.get("interval") + "ms");
@@ -148,7 +164,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
     values.forEach(xml::set);
     StringBuilder details = new StringBuilder();
     values.forEach((name, value) -> details.append(" %s=\"%s\"".formatted(name, value)));
-    if (view.shows(Show.TIMING)) {
+    if (view.shows(Show.TIMING) || (view.shows(Show.NATIVE) && code != 0)) {
       details.append(" rc=%d (%s)".formatted(code, result));
     }
     page.text.item(

@@ -1,7 +1,5 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.Activity;
-import io.rulemaker.analysis.report.DisplayNames;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
@@ -49,7 +47,7 @@ public record Selection(Set<String> nodes, Set<String> resources) {
     return new Selection(nodes, null);
   }
 
-  boolean hasNode(String name) {
+  public boolean hasNode(String name) {
     return nodes == null || nodes.contains(name);
   }
 

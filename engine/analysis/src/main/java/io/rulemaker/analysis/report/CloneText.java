@@ -1,23 +1,22 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.Activity;
-import io.rulemaker.analysis.report.CloneStatusFormatter;
-import io.rulemaker.analysis.report.MaskedProbes;
-import io.rulemaker.analysis.report.NodeListFormatter;
-import io.rulemaker.analysis.report.OutlineWriter;
-import io.rulemaker.analysis.report.ResourceListFormatter;
 import io.rulemaker.cib.value.NaturalOrder;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes a clone: unusual instances on their own lines, and the others as lists of nodes. */
+/**
+ * Writes a clone: unusual instances on their own lines, and the others as lists of nodes (SO-17 to
+ * SO-19).
+ */
 record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
 
   void write(Clone clone, OutlineWriter out) {
@@ -38,7 +37,7 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
     }
     Map<String, List<String>> lists = new LinkedHashMap<>();
     lists.put("Promoted", promoted);
-    lists.put(CloneStatusFormatter.startedLabel(clone), started);
+    lists.put(startedLabel(clone), started);
     if (listsStopped(clone) && clone.settings.max() > promoted.size() + started.size()) {
       lists.putAll(stopped(clone));
     }
@@ -57,7 +56,7 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
     return NodeListFormatter.bracketed(names.stream().sorted(NaturalOrder.INSTANCE).toList());
   }
 
-  private static String title(Clone clone) {
+  private String title(Clone clone) {
     List<String> flags = new ArrayList<>();
     if (clone.config.promotable()) {
       flags.add("promotable");
@@ -65,9 +64,9 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
     if (clone.isUnique()) {
       flags.add("unique");
     }
-    flags.addAll(ResourceText.collectiveFlags(clone));
+    flags.addAll(ResourceText.collectiveFlags(view, clone));
     return "Clone Set: %s [%s]%s"
-        .formatted(clone.id, clone.settings.child().id(), ResourceListFormatter.suffix(flags));
+        .formatted(clone.id, clone.settings.child().id(), ResourceText.suffix(flags));
   }
 
   private boolean hasOwnLine(Clone clone, Resource instance) {
@@ -86,6 +85,7 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
     List<Node> nodes = nodes(instance);
     return instance.primitives().stream()
             .anyMatch(part -> part.seen.removed() || part.hasFailed() || !part.isManaged())
+        || instance.primitives().stream().anyMatch(view.unknown()::covers)
         || !Activity.isFullyActive(instance)
         || nodes.size() != 1
         || (!nodes.get(0).online() && nodes.get(0).unclean());
@@ -105,18 +105,53 @@ record CloneText(View view, MaskedProbes maskedProbes, ResourceText instances) {
   /** Returns the selected nodes without an active instance, by status. */
   private Map<String, List<String>> stopped(Clone clone) {
     List<Node> occupied =
-        nodes(clone).stream().filter(node -> node.online() || clone.isManaged()).toList();
-    boolean disabled = CloneStatusFormatter.targetRole(clone) == Role.STOPPED;
+        nodes(clone).stream()
+            .filter(node -> node.online() || clone.isManaged() || view.shows(Show.NATIVE))
+            .toList();
+    boolean disabled = targetRole(clone) == Role.STOPPED;
     Map<String, List<String>> lists = new TreeMap<>();
-    for (Node node : CloneStatusFormatter.candidates(clone)) {
+    for (Node node : candidates(clone)) {
       if (!occupied.contains(node) && view.selection().hasNode(node.name)) {
-        String masked = CloneStatusFormatter.maskedText(maskedProbes, clone, node);
+        String masked = maskedText(clone, node);
         String reason = masked == null && disabled ? "disabled" : masked;
         String status = reason == null ? "Stopped" : "Stopped (" + reason + ")";
-        boolean known = !view.unknown().mayHold(node, clone);
+        boolean known = !view.unknown().stale() && !view.unknown().mayHold(node, clone);
         lists.computeIfAbsent(known ? status : "UNKNOWN", key -> new ArrayList<>()).add(node.name);
       }
     }
     return lists;
+  }
+
+  /** Returns the label of the instances that are active but not promoted. */
+  private static String startedLabel(Clone clone) {
+    if (!clone.config.promotable()) {
+      return "Started";
+    }
+    return targetRole(clone) == Role.UNPROMOTED ? "Unpromoted (target-role)" : "Unpromoted";
+  }
+
+  /** Returns the clone's eligible nodes or, if it has none, the nodes where its state is known. */
+  private static Collection<Node> candidates(Clone clone) {
+    List<Node> eligible = clone.eligibleNodes();
+    return eligible.isEmpty() ? clone.seen.knownOn : eligible;
+  }
+
+  /**
+   * Returns why the clone's probe found that it cannot run on a node, or null if there is no such
+   * probe. Always null for a cloned group, because probes are recorded for its members.
+   */
+  private String maskedText(Clone clone, Node node) {
+    return !clone.instances.isEmpty() && clone.instances.get(0) instanceof Primitive primitive
+        ? maskedProbes.text(primitive, node)
+        : null;
+  }
+
+  /** Returns the target role of the clone, falling back to that of its first instance. */
+  static Role targetRole(Clone clone) {
+    String role = clone.config.meta("target-role");
+    if (role == null && !clone.instances.isEmpty()) {
+      role = clone.instances.get(0).config.meta("target-role");
+    }
+    return Role.parse(role).orElse(Role.UNKNOWN);
   }
 }

@@ -1,24 +1,19 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
-import io.rulemaker.analysis.report.HealthStatus;
-import io.rulemaker.analysis.report.NodeAttributeFormatter;
-import io.rulemaker.analysis.report.NodeListFormatter;
-import io.rulemaker.cib.value.Integers;
+import io.rulemaker.analysis.report.HtmlOutline.Span;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.tools.common.XmlNode;
-import io.rulemaker.tools.status.HtmlOutline.Span;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes the node list and the node attributes. */
+/** Writes the node list. Nodes in a special state get their own line (SO-6 to SO-8). */
 public record NodeSection(View view, Page page) {
 
   public void write() {
-    XmlNode xml = page.xml.add("nodes");
+    page.xml.add(xml(view));
     if (view.nodes().isEmpty()) {
       return;
     }
@@ -26,7 +21,6 @@ public record NodeSection(View view, Page page) {
     ResourceText resources = new ResourceText(view.with(Show.WITHOUT_NODE));
     Map<NodeListFormatter.Label, List<String>> lists = new EnumMap<>(NodeListFormatter.Label.class);
     for (Node node : view.nodes()) {
-      addXml(node, xml);
       NodeListFormatter.Label label = NodeListFormatter.label(node);
       if (page.text instanceof HtmlOutline html) {
         writeHtml(node, resources, html);
@@ -34,6 +28,7 @@ public record NodeSection(View view, Page page) {
         writeWithResources(node, resources);
       } else if (view.shows(Show.DETAIL)
           || NodeListFormatter.hasOwnLine(node)
+          || view.unknown().contradicts(node)
           || health(node) != HealthStatus.GREEN) {
         page.text.item(line(node));
       } else if (label != null) {
@@ -114,7 +109,7 @@ public record NodeSection(View view, Page page) {
         .formatted(
             NodeListFormatter.kind(node),
             name(view, node),
-            NodeListFormatter.state(node),
+            NodeListFormatter.state(node, view.unknown()),
             health(node).suffix(),
             featureSet == null ? "" : ", feature set " + featureSet);
   }
@@ -139,7 +134,14 @@ public record NodeSection(View view, Page page) {
         : null;
   }
 
-  private void addXml(Node node, XmlNode list) {
+  /** Returns the {@code nodes} element. */
+  public static XmlNode xml(View view) {
+    XmlNode list = new XmlNode("nodes");
+    view.nodes().forEach(node -> addXml(view, node, list));
+    return list;
+  }
+
+  private static void addXml(View view, Node node, XmlNode list) {
     XmlNode xml =
         list.add("node")
             .set("name", node.name)
@@ -150,7 +152,7 @@ public record NodeSection(View view, Page page) {
             .set("maintenance", node.maintenance())
             .set("pending", node.pending())
             .set("unclean", node.unclean())
-            .set("health", health(node).name().toLowerCase(Locale.ROOT))
+            .set("health", HealthStatus.of(view.cluster(), node).name().toLowerCase(Locale.ROOT))
             .set("feature_set", featureSet(node))
             .set("shutdown", node.shuttingDown())
             .set("expected_up", node.expectedUp())
@@ -161,51 +163,5 @@ public record NodeSection(View view, Page page) {
     if (view.shows(Show.BY_NODE)) {
       view.resourcesOn(node).forEach(resource -> new ResourceXml(view).add(resource, xml));
     }
-  }
-
-  public void writeAttributes() {
-    List<Node> nodes =
-        view.nodes().stream()
-            .filter(node -> !NodeAttributeFormatter.shown(node).isEmpty())
-            .toList();
-    if (nodes.isEmpty()) {
-      return;
-    }
-    Map<String, Integer> expected = NodeAttributeFormatter.expectedConnectivity(view.cluster());
-    page.begin("Node Attributes");
-    XmlNode list = page.xml.add("node_attributes");
-    for (Node node : nodes) {
-      page.beginNode(name(view, node));
-      XmlNode xml = list.add("node").set("name", node.name);
-      NodeAttributeFormatter.shown(node)
-          .forEach(
-              (name, value) -> {
-                Integer full = runsPing(node) ? expected.get(name) : null;
-                writeAttribute(name, value, full);
-                xml.add("attribute").set("name", name).set("value", value).set("expected", full);
-              });
-      page.text.end();
-    }
-    page.text.end();
-  }
-
-  private void writeAttribute(String name, String value, Integer expected) {
-    int reached = Integers.parse(value, 0);
-    if (!page.isHtml()) {
-      page.text.item(NodeAttributeFormatter.text(name, value, expected));
-    } else if (expected == null) {
-      page.text.item(name + ": " + value);
-    } else if (reached >= Math.max(1, expected)) {
-      page.item(List.of(Span.plain(name + ": " + value)));
-    } else {
-      String state = reached <= 0 ? "lost)" : "degraded -- expected " + expected;
-      page.item(List.of(Span.plain(name + ": " + value), Span.bold("(connectivity is " + state)));
-    }
-  }
-
-  private static boolean runsPing(Node node) {
-    return node.active.stream()
-        .map(resource -> resource.config.agent().type())
-        .anyMatch(type -> "ping".equals(type) || "pingd".equals(type));
   }
 }

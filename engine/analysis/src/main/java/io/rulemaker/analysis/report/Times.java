@@ -1,30 +1,31 @@
-package io.rulemaker.tools.common;
+package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
-import io.rulemaker.scheduler.model.LocalTime;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Formats epoch seconds in the caller's time zone. */
-public record Times(ZoneId zone) {
+/**
+ * Formats epoch seconds in a time zone.
+ *
+ * @param isoOnly whether {@link #calendar(long)} also uses the format of {@link #iso}
+ */
+public record Times(ZoneId zone, boolean isoOnly) {
+  /** The format of the native commands. */
+  public static final Times UTC = new Times(ZoneOffset.UTC, true);
+
   private static final DateTimeFormatter CALENDAR =
       DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss uuuu", Locale.US);
   private static final DateTimeFormatter ISO = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
 
-  /** Uses the zone that {@code TZ} names, or else that of this machine. */
-  public static Times of(CallingProcess process) {
-    return new Times(
-        process.variable("TZ").flatMap(LocalTime::parse).orElseGet(ZoneId::systemDefault));
-  }
-
   /** Formats a time such as {@code Mon Jan 12 08:00:00 2026}. */
   public String calendar(long seconds) {
-    return CALENDAR.format(Instant.ofEpochSecond(seconds).atZone(zone));
+    return isoOnly ? iso(seconds) : CALENDAR.format(Instant.ofEpochSecond(seconds).atZone(zone));
   }
 
   /** Formats an ISO 8601 instant like {@link #calendar(long)}. Other text is returned unchanged. */

@@ -1,4 +1,4 @@
-package io.rulemaker.tools.common;
+package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
 import java.util.ArrayList;
@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An element of a tool's XML output. Unlike an element of the CIB, it can contain text. */
+/** An element of XML output. Unlike an element of the CIB, it can contain text. */
 public final class XmlNode {
   private final String name;
   private final Map<String, String> attributes = new LinkedHashMap<>();
@@ -23,6 +23,14 @@ public final class XmlNode {
     element.forEachAttribute(node::set);
     element.children().forEach(child -> node.add(of(child)));
     return node;
+  }
+
+  /** Returns a deep copy without the text. */
+  public Element toElement() {
+    Element element = new Element(name);
+    attributes.forEach(element::set);
+    children.forEach(child -> element.add(child.toElement()));
+    return element;
   }
 
   /** Sets an attribute unless the value is null, and returns this element. */

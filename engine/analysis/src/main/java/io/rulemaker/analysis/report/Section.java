@@ -1,4 +1,4 @@
-package io.rulemaker.tools.status;
+package io.rulemaker.analysis.report;
 
 /** The sections of the status. */
 public enum Section {
