@@ -9,7 +9,6 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
-import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader.Status;
@@ -23,15 +22,14 @@ import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.simulate.OutputFiles;
-import io.rulemaker.tools.simulate.SchedulerProfiler;
 import io.rulemaker.tools.simulate.SimulateOptions;
+import io.rulemaker.tools.simulate.Simulator;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -109,10 +107,11 @@ final class SimulateCommand implements Callable<Integer> {
     }
     checks.exclusive("--xml-file", "--xml-pipe", "--live");
     checks.onlyIf(stages.profile != null, "with --profile", "--repeat");
+    Simulator simulator = new Simulator(stages, shown, changes, files, input.time);
     if (stages.profile != null) {
       checks.alone("--profile", "--repeat", "--policy", "--verbose", "--output-as", "--json");
-      Scheduler scheduler = new Scheduler(EffectivePolicies.of(List.of(), input.policies));
-      profile(new SchedulerProfiler(scheduler.forSanitizedInput(), stages.repeat));
+      output.show(
+          simulator.profile(policies(), Path.of(""), Comparator.naturalOrder(), output::progress));
       return ExitCodes.OK;
     }
     if (stages.inPlace && (input.pipe || source() == null)) {
@@ -120,9 +119,18 @@ final class SimulateCommand implements Callable<Integer> {
           "--in-place requires an input file; specify it with --xml-file");
     }
     Element cib = read();
-    OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0, OutputFile::write);
+    OutputFiles outputs = simulator.outputs(OutputFile::write);
+    SimulationJson json = new SimulationJson(shown.scores, console::error);
+    SimulationListener report =
+        output.isText()
+            ? new SimulationPrinter(console::line, console::error, shown.printed())
+            : json;
+    Simulation simulation =
+        simulator.simulation(
+            policies(), Cibs.nowSeconds(), new PolicyAdvice(console), outputs, report);
     try {
-      Simulation.Result result = simulate(cib, outputs);
+      Simulation.Result result = simulation.run(cib);
+      output.show(json.document());
       outputs.finished(result.cib(), stages.inPlace ? source() : null);
       return result.valid() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     } catch (CibException e) {
@@ -160,38 +168,7 @@ final class SimulateCommand implements Callable<Integer> {
     return file == null || file.isEmpty() ? null : Path.of(file);
   }
 
-  private Simulation.Result simulate(Element cib, OutputFiles outputs) throws CibException {
-    if (!output.isText()) {
-      SimulationJson json = new SimulationJson(shown.scores, console::error);
-      Simulation.Result result = run(cib, outputs, json);
-      output.show(json.document());
-      return result;
-    }
-    return run(cib, outputs, new SimulationPrinter(console::line, console::error, shown.printed()));
-  }
-
-  private Simulation.Result run(Element cib, OutputFiles outputs, SimulationListener listener)
-      throws CibException {
-    Scheduler scheduler =
-        new Scheduler(EffectivePolicies.of(activePolicies, input.policies)).forSanitizedInput();
-    SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, input.time);
-    List<SimulationListener> listeners = List.of(new PolicyAdvice(console), outputs, listener);
-    return new Simulation(new SchedulerSession(scheduler), request, listeners, Cibs.nowSeconds())
-        .run(cib);
-  }
-
-  private record Timing(String file, double cpuSeconds) {}
-
-  private void profile(SchedulerProfiler profiler) throws CibException {
-    List<Timing> timings = new ArrayList<>();
-    for (Path file : SchedulerProfiler.inputs(stages.profile)) {
-      if (timings.isEmpty()) {
-        output.progress("Timings:");
-      }
-      Timing timing = new Timing(file.toString(), profiler.cpuSeconds(file));
-      timings.add(timing);
-      output.progress(SchedulerProfiler.line(timing.file(), timing.cpuSeconds()));
-    }
-    output.show(timings);
+  private PolicySet policies() {
+    return EffectivePolicies.of(activePolicies, input.policies);
   }
 }

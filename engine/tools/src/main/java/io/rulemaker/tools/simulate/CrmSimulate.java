@@ -3,18 +3,14 @@ package io.rulemaker.tools.simulate;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
-import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scheduler.Scheduler;
-import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.CibFile;
@@ -27,10 +23,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,7 +84,6 @@ public final class CrmSimulate extends Tool {
 
   @Override
   protected ExitStatus run() {
-
     Path directory = call.process().requireOwnProcess();
     if (stages.profile != null) {
       profile(directory);
@@ -109,26 +106,27 @@ public final class CrmSimulate extends Tool {
     return simulate(cib, ConfiguredPolicies.enabled(cib));
   }
 
-  private void profile(Path workingDirectory) {
-    Scheduler scheduler = new Scheduler(EffectivePolicies.of(List.of())).forSanitizedInput();
-    SchedulerProfiler profiler = new SchedulerProfiler(scheduler, stages.repeat);
-    List<Path> inputs = SchedulerProfiler.inputs(workingDirectory.resolve(stages.profile));
-    if (inputs.isEmpty()) {
-      return;
-    }
-    output.line("Timings:");
-    XmlNode xml = output.xml().add("timings");
-    for (int i = inputs.size() - 1; i >= 0; i--) {
-      String name = stages.profile + "/" + inputs.get(i).getFileName();
-      try {
-        double seconds = profiler.cpuSeconds(inputs.get(i));
-        output.line(SchedulerProfiler.line(name, seconds));
+  private Simulator simulator() {
+    return new Simulator(stages, shown, changes, files, time);
+  }
+
+  private void profile(Path directory) {
+    try {
+      List<Simulator.Timing> timings =
+          simulator()
+              .profile(
+                  EffectivePolicies.of(List.of()),
+                  directory,
+                  Comparator.reverseOrder(),
+                  output::line);
+      XmlNode xml = timings.isEmpty() ? null : output.xml().add("timings");
+      for (Simulator.Timing timing : timings) {
         xml.add("timing")
-            .set("file", name)
-            .set("duration", String.format(Locale.ROOT, "%f", seconds));
-      } catch (CibException e) {
-        throw ExitStatus.DATAERR.exception(e.getMessage());
+            .set("file", timing.file())
+            .set("duration", String.format(Locale.ROOT, "%f", timing.cpuSeconds()));
       }
+    } catch (CibException e) {
+      throw ExitStatus.DATAERR.exception(e.getMessage());
     }
   }
 
@@ -149,27 +147,17 @@ public final class CrmSimulate extends Tool {
     if (!CibSchema.isEnabled(cib)) {
       call.process().printError(CibSchema.DISABLED + "\n");
     }
-    Scheduler scheduler = new Scheduler(EffectivePolicies.of(policies)).forSanitizedInput();
-    SimulationRequest request = SimulateOptions.request(stages, shown, changes, files, time);
     long now = Cibs.nowSeconds();
     SavedCib saved = new SavedCib(cib, now);
-    OutputFiles outputs =
-        new OutputFiles(
-            files,
-            shown.verbose.length > 0,
-            (path, parts) -> write(path, parts.collect(Collectors.joining()), saved));
-    Times times = output.times();
+    OutputFiles outputs = simulator().outputs((path, parts) -> write(path, parts, saved));
     SimulationListener report =
         output.isXml()
-            ? new SimulationXml(output, shown, request.injections(), times)
-            : new SimulationText(output, shown, times);
+            ? new SimulationXml(output, shown, changes.injections())
+            : new SimulationText(output, shown);
+    Simulation simulation =
+        simulator().simulation(EffectivePolicies.of(policies), now, saved, outputs, report);
     try {
-      Simulation.Result result =
-          new Simulation(
-                  new SchedulerSession(scheduler), request, List.of(saved, outputs, report), now)
-              .incrementingFailCounts()
-              .run(cib);
-
+      Simulation.Result result = simulation.incrementingFailCounts().run(cib);
       outputs.finished(
           result.cib(), file != null && (stages.inPlace || live) ? Path.of(file) : null);
       return result.valid() ? ExitStatus.OK : ExitStatus.ERROR;
@@ -187,10 +175,10 @@ public final class CrmSimulate extends Tool {
         .replaceFirst(" transition_id=\"1\"", " transition_id=\"0\"");
   }
 
-  private void write(Path path, String text, SavedCib saved) throws IOException {
-    String content = text;
+  private void write(Path path, Stream<String> parts, SavedCib saved) throws IOException {
+    String content = parts.collect(Collectors.joining());
     if (path.equals(files.graph)) {
-      content = olderGraph(text);
+      content = olderGraph(content);
     } else if (path.equals(files.savedInput) && !path.equals(files.savedOutput)) {
       content = CibXml.text(saved.savedInput());
     }

@@ -3,8 +3,6 @@ package io.rulemaker.tools.simulate;
 import io.rulemaker.analysis.report.Section;
 import io.rulemaker.analysis.simulate.Injections;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
-import io.rulemaker.analysis.simulate.SimulationRequest;
-import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -15,22 +13,6 @@ import picocli.CommandLine.Option;
 /** The options that {@code crm_simulate} and {@code rulemaker simulate} share (SO-38). */
 public final class SimulateOptions {
   private SimulateOptions() {}
-
-  /** Returns the simulation that the options describe; the time may be null. */
-  public static SimulationRequest request(
-      StageOptions stages, DisplayOptions shown, Changes changes, Files files, String time) {
-    Stage stage = Stage.STATUS;
-    if (stages.simulate || stages.inPlace || !changes.failures.isEmpty()) {
-      stage = Stage.SIMULATE;
-    } else if (stages.run
-        || shown.scores
-        || shown.utilization
-        || files.graph != null
-        || files.dot != null) {
-      stage = Stage.SCHEDULE;
-    }
-    return new SimulationRequest(stage, time, changes.injections(), changes.failures);
-  }
 
   /** Options that select how far the simulation runs. */
   public static final class StageOptions {
@@ -190,7 +172,7 @@ public final class SimulateOptions {
         description = "Simulate taking this ticket out of standby.")
     List<String> ticketsActivated = new ArrayList<>();
 
-    private Injections injections() {
+    Injections injections() {
       return new Injections(
           quorum,
           watchdog,
@@ -223,7 +205,7 @@ public final class SimulateOptions {
         names = {"-G", "--save-graph"},
         paramLabel = "FILE",
         description = "Save the transition graph (the planned actions and their order) as XML.")
-    public Path graph;
+    Path graph;
 
     @Option(
         names = {"-D", "--save-dotfile"},

@@ -3,7 +3,6 @@ package io.rulemaker.tools.simulate;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Show;
-import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
@@ -15,20 +14,18 @@ import java.util.function.Consumer;
 /** Prints a simulation as Pacemaker 2.1 does, which omits titles and bullets if it shows scores. */
 final class SimulationText extends SimulationPrinter {
   private final SimulateOptions.DisplayOptions shown;
-  private final Times times;
   private final ToolOutput output;
 
   /** Whether a section has been printed. Even quiet output has an empty line after a section. */
   private boolean separates;
 
-  SimulationText(ToolOutput output, SimulateOptions.DisplayOptions shown, Times times) {
+  SimulationText(ToolOutput output, SimulateOptions.DisplayOptions shown) {
     super(
         output::line,
         output::error,
         shown.printed(),
         !output.isFancy() && (shown.scores || shown.utilization));
     this.shown = shown;
-    this.times = times;
     this.output = output;
   }
 
@@ -39,7 +36,7 @@ final class SimulationText extends SimulationPrinter {
 
   @Override
   protected Page page(OutlineWriter writer) {
-    return new Page(writer, new XmlNode("unused"), times);
+    return new Page(writer, new XmlNode("unused"), output.times());
   }
 
   @Override

@@ -2,7 +2,6 @@ package io.rulemaker.tools.simulate;
 
 import io.rulemaker.analysis.report.Page;
 import io.rulemaker.analysis.report.Show;
-import io.rulemaker.analysis.report.Times;
 import io.rulemaker.analysis.report.View;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.analysis.simulate.EffectiveTime;
@@ -30,15 +29,12 @@ final class SimulationXml implements SimulationListener {
   private final ToolOutput output;
   private final SimulateOptions.DisplayOptions shown;
   private final Injections injections;
-  private final Times times;
   private XmlNode section;
 
-  SimulationXml(
-      ToolOutput output, SimulateOptions.DisplayOptions shown, Injections injections, Times times) {
+  SimulationXml(ToolOutput output, SimulateOptions.DisplayOptions shown, Injections injections) {
     this.output = output;
     this.shown = shown;
     this.injections = injections;
-    this.times = times;
   }
 
   private XmlNode begin(String name) {
@@ -47,7 +43,7 @@ final class SimulationXml implements SimulationListener {
   }
 
   private void writeStatus(String name, View view) {
-    shown.printed().writeStatus(view, Page.ofXml(begin(name), times));
+    shown.printed().writeStatus(view, Page.ofXml(begin(name), output.times()));
   }
 
   @Override
