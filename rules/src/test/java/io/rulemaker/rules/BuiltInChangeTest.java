@@ -83,21 +83,6 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void overridesBuiltInRuleByItsFormerName() throws PolicyException {
-    String current = "a healthy resource with allow-migrate is live-migrated between clean nodes";
-    String former = "a healthy resource that allows it moves between clean nodes by live migration";
-    String file =
-        BuiltInTexts.all().values().stream()
-            .filter(text -> text.contains(current))
-            .findFirst()
-            .orElseThrow();
-
-    UserPolicies stored = compile(reworded(file).replace(current, former));
-
-    assertTrue(stored.changes(Phase.ACT).containsKey(current), stored.changes().toString());
-  }
-
-  @Test
   void replacesBuiltInRuleOfSameName() throws PolicyException {
     PolicySet policies =
         PolicySet.builtIn()

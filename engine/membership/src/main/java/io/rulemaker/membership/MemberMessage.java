@@ -29,8 +29,7 @@ public sealed interface MemberMessage extends Message {
    *
    * @param instance distinguishes this run of the service from earlier ones
    * @param votedTerm the highest term in which the sender has voted
-   * @param version the version of the newest configuration that the sender has seen; null if sent
-   *     by an older release
+   * @param version the version of the newest configuration that the sender has seen
    * @param members the member list of that configuration, as written by {@link
    *     io.rulemaker.controller.Members}; null if it has none
    */
@@ -39,6 +38,7 @@ public sealed interface MemberMessage extends Message {
     public Hello {
       Require.term(votedTerm, "votedTerm");
       Require.name(instance, "instance");
+      Require.present(version, "version");
     }
   }
 
@@ -72,7 +72,7 @@ public sealed interface MemberMessage extends Message {
    * @param status its copy of the status if the candidate may lack it; null otherwise
    * @param acknowledged the number of its last report known to be acknowledged by a leader
    * @param reports its unacknowledged reports, oldest first
-   * @param pendingActions the keys of the actions pending on it; null if sent by an older release
+   * @param pendingActions the keys of the actions pending on it
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    * @param holds the resources that may be active on it, after all of its reports
    */
@@ -98,8 +98,7 @@ public sealed interface MemberMessage extends Message {
       Require.present(version, "version");
       newerCib = newerCib == null ? null : Require.document(newerCib, "newerCib");
       reports = Require.all(reports, "reports");
-      pendingActions =
-          pendingActions == null ? null : Require.all(pendingActions, "pendingActions");
+      pendingActions = Require.all(pendingActions, "pendingActions");
       holds = Require.copyOrEmpty(holds, "holds");
     }
 
@@ -305,8 +304,7 @@ public sealed interface MemberMessage extends Message {
     public StatusUpdate {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
-      // Older leaders do not send this field.
-      removedNodes = Require.copyOrEmpty(removedNodes, "removedNodes");
+      removedNodes = Require.all(removedNodes, "removedNodes");
       acknowledgements = Require.all(acknowledgements, "acknowledgements");
       notes = notes == null ? null : Require.all(notes, "notes");
       fencings = fencings == null ? null : Require.all(fencings, "fencings");

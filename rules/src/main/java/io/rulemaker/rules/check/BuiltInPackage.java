@@ -1,24 +1,16 @@
 package io.rulemaker.rules.check;
 
 import io.rulemaker.rules.check.PolicySummary.Rule;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The built-in rules of the package that a file overrides. */
 final class BuiltInPackage {
   /** A rule name within this edit distance of a built-in name is reported as a misspelling. */
   private static final int MAX_TYPO_DISTANCE = 3;
-
-  /** Maps former names of built-in rules to current ones, so that overrides keep working. */
-  private static final Map<String, String> CURRENT_NAMES = readRenamedRules();
 
   private final Map<String, List<String>> bodies = new TreeMap<>();
   private final Set<String> matched = new HashSet<>();
@@ -40,22 +32,6 @@ final class BuiltInPackage {
   /** Removes all package statements but the first from concatenated files. */
   static String asOneFile(String text) {
     return text.replaceAll("\npackage [\\w.]+;", "\n");
-  }
-
-  private static Map<String, String> readRenamedRules() {
-    try (InputStream in = BuiltInPackage.class.getResourceAsStream("renamed-rules.tsv")) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .map(line -> line.split("\t"))
-          .collect(Collectors.toMap(names -> names[0], names -> names[1]));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Returns the current name of a renamed built-in rule. Any other name is returned unchanged. */
-  static String currentName(String rule) {
-    return CURRENT_NAMES.getOrDefault(rule, rule);
   }
 
   /** Replaces the former name of a fact in an override, so that the override keeps working. */

@@ -42,11 +42,9 @@ public final class ConditionProbes {
     text = new StringBuilder(source.text());
     text.append("\ndeclare " + TYPE + " id : int @key bindings : String @key end\n");
     PackageDescr file = PolicyParser.parse(source).descriptor();
-    boolean overrides = Vocabulary.isBuiltInPackage(file.getName());
     for (RuleDescr rule : file.getRules()) {
       if (!rule.isQuery() && Declarations.isEnabled(rule)) {
-        String name = overrides ? BuiltInPackage.currentName(rule.getName()) : rule.getName();
-        new RuleProbes(rule, name).add();
+        new RuleProbes(rule).add();
       }
     }
   }
@@ -69,13 +67,11 @@ public final class ConditionProbes {
   /** Adds the probes of one rule. */
   private final class RuleProbes {
     private final RuleDescr rule;
-    private final String ruleName;
     private final List<String> variables = new ArrayList<>();
     private int first;
 
-    RuleProbes(RuleDescr rule, String ruleName) {
+    RuleProbes(RuleDescr rule) {
       this.rule = rule;
-      this.ruleName = ruleName;
     }
 
     void add() {
@@ -165,7 +161,7 @@ public final class ConditionProbes {
           .append(
               "then insertLogical( new %s( %s, \"\"%s ) ); end\n"
                   .formatted(TYPE, probes.size(), bindings));
-      probes.add(new Probe(name, ruleName, source.token(end - 1).line(), condition));
+      probes.add(new Probe(name, rule.getName(), source.token(end - 1).line(), condition));
     }
 
     private boolean isQuantifier(int index) {

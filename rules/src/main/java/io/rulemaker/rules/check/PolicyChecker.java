@@ -124,7 +124,7 @@ public final class PolicyChecker {
 
   private void analyze(RuleDescr rule) {
     RuleAnalysis analysis =
-        new RuleAnalysis(names, (rule.isQuery() ? "query '" : "rule '") + name(rule) + "'");
+        new RuleAnalysis(names, (rule.isQuery() ? "query '" : "rule '") + rule.getName() + "'");
     Runnable check =
         () -> {
           ConditionChecker.check(analysis, rule);
@@ -147,16 +147,12 @@ public final class PolicyChecker {
     return file.getName().isEmpty() ? DEFAULT_PACKAGE : file.getName();
   }
 
-  private String name(RuleDescr rule) {
-    return names.overridesBuiltIn() ? BuiltInPackage.currentName(rule.getName()) : rule.getName();
-  }
-
   /** Returns whether a rule is a copy of a built-in rule, and so overrides nothing. */
   private boolean isUnmodified(RuleDescr rule) {
     return builtIn != null
         && rule.getAttributes().keySet().stream().allMatch("enabled"::equals)
         && Declarations.isEnabled(rule)
-        && builtIn.has(name(rule), source.body(rule));
+        && builtIn.has(rule.getName(), source.body(rule));
   }
 
   private void lint() {
@@ -168,7 +164,7 @@ public final class PolicyChecker {
       }
       RuleAnalysis analysis = rules.get(rule);
       if (names.overridesBuiltIn()) {
-        builtIn.warnIfMisspelled(analysis, name(rule), rule.getLine());
+        builtIn.warnIfMisspelled(analysis, rule.getName(), rule.getLine());
       } else {
         attempt(() -> new RuleLint(rule, analysis, source.body(rule)).check(orderMatters));
       }
@@ -215,11 +211,10 @@ public final class PolicyChecker {
   private Rule summary(RuleDescr rule, RuleAnalysis analysis, FactFlow flow) {
     List<Match> matches = analysis.allMatches();
     return new Rule(
-        name(rule),
         rule.getName(),
         rule.getLine(),
         Declarations.isEnabled(rule),
-        builtIn != null && builtIn.has(name(rule)),
+        builtIn != null && builtIn.has(rule.getName()),
         new TreeSet<>(rule.getAnnotationNames()),
         flow.types(matches),
         flow.types(matches.stream().filter(Match::negated).toList()),

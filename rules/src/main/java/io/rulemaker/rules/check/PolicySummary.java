@@ -21,9 +21,6 @@ public record PolicySummary(
   /**
    * One rule. Its conditions include those of parent rules, called queries and named windows.
    *
-   * @param name the name in messages and overrides: the current name, if the file uses the former
-   *     name of a built-in rule
-   * @param declaredName the name in the file, which Drools uses
    * @param line the line at which the rule begins
    * @param enabled false if the rule has {@code enabled false}
    * @param replacesBuiltIn whether the package has a built-in rule of this name
@@ -40,7 +37,6 @@ public record PolicySummary(
    */
   public record Rule(
       String name,
-      String declaredName,
       int line,
       boolean enabled,
       boolean replacesBuiltIn,

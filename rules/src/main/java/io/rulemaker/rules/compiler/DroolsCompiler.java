@@ -77,9 +77,7 @@ public final class DroolsCompiler implements PolicyCompiler {
     String packageName =
         "policy.p" + Fingerprints.of(parsed.text()).substring(0, PACKAGE_HASH_LENGTH);
     Map<String, String> names = new LinkedHashMap<>();
-    summary
-        .enabledRules()
-        .forEach(rule -> names.put(DrlAdapter.escape(rule.declaredName()), rule.name()));
+    summary.enabledRules().forEach(rule -> names.put(DrlAdapter.escape(rule.name()), rule.name()));
     if (names.isEmpty()) {
       return new Program(packageName, false, true, Map.of());
     }

@@ -15,14 +15,14 @@ import org.drools.model.Model;
 public final class LoadedPolicy {
   private final String file;
   private final PolicyArtifact artifact;
-  private final Map<String, PolicySummary.Rule> byDeclaredName = new HashMap<>();
+  private final Map<String, PolicySummary.Rule> byName = new HashMap<>();
   private Model model;
 
   /** Wraps an artifact that has no problems. */
   public LoadedPolicy(String file, PolicyArtifact artifact) {
     this.file = file;
     this.artifact = artifact;
-    summary().enabledRules().forEach(rule -> byDeclaredName.put(rule.declaredName(), rule));
+    summary().enabledRules().forEach(rule -> byName.put(rule.name(), rule));
   }
 
   public String file() {
@@ -44,7 +44,7 @@ public final class LoadedPolicy {
 
   /** Returns the enabled rule that has this name in the compiled model. */
   Optional<PolicySummary.Rule> rule(String name) {
-    return Optional.ofNullable(byDeclaredName.get(name));
+    return Optional.ofNullable(byName.get(name));
   }
 
   synchronized Model model() {

@@ -51,8 +51,7 @@ public final class KnownMembers {
    * configuration file, and these files may differ.
    */
   public boolean learn(MemberMessage.Hello hello) {
-    return hello.version() != null
-        && hello.version().compareTo(version) > 0
+    return hello.version().compareTo(version) > 0
         && Members.parse(hello.members())
             .map(others -> learn(others, hello.version()))
             .orElse(false);

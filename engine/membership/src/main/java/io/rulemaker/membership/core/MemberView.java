@@ -102,7 +102,7 @@ public final class MemberView {
     if (known.learn(hello)) {
       announceMembers();
     }
-    if (hello.version() != null && hello.version().compareTo(known.version()) < 0) {
+    if (hello.version().compareTo(known.version()) < 0) {
       sendHello(List.of(sender));
     }
   }

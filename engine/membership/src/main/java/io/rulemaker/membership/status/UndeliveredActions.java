@@ -25,14 +25,10 @@ public final class UndeliveredActions {
   /**
    * Returns a predicate that tests whether a node received the action with a given key.
    *
-   * @param pendingKeys the keys of the node's pending actions; null if unknown, in which case all
-   *     actions count as delivered
+   * @param pendingKeys the keys of the node's pending actions
    * @param reports the node's results that no leader has processed yet
    */
   public static Predicate<String> known(Collection<String> pendingKeys, List<Report> reports) {
-    if (pendingKeys == null) {
-      return key -> true;
-    }
     Set<String> known = new HashSet<>(pendingKeys);
     for (Report report : reports) {
       if (report.event() instanceof OperationFinished end) {

@@ -1,6 +1,5 @@
 package io.rulemaker.membership.voter;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.Invariant;
@@ -31,11 +30,7 @@ public final class Witness {
    * @param kept the version of the last configuration committed with this vote
    */
   public record WitnessState(
-      String witness,
-      @JsonAlias("epoch") long term,
-      String holder,
-      long leaseMs,
-      ConfigurationVersion kept) {
+      String witness, long term, String holder, long leaseMs, ConfigurationVersion kept) {
     public WitnessState {
       Require.name(witness, "witness");
       Require.term(term, "term");
