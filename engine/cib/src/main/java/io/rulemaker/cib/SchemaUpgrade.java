@@ -86,8 +86,6 @@ public final class SchemaUpgrade {
     }
     throw new CibException(
         "Unknown schema '%s' in validate-with of <cib>: expected pacemaker-1.0 to %s"
-            .formatted(schema, LATEST_SCHEMA),
-        null,
-        CibException.Kind.SCHEMA);
+            .formatted(schema, LATEST_SCHEMA));
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.cib;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ class SchemaUpgradeTest {
   void rejectsUnknownSchema() {
     for (String schema : List.of("pacemaker-9.9", "pacemaker-3.11", "nonsense", "")) {
       CibException e = assertThrows(CibException.class, () -> upgraded(schema, ""));
-      assertEquals(CibException.Kind.SCHEMA, e.kind());
+      assertTrue(e.getMessage().startsWith("Unknown schema '" + schema + "'"), e.getMessage());
     }
   }
 

@@ -121,7 +121,7 @@ public final class AgentActionCommand implements Callable<Integer> {
     Map<String, String> parameters =
         new HashMap<>(io.rulemaker.scheduler.config.Parameters.of(cluster, primitive, here));
     var definition = OperationSettings.find(primitive, task, 0, true);
-    parameters.putAll(OperationSettings.parameters(cluster, primitive, definition, here));
+    parameters.putAll(OperationSettings.parameters(cluster, definition, here));
     if (trace) {
       parameters.put("trace_ra", "1");
       parameters.put("trace_file", traceFile.toString());

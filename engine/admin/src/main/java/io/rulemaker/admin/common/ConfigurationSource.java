@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,19 +22,6 @@ import java.util.regex.Pattern;
 public record ConfigurationSource(String name, String text) {
   private static final Pattern XML =
       Pattern.compile("(?s)\\s*(?:<\\?.*?\\?>|<!--.*?-->|\\s)*<([\\w-]+).*");
-
-  private static final Set<String> SECTIONS =
-      Set.of(
-          "crm_config",
-          "nodes",
-          "resources",
-          "constraints",
-          "rsc_defaults",
-          "op_defaults",
-          "fencing-topology",
-          "tags",
-          "alerts",
-          "acls");
 
   /**
    * Reads a file, or standard input if the name is {@code -}. If the argument itself is XML, it is
@@ -113,7 +99,7 @@ public record ConfigurationSource(String name, String text) {
     String section = CrmshLoader.sectionOf(root.name());
     if (section != null) {
       configuration.add(new Element(section)).add(root);
-    } else if (SECTIONS.contains(root.name())) {
+    } else if (CibSchema.SECTIONS.contains(root.name())) {
       configuration.add(root);
     } else {
       throw INVALID_INPUT.exception(
@@ -160,7 +146,7 @@ public record ConfigurationSource(String name, String text) {
 
   /** Returns whether the XML is one section of a configuration. */
   public boolean isSection() {
-    return SECTIONS.contains(root());
+    return CibSchema.SECTIONS.contains(root());
   }
 
   /** Returns whether the XML is a section or an element that belongs in one. */

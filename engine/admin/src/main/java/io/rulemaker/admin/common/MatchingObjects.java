@@ -2,14 +2,11 @@ package io.rulemaker.admin.common;
 
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.edit.ConfigurationEdit;
-import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.EditException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.xpath.XPathConstants;
@@ -27,27 +24,11 @@ import org.xml.sax.SAXException;
 public final class MatchingObjects {
   private MatchingObjects() {}
 
-  /** Returns the elements at or below the root that match an XPath, in document order. */
-  public static List<Element> find(Element root, String path) throws EditException {
-    return find(root, path, node -> node);
-  }
-
-  /** Like {@link #find}, but a matching attribute selects its element, and "/" selects the root. */
+  /**
+   * Returns the elements at or below the root that match an XPath, in document order. A matching
+   * attribute selects its element, and "/" selects the root.
+   */
   public static List<Element> findOwners(Element root, String path) throws EditException {
-    return find(
-            root,
-            path,
-            node ->
-                node instanceof Attr attribute
-                    ? attribute.getOwnerElement()
-                    : node instanceof Document document ? document.getDocumentElement() : node)
-        .stream()
-        .distinct()
-        .toList();
-  }
-
-  private static List<Element> find(Element root, String path, UnaryOperator<Node> selected)
-      throws EditException {
     try {
       Document document =
           DocumentBuilderFactory.newDefaultInstance()
@@ -60,16 +41,23 @@ public final class MatchingObjects {
                   .evaluate(path, document, XPathConstants.NODESET);
       List<Element> elements = new ArrayList<>();
       for (int i = 0; i < found.getLength(); i++) {
-        if (selected.apply(found.item(i)) instanceof org.w3c.dom.Element element) {
+        if (owner(found.item(i)) instanceof org.w3c.dom.Element element) {
           elements.add(counterpart(root, element));
         }
       }
-      return elements;
+      return elements.stream().distinct().toList();
     } catch (XPathExpressionException e) {
       throw new EditException("Invalid XPath expression '" + path + "'.");
     } catch (ParserConfigurationException | SAXException | IOException e) {
       throw new IllegalStateException("Cannot parse the serialized CIB: " + e, e);
     }
+  }
+
+  private static Node owner(Node node) {
+    if (node instanceof Attr attribute) {
+      return attribute.getOwnerElement();
+    }
+    return node instanceof Document document ? document.getDocumentElement() : node;
   }
 
   /** Returns the CIB element at the same position in the tree as the given DOM element. */
@@ -84,18 +72,6 @@ public final class MatchingObjects {
     return counterpart(root, parent).children().get(position);
   }
 
-  /** Returns the configuration elements that match an XPath written for the whole CIB. */
-  public static List<Element> find(ConfigurationEdit edit, String path) throws EditException {
-    Element configuration = edit.result();
-    Element cib = new Element("cib");
-    cib.add(configuration);
-    try {
-      return find(cib, path);
-    } finally {
-      configuration.detach();
-    }
-  }
-
   /** Returns the elements under the root with the tag and all attributes of {@code wanted}. */
   public static List<Element> like(Element root, Element wanted) {
     List<Element> found = new ArrayList<>();
@@ -108,33 +84,5 @@ public final class MatchingObjects {
           }
         });
     return found;
-  }
-
-  /**
-   * Deletes an element from a configuration. Deleting a resource or node also deletes objects that
-   * refer only to it, as {@code configure delete} does. An element that is already deleted is
-   * skipped.
-   */
-  public static void delete(ConfigurationEdit edit, Element element) throws EditException {
-    Element top = element;
-    while (top.parent() != null) {
-      top = top.parent();
-    }
-    if (top != edit.result() && !element.is("cib")) {
-      return;
-    }
-    if (element.parent() == null || element.parent() == edit.result()) {
-      throw new EditException(
-          element
-              + " is a section and cannot be deleted. To delete everything except the nodes, use"
-              + " 'rulemaker configure erase'.");
-    }
-    if (element.is("node") && element.get("uname") != null) {
-      edit.deleteNode(element.get("uname"));
-    } else if (ConfigurationTree.isResource(element)) {
-      edit.delete(element.id());
-    } else {
-      element.detach();
-    }
   }
 }

@@ -6,9 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.HiddenFailure;
-import io.rulemaker.analysis.report.Section;
 import io.rulemaker.analysis.report.Uncertainty;
-import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.Reply;
@@ -16,7 +14,6 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -94,15 +91,6 @@ public record StatusView(Reply.State state, Cluster cluster) {
         state.leader() == null, nodes, Set.of(), Holder.read(state.cib(), Holder.REPORTED));
   }
 
-  /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */
-  public String text() {
-    StringBuilder text = new StringBuilder();
-    Set<Section> sections = EnumSet.of(Section.FAILCOUNTS);
-    new StatusText(state, cluster, sections, true, false)
-        .write(line -> text.append(line).append('\n'));
-    return text.toString();
-  }
-
   /** Returns the status as a JSON tree that callers may extend. */
   @JsonValue
   public ObjectNode document() {
@@ -115,10 +103,5 @@ public record StatusView(Reply.State state, Cluster cluster) {
   public Summary summary() {
     String text = StatusText.simple(state, cluster);
     return new Summary(text.startsWith(StatusText.HEALTHY_PREFIX), text);
-  }
-
-  /** Returns the XML output of {@code rulemaker status}. */
-  public String xml() {
-    return CibWriter.write(StatusDocuments.xml(state));
   }
 }

@@ -144,10 +144,6 @@ public final class ConfigurationEdit {
     Element options = configuration.getOrCreateChild("crm_config");
     NameValueBlocks.set(
         tree, options, "cluster_property_set", "cib-bootstrap-options", name, value);
-    return propertyWritten(name);
-  }
-
-  private ConfigurationEdit propertyWritten(String name) {
     writtenProperties.add(name);
     OptionAliases.removeSuperseded(configuration, writtenProperties);
     return this;
@@ -180,19 +176,6 @@ public final class ConfigurationEdit {
     String block = "nodes-" + element.id() + "-utilization";
     NameValueBlocks.set(tree, element, "utilization", block, name, value);
     return this;
-  }
-
-  /** Sets a cluster option in the named property set; a null value removes it. */
-  public ConfigurationEdit property(String set, String name, String value) {
-    Element options = configuration.getOrCreateChild("crm_config");
-    Element block = options.child("cluster_property_set", "id", set);
-    if (block == null && value != null) {
-      block = options.add("cluster_property_set", set);
-    }
-    if (block != null) {
-      NameValueBlocks.set(tree, block, name, value);
-    }
-    return propertyWritten(name);
   }
 
   /**

@@ -18,8 +18,6 @@ import io.rulemaker.rules.PolicySource;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Routes the commands of this node's clients: version queries to the store, incident queries to the
@@ -41,7 +39,6 @@ public record ClientRequestRouter(
     Worker analyses,
     Supplier<List<PolicySource>> policies)
     implements MemberAccess {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientRequestRouter.class);
 
   @Override
   public MemberClient forUser(String user) {

@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.status.StatusDocuments;
+import io.rulemaker.admin.status.StatusText;
 import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,10 +40,14 @@ class PossibleHolderReportTest {
 
   @Test
   void statusNamesHolderAndRemedy() {
-    assertHasLine(view.text(), ".*n3 shut down without stopping db.*" + REMEDY + ".*");
-    assertHasLine(view.text(), ".* db\\s.*UNKNOWN.*");
-    assertHasLine(view.text(), ".* vip\\s.*Stopped.*");
-    assertHasLine(view.xml(), ".*<resource id=\"db\".* role=\"UNKNOWN\".*");
+    StringJoiner text = new StringJoiner("\n");
+    new StatusText(view.state(), view.cluster(), Set.of(), false, false).write(text::add);
+    assertHasLine(text.toString(), ".*n3 shut down without stopping db.*" + REMEDY + ".*");
+    assertHasLine(text.toString(), ".* db\\s.*UNKNOWN.*");
+    assertHasLine(text.toString(), ".* vip\\s.*Stopped.*");
+    assertHasLine(
+        CibWriter.write(StatusDocuments.xml(view.state())),
+        ".*<resource id=\"db\".* role=\"UNKNOWN\".*");
   }
 
   @Test

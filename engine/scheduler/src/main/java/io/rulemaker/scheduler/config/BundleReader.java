@@ -36,8 +36,7 @@ final class BundleReader {
       bundle.makeAnonymous();
     }
     Clone inner = spec.primitive == null ? null : readInner();
-    bundle.setContents(
-        new Bundle.Settings(spec.image, spec.replicasPerHost, spec.promotedMax), inner);
+    bundle.setContents(new Bundle.Settings(spec.image, spec.replicasPerHost), inner);
     if (spec.primitive != null && (inner == null || inner.instances.size() != spec.replicas)) {
       return false;
     }
@@ -90,7 +89,7 @@ final class BundleReader {
     }
     bundle.containers.add(container);
     if (bundle.inner() == null) {
-      return new Bundle.Replica(number, container, ip, null, null, null, address);
+      return new Bundle.Replica(container, ip, null, null, null, address);
     }
     Primitive instance = (Primitive) bundle.inner().instances.get(number);
     container.config.utilization().putAll(instance.config.utilization());
@@ -106,7 +105,7 @@ final class BundleReader {
     AllowedNodes.bindInstance(instance, node);
     bundle.inner().placement.allowed().put(node, -Score.INFINITY);
     AllowedNodes.banFromRemoteNodes(cluster, connection);
-    return new Bundle.Replica(number, container, ip, connection, instance, node, address);
+    return new Bundle.Replica(container, ip, connection, instance, node, address);
   }
 
   private Primitive part(Element xml) {

@@ -66,7 +66,7 @@ public final class OperationSettings {
    * may be null.
    */
   public static Map<String, String> parameters(
-      Cluster cluster, Primitive resource, OperationDefinition definition, Node node) {
+      Cluster cluster, OperationDefinition definition, Node node) {
     if (definition == null) {
       return Map.of();
     }

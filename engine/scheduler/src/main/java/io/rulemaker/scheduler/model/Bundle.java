@@ -10,7 +10,6 @@ public final class Bundle extends Resource {
   /**
    * One replica of a bundle.
    *
-   * @param number its zero-based index
    * @param container the container resource
    * @param address the IP address resource; null if no range is configured
    * @param connection the connection to the bundle node; null without an inner primitive
@@ -19,7 +18,6 @@ public final class Bundle extends Resource {
    * @param ipAddress the IP address; null if no range is configured
    */
   public record Replica(
-      int number,
       Primitive container,
       Primitive address,
       Primitive connection,
@@ -42,8 +40,8 @@ public final class Bundle extends Resource {
   private Settings settings;
   private Clone inner;
 
-  /** The container image and the instance limits. */
-  public record Settings(String image, int replicasPerHost, int promotedMax) {}
+  /** The container image and the instance limit. */
+  public record Settings(String image, int replicasPerHost) {}
 
   public Bundle(String id, Resource parent, ResourceConfig config) {
     super(id, parent, config);

@@ -185,15 +185,12 @@ public final class ActionFactory {
   }
 
   private void evaluateParameters(Action action) {
-    if (action.node() == null
-        || action.is(Task.CANCEL)
-        || !(resource instanceof Primitive primitive)) {
+    if (action.node() == null || action.is(Task.CANCEL) || !(resource instanceof Primitive)) {
       return;
     }
     OperationDefinition definition = keyed.settings(this::readSettings).definition();
     if (definition != null && !definition.xml().children().isEmpty()) {
-      action.evaluate(
-          () -> OperationSettings.parameters(cluster, primitive, definition, action.node()));
+      action.evaluate(() -> OperationSettings.parameters(cluster, definition, action.node()));
     }
   }
 }

@@ -107,7 +107,7 @@ public final class Digests {
     SortedMap<String, String> resourceOnly = new TreeMap<>(content);
     OperationDefinition definition =
         OperationSettings.find(resource, entry.operation(), entry.intervalMs(), false);
-    Map<String, String> own = OperationSettings.parameters(cluster, resource, definition, node);
+    Map<String, String> own = OperationSettings.parameters(cluster, definition, node);
     own.forEach(content::putIfAbsent);
     content.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
     if (entry.recurring()) {

@@ -68,8 +68,4 @@ public record KnownNode(String type, String name, String id) {
         .forEach(node -> nodes.putIfAbsent(node.name(), node));
     return List.copyOf(nodes.values());
   }
-
-  public boolean isMember() {
-    return type.equals("cluster");
-  }
 }

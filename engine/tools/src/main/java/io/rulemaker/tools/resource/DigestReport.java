@@ -110,10 +110,7 @@ record DigestReport(Request request) {
     OperationDefinition definition = OperationSettings.find(resource, task, interval, false);
     Map<String, String> all = new LinkedHashMap<>();
     for (Map<String, String> source :
-        List.of(
-            overrides,
-            configured,
-            OperationSettings.parameters(cluster, resource, definition, node))) {
+        List.of(overrides, configured, OperationSettings.parameters(cluster, definition, node))) {
       HashOrder.ofTickets(source.keySet()).forEach(name -> all.putIfAbsent(name, source.get(name)));
     }
     all.keySet().removeIf(DigestedParameters::isExcludedFromDigest);

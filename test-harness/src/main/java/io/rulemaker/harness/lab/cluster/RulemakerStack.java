@@ -1,9 +1,10 @@
 package io.rulemaker.harness.lab.cluster;
 
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.admin.status.StatusDocuments;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.common.TemporaryDirectory;
@@ -356,7 +357,7 @@ public final class RulemakerStack implements ClusterStack {
         state(lab, host)
             .orElseThrow(() -> new LabException("the service on " + host + " is not responding"));
     try {
-      return StatusView.of(state).xml();
+      return CibWriter.write(StatusDocuments.xml(state));
     } catch (AdminException e) {
       throw new LabException(host + ": " + e.getMessage(), e);
     }
