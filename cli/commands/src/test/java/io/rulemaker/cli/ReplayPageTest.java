@@ -43,15 +43,19 @@ class ReplayPageTest {
     assertEquals(List.of(), browser.errors);
   }
 
-  @Test
-  void rendersReplayAsStandalonePage() throws Exception {
-    Path page = directory.resolve("replay.html");
+  /** Replays a scenario, checks the exit code, and opens the resulting page. */
+  private static void openReplay(Path scenario, int exitCode) throws Exception {
+    Path page = directory.resolve(scenario.getFileName() + ".html");
     StringWriter output = new StringWriter();
     Console console = new Console(new PrintWriter(output), new PrintWriter(output));
-    String scenario = "../../scenarios/apache-vip/power-off.yaml";
-    String[] command = {"replay", "--html", page.toString(), scenario};
-    assertEquals(0, Main.run(command, console), output.toString());
+    String[] command = {"replay", "--html", page.toString(), scenario.toString()};
+    assertEquals(exitCode, Main.run(command, console), output.toString());
     browser.open(page.toUri().toString(), null);
+  }
+
+  @Test
+  void rendersReplayAsStandalonePage() throws Exception {
+    openReplay(Path.of("../../scenarios/apache-vip/power-off.yaml"), 0);
     browser.await("document.querySelector('.lanes .gap')?.innerText === '2.0 s'");
   }
 
@@ -71,12 +75,7 @@ class ReplayPageTest {
           - node-lost: n1
             expect: {fenced: [n1]}
         """;
-    Path file = Files.writeString(directory.resolve("permanent.yaml"), scenario);
-    Path page = directory.resolve("permanent.html");
-    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
-    String[] command = {"replay", "--html", page.toString(), file.toString()};
-    assertEquals(0, Main.run(command, console));
-    browser.open(page.toUri().toString(), null);
+    openReplay(Files.writeString(directory.resolve("permanent.yaml"), scenario), 0);
     browser.await("document.querySelector('.lanes .gap')?.innerText === 'still down'");
   }
 
@@ -96,12 +95,7 @@ class ReplayPageTest {
           - node-joined: n1
             expect: {running: {web: n2}}
         """;
-    Path file = Files.writeString(directory.resolve("rejoin.yaml"), scenario);
-    Path page = directory.resolve("rejoin.html");
-    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
-    String[] command = {"replay", "--html", page.toString(), file.toString()};
-    assertEquals(1, Main.run(command, console));
-    browser.open(page.toUri().toString(), null);
+    openReplay(Files.writeString(directory.resolve("rejoin.yaml"), scenario), 1);
     browser.await("document.querySelector('.verdict.bad')?.innerText.includes('web runs on n1')");
     browser.await("document.querySelector('.steps').innerText.includes('Step 1: n1 loses power')");
     browser.await("document.querySelector('details[open]').innerText.includes(\"'home'\")");
@@ -126,12 +120,7 @@ class ReplayPageTest {
           - fencing-fails: n1
             cut: n1
         """;
-    Path file = Files.writeString(directory.resolve("cut.yaml"), scenario);
-    Path page = directory.resolve("cut.html");
-    Console console = new Console(new PrintWriter(new StringWriter()), new PrintWriter(System.err));
-    String[] command = {"replay", "--html", page.toString(), file.toString()};
-    assertEquals(0, Main.run(command, console));
-    browser.open(page.toUri().toString(), null);
+    openReplay(Files.writeString(directory.resolve("cut.yaml"), scenario), 0);
     browser.await(
         "document.querySelector('.moment output')?.innerText.startsWith('2026-03-02 07:5')");
     browser.await("document.querySelectorAll('.node small.warn').length === 1");
