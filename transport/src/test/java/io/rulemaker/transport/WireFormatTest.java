@@ -197,7 +197,8 @@ class WireFormatTest {
               4,
               Map.of("web3", 2),
               List.of("why"),
-              0);
+              0,
+              List.of(Holder.connected("web1", "web")));
 
   private static final Incidents INCIDENTS =
       new Incidents(

@@ -151,7 +151,8 @@ public final class Controller {
         timer.timers(),
         results.failedFencings(),
         List.of(),
-        0);
+        0,
+        List.of());
   }
 
   /** Returns the working CIB. The caller must not modify it. */

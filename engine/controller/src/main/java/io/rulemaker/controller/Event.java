@@ -30,6 +30,8 @@ public sealed interface Event extends Message {
    *     history. It replaces the node's recorded state. Joined nodes without a history are probed.
    * @param awaited executors that may be up, and have not registered with this leader yet
    * @param executors the nodes in the other lists that are executors rather than members
+   * @param holders the resource instances that may be active on the joined, lost and left nodes,
+   *     according to the exclusion check. Only incident reports use them.
    */
   record MembershipChanged(
       String leader,
@@ -39,7 +41,8 @@ public sealed interface Event extends Message {
       boolean quorate,
       List<Element> histories,
       List<String> awaited,
-      List<String> executors)
+      List<String> executors,
+      List<Holder> holders)
       implements Event {
     public MembershipChanged {
       Require.name(leader, "leader");
@@ -49,9 +52,10 @@ public sealed interface Event extends Message {
       histories = Require.copyOrEmpty(histories, "histories");
       awaited = Require.copyOrEmpty(awaited, "awaited");
       executors = Require.copyOrEmpty(executors, "executors");
+      holders = Require.copyOrEmpty(holders, "holders");
     }
 
-    /** Creates a change that does not distinguish executors from members. */
+    /** Creates a change that has no holders, and does not distinguish executors from members. */
     public MembershipChanged(
         String leader,
         List<String> joined,
@@ -59,7 +63,7 @@ public sealed interface Event extends Message {
         List<String> left,
         boolean quorate,
         List<Element> histories) {
-      this(leader, joined, lost, left, quorate, histories, List.of(), List.of());
+      this(leader, joined, lost, left, quorate, histories, List.of(), List.of(), List.of());
     }
 
     /** Creates a change in which no joined node has retained its history. */

@@ -26,6 +26,7 @@ public sealed interface Recording extends Message {
    * @param causes the causes of a decision that is due in the next step regardless of its events;
    *     empty if none is due
    * @param ownPolicies the number of active custom rules, in addition to the built-in ones
+   * @param holders all possible holders of resources, according to the exclusion check
    */
   record SegmentBegun(
       long atMs,
@@ -35,7 +36,8 @@ public sealed interface Recording extends Message {
       long timers,
       Map<String, Integer> failedFencings,
       List<String> causes,
-      int ownPolicies)
+      int ownPolicies,
+      List<Holder> holders)
       implements Recording {
     public SegmentBegun {
       Require.present(controller, "controller");
@@ -43,17 +45,27 @@ public sealed interface Recording extends Message {
       failedFencings =
           failedFencings == null ? Map.of() : Require.all(failedFencings, "failedFencings");
       causes = Require.copyOrEmpty(causes, "causes");
+      holders = Require.copyOrEmpty(holders, "holders");
     }
 
     /** Returns a copy with the given causes for a decision in the next step. */
     public SegmentBegun withDecisionCauses(List<String> why) {
       return new SegmentBegun(
-          atMs, controller, cib, transitions, timers, failedFencings, why, ownPolicies);
+          atMs, controller, cib, transitions, timers, failedFencings, why, ownPolicies, holders);
     }
 
-    public SegmentBegun withUserRuleCount(int rules) {
+    /** Returns a copy with what the leader knows in addition to its controller. */
+    public SegmentBegun withLeaderState(int customRules, List<Holder> allHolders) {
       return new SegmentBegun(
-          atMs, controller, cib, transitions, timers, failedFencings, causes, rules);
+          atMs,
+          controller,
+          cib,
+          transitions,
+          timers,
+          failedFencings,
+          causes,
+          customRules,
+          allHolders);
     }
   }
 

@@ -3,6 +3,8 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,27 @@ class RecordingRequestTest {
 
     assertTrue(operations(page(start.term(), start.last(), false)).contains("start"));
     assertEquals(List.of("stonith"), operations(page(start.term(), start.last(), true)));
+  }
+
+  @Test
+  void recordsHoldersInCheckpointsAndMembershipChanges() {
+    cluster.startAll();
+    cluster.settle();
+    cluster.run(20_000); // The first segment expires.
+    Reply.Recorded start = page(0, 0, true);
+    List<Holder> holders = ((Recording.SegmentBegun) start.lines().get(0)).holders();
+    assertEquals(List.of(Holder.connected("c", "db")), holders);
+
+    cluster.cutOff(true, "c");
+    cluster.until(() -> !cluster.fenced.isEmpty());
+
+    assertEquals(
+        List.of(new Holder("c", Holder.Contact.LOST, "db", false)),
+        page(start.term(), start.last(), true).lines().stream()
+            .flatMap(step -> ((Recording.StepTaken) step).events().stream())
+            .filter(Event.MembershipChanged.class::isInstance)
+            .flatMap(change -> ((Event.MembershipChanged) change).holders().stream())
+            .toList());
   }
 
   private Reply.Recorded page(long term, long after, boolean fencingOnly) {

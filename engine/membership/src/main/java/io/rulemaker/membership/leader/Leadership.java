@@ -60,7 +60,7 @@ public record Leadership(
     partition.count();
     List<Event> events = initialEvents(start);
     broadcastHeartbeat();
-    context.control().recorder().begin();
+    context.control().recorder().begin(context.registry().guard()::holders);
     if (!member().quorum().counter().usesTwoNodeQuorum()) {
       replication.requestHousekeeping();
     }

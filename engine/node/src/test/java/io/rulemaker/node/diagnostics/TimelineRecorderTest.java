@@ -91,7 +91,7 @@ class TimelineRecorderTest {
     List<Incident> incidents = recorded(1);
     assertEquals("n1 was lost", incidents.get(0).summary());
     assertTrue(
-        incidents.get(0).unknown().stream().anyMatch(each -> each.service().equals("apache")),
+        incidents.get(0).outages().stream().anyMatch(each -> each.service().equals("apache")),
         incidents.toString());
     Path file = directory.resolve("incidents").resolve(incidents.get(0).id() + ".json");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -347,7 +347,8 @@ class TimelineRecorderTest {
         1,
         Map.of(),
         List.of(),
-        0);
+        0,
+        List.of());
   }
 
   /**

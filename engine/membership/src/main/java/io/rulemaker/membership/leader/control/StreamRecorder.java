@@ -6,6 +6,7 @@ import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Effects;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
@@ -22,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Buffers the latest controller steps for clients that are making a recording. Nothing is buffered
@@ -43,6 +45,7 @@ public final class StreamRecorder {
   private final long term;
   private final Deque<Line> lines = new ArrayDeque<>();
   private final List<MadeDecision> decisions = new ArrayList<>();
+  private Supplier<List<Holder>> holders = List::of;
   private List<Event> events = List.of();
   private long startedMs;
   private long last;
@@ -88,8 +91,13 @@ public final class StreamRecorder {
     this.term = term;
   }
 
-  /** Starts recording at the beginning of the leadership, before the first decision. */
-  public void begin() {
+  /**
+   * Starts recording at the beginning of the leadership, before the first decision.
+   *
+   * @param holders supplies all possible holders of resources for each checkpoint
+   */
+  public void begin(Supplier<List<Holder>> holders) {
+    this.holders = holders;
     polledMs = self.nowMs();
     addSegmentStart(checkpoint());
   }
@@ -100,7 +108,7 @@ public final class StreamRecorder {
 
   private SegmentBegun checkpoint() {
     int customRules = localPolicies.loaded().rules();
-    return controller.checkpoint(self.wallMs()).withUserRuleCount(customRules);
+    return controller.checkpoint(self.wallMs()).withLeaderState(customRules, holders.get());
   }
 
   /** Records that a decision is about to be made. */

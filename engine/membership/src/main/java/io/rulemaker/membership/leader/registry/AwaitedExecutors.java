@@ -57,9 +57,9 @@ public final class AwaitedExecutors {
   }
 
   /**
-   * Completes a membership event just before the controller receives it. Identifies the executors,
-   * and begins the grace period if the event reports that quorum was acquired. A deferred event
-   * must not report quorum that has since been lost.
+   * Completes a membership event just before the controller receives it. Adds the executors and
+   * holders, and begins the grace period if the event reports that quorum was acquired. A deferred
+   * event must not report quorum that has since been lost.
    */
   public MembershipChanged complete(MembershipChanged change) {
     boolean before = quorate;
@@ -67,11 +67,8 @@ public final class AwaitedExecutors {
     List<String> awaited = quorate && !before ? begin() : List.of();
     List<String> lost = new ArrayList<>(change.lost());
     lost.removeAll(awaited);
-    List<String> executors =
-        Stream.of(change.joined(), lost, change.left(), awaited)
-            .flatMap(List::stream)
-            .filter(node -> !view.isMember(node))
-            .toList();
+    List<String> nodes =
+        Stream.of(change.joined(), lost, change.left(), awaited).flatMap(List::stream).toList();
     return new MembershipChanged(
         change.leader(),
         change.joined(),
@@ -80,7 +77,8 @@ public final class AwaitedExecutors {
         quorate,
         change.histories(),
         awaited,
-        executors);
+        nodes.stream().filter(node -> !view.isMember(node)).toList(),
+        nodes.stream().flatMap(node -> guard.holdersOn(node).stream()).toList());
   }
 
   private List<String> begin() {

@@ -288,6 +288,26 @@ public final class ExclusionGuard {
             .anyMatch(hold -> hold.resource().equals(holder.resource()));
   }
 
+  /** Returns all holders, including the nodes that may be running anything. */
+  public List<Holder> holders() {
+    Set<Holder> holders = new TreeSet<>();
+    nodes.keySet().forEach(node -> holders.addAll(holdersOn(node)));
+    absent.forEach(
+        (node, contact) -> {
+          if (contact != Contact.LEFT) {
+            holders.add(Holder.ofAnything(node, contact));
+          }
+        });
+    return List.copyOf(holders);
+  }
+
+  /** Returns a holder for each known hold of a node. */
+  List<Holder> holdersOn(String node) {
+    return holds(node).stream()
+        .map(hold -> new Holder(node, contact(node), hold.resource(), hold.promoted()))
+        .toList();
+  }
+
   /** Returns the holders that the next leader could not learn of from the nodes themselves. */
   public Set<Holder> holdersToCommit() {
     Set<Holder> holders = leftRunning();
@@ -298,12 +318,7 @@ public final class ExclusionGuard {
   /** Returns what nodes left running when they shut down. */
   public Set<Holder> leftRunning() {
     Set<Holder> holders = new TreeSet<>();
-    for (String node : nodes(Contact.LEFT)) {
-      holds(node)
-          .forEach(
-              hold ->
-                  holders.add(new Holder(node, Contact.LEFT, hold.resource(), hold.promoted())));
-    }
+    nodes(Contact.LEFT).forEach(node -> holders.addAll(holdersOn(node)));
     return holders;
   }
 }
