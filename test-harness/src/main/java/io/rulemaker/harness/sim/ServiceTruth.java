@@ -8,6 +8,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -59,12 +60,16 @@ final class ServiceTruth implements Watcher {
   /** The ID of the instance that was started last, by resource and node. */
   private final Map<List<String>, String> startedInstances = new HashMap<>();
 
+  /** The nodes that have shut down gracefully, and have neither been probed nor fenced since. */
+  private final Set<String> departed = new HashSet<>();
+
   ServiceTruth(VirtualCluster cluster) {
     this.cluster = cluster;
   }
 
   @Override
   public void called(String node, OperationRequest request) {
+    detectSilentFailures(node);
     canceled.remove(List.of(name(request), node));
     if (request.probes()) {
       probeEndMs.put(List.of(name(request), node), Long.MAX_VALUE);
@@ -178,7 +183,30 @@ final class ServiceTruth implements Watcher {
     poweredOffMs.put(node, cluster.time().nowMs());
     changing.keySet().removeIf(key -> key.get(1).equals(node));
     probeEndMs.keySet().removeIf(key -> key.get(1).equals(node));
-    services().forEach(service -> set(service, node, State.DOWN));
+    for (String service : services()) {
+      // Nothing monitors a node that has left, so what it left running fails silently.
+      boolean silent = departed.contains(node) && state(service, node) != State.DOWN;
+      set(service, node, silent ? State.EITHER : State.DOWN);
+    }
+  }
+
+  @Override
+  public void left(String node, MemberOutput.Leave leave) {
+    if (leave.clean()) {
+      departed.add(node);
+    }
+  }
+
+  @Override
+  public void fenced(String node) {
+    detectSilentFailures(node);
+  }
+
+  /** Ends the time in which the cluster cannot know what a node that has left is running. */
+  private void detectSilentFailures(String node) {
+    if (departed.remove(node) && cluster.actualState().servicesOn(node).isEmpty()) {
+      services().forEach(service -> set(service, node, State.DOWN));
+    }
   }
 
   private void set(String service, String node, State state) {
