@@ -9,7 +9,6 @@ import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.recording.RecordingException;
 import io.rulemaker.scenarios.recording.RecordingReader;
-import io.rulemaker.scenarios.replay.ResourceLocation;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,12 +66,6 @@ final class ReplayTimeline extends ReplayJson {
         timeMs,
         new Effect.Decided(
             decided.transition(), List.of(causes), decided.summary(), decided.actions()));
-  }
-
-  @Override
-  public void converged(long timeMs, List<ResourceLocation> placements) {
-    super.converged(timeMs, placements);
-    builder.idle(timeMs);
   }
 
   @Override

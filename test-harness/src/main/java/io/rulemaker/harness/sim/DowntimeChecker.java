@@ -123,7 +123,7 @@ final class DowntimeChecker {
       }
     }
     if (page.completeMs() > 0) {
-      builder.confirm(page.completeMs(), page.settled());
+      builder.confirm(page.completeMs());
       confirmedMs.add(cluster.time().nowMs());
     } else if (!page.lines().isEmpty()) {
       poll();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -207,6 +208,9 @@ public final class IncidentFinder {
     List<Interruption> all = draft.interruptions;
     long fromMs = all.stream().mapToLong(Interruption::confirmedMs).reduce(causeMs, Math::min);
     boolean ongoing = all.stream().anyMatch(Interruption::ongoing);
+    boolean quorate = TimelineBuilder.hasQuorum(timeline.events());
+    // Without quorum, this member cannot see whether another partition has recovered a service.
+    Predicate<Interruption> down = each -> outages.contains(each) && (quorate || !each.ongoing());
     return new Incident(
         Incident.idAt(causeMs),
         fromMs,
@@ -218,11 +222,11 @@ public final class IncidentFinder {
             .map(TimelineEvent::text)
             .distinct()
             .toList(),
-        all.stream().filter(outages::contains).toList(),
-        all.stream().filter(each -> !outages.contains(each)).toList(),
+        all.stream().filter(down).toList(),
+        all.stream().filter(down.negate()).toList(),
         draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
-        ongoing && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",
+        ongoing && !quorate ? TimelineBuilder.NO_QUORUM : "",
         null);
   }
 

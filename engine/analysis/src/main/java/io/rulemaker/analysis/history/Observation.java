@@ -1,7 +1,6 @@
 package io.rulemaker.analysis.history;
 
 import io.rulemaker.analysis.history.ServiceStates.Instance;
-import io.rulemaker.analysis.history.ServiceStates.State;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
@@ -21,6 +20,13 @@ import java.util.function.BiConsumer;
  * @param promoted the same for the promoted role
  */
 record Observation(State service, State promoted) {
+  /** What an operation shows about an instance. */
+  enum State {
+    RUNNING,
+    STOPPED,
+    UNKNOWN
+  }
+
   private static final Observation NOTHING = new Observation(null, null);
   private static final Observation UNKNOWN = new Observation(State.UNKNOWN, State.UNKNOWN);
   private static final Observation STOPPED = new Observation(State.STOPPED, State.STOPPED);
@@ -31,10 +37,10 @@ record Observation(State service, State promoted) {
   private static final Observation PROMOTING = new Observation(State.RUNNING, State.UNKNOWN);
 
   /** Interprets a result. A resource that has failed may still be serving clients. */
-  static Observation of(Task task, ExecutionStatus status, int exitCode) {
+  static Observation of(Task task, boolean recurring, ExecutionStatus status, int exitCode) {
     boolean succeeded = status == ExecutionStatus.DONE && exitCode == ExitCode.OK;
     return switch (task) {
-      case MONITOR -> status == ExecutionStatus.DONE ? ofMonitor(exitCode) : UNKNOWN;
+      case MONITOR -> status == ExecutionStatus.DONE ? ofMonitor(recurring, exitCode) : UNKNOWN;
       case START, MIGRATE_FROM -> succeeded ? STARTED : UNKNOWN;
       case STOP -> succeeded ? STOPPED : UNKNOWN;
       case PROMOTE -> succeeded ? PROMOTED : UNKNOWN;
@@ -53,7 +59,8 @@ record Observation(State service, State promoted) {
     ExecutionStatus status = ExecutionStatus.ofCode(Integers.parse(entry.get("op-status"), 0));
     return task == Task.MIGRATE_TO || entry.has(HistoryWriter.UNCONFIRMED)
         ? UNKNOWN
-        : of(task, status, Integers.parse(entry.get("rc-code"), ExitCode.ERROR));
+        : of(
+            task, isRecurring(entry), status, Integers.parse(entry.get("rc-code"), ExitCode.ERROR));
   }
 
   /**
@@ -105,11 +112,15 @@ record Observation(State service, State promoted) {
     }
   }
 
-  private static Observation ofMonitor(int exitCode) {
+  /**
+   * Interprets a monitor. A recurring one has the configured parameters, with which it cannot find
+   * an instance that was started with other parameters.
+   */
+  private static Observation ofMonitor(boolean recurring, int exitCode) {
     return switch (exitCode) {
       case ExitCode.OK, ExitCode.DEGRADED -> STARTED;
       case ExitCode.PROMOTED, ExitCode.DEGRADED_PROMOTED -> PROMOTED;
-      case ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED -> STOPPED;
+      case ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED -> recurring ? UNKNOWN : STOPPED;
       default -> UNKNOWN;
     };
   }

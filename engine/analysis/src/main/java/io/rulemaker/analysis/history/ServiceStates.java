@@ -4,8 +4,8 @@ import static io.rulemaker.controller.report.Timeline.ONGOING;
 
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,18 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The observed runs of each service. A run ends when it was last confirmed, and its instance is
- * then unknown until it is seen again. Missing information never makes a service count as down:
- * only {@link #stopped}, {@link #starting} and {@link #idle} do.
+ * The state of each instance, and the observed runs of each service. A run ends when it was last
+ * confirmed. The time until the next run is an outage only if {@link #down} is called during it.
  */
 final class ServiceStates {
-  /** What is known about an instance. */
-  enum State {
-    RUNNING,
-    STOPPED,
-    UNKNOWN
-  }
-
   /**
    * An instance of a service on a node.
    *
@@ -40,12 +32,11 @@ final class ServiceStates {
     long noticedMs = ONGOING;
     long downMs = ONGOING;
     long neededMs = ONGOING;
-    State state = State.RUNNING;
 
     /** When an operation last found the instance running. */
     long seenMs;
 
-    /** When an operation found that the instance was no longer running; 0 if none has. */
+    /** When an operation last failed to find the instance running; 0 if none has. */
     long missingMs;
 
     /** Whether a recurring monitor confirms the run. It reports only when its result changes. */
@@ -54,20 +45,10 @@ final class ServiceStates {
     /** Whether a recurring monitor ended the run, which matters even for an unmanaged service. */
     boolean failed;
 
-    /** Whether the state is unknown only until the node has been probed. */
-    boolean unprobed;
-
-    /** Whether the state is unknown, but counts as down because fencing is disabled. */
-    boolean assumedDown;
-
     Run(Instance instance, long fromMs) {
       this.instance = instance;
       this.fromMs = fromMs;
       this.seenMs = fromMs;
-    }
-
-    boolean mayBeRunning() {
-      return state != State.STOPPED && !assumedDown;
     }
 
     RunPeriod toPeriod() {
@@ -79,6 +60,9 @@ final class ServiceStates {
   /** The runs of each service, in the order in which they became known. */
   private final Map<String, List<Run>> runs = new LinkedHashMap<>();
 
+  /** The instances of each service that are running or unknown. All others are stopped. */
+  private final Map<String, Set<Instance>> active = new LinkedHashMap<>();
+
   private Predicate<Run> required = run -> true;
 
   private Stream<Run> all() {
@@ -89,28 +73,44 @@ final class ServiceStates {
     return runs.getOrDefault(service, List.of()).stream();
   }
 
-  private Stream<Run> runsOf(Instance instance) {
-    return runsOf(instance.service()).filter(run -> run.instance.equals(instance));
+  /** Returns the last run of an instance; null if it has none. */
+  private Run lastRun(Instance instance) {
+    return runsOf(instance.service())
+        .filter(run -> run.instance.equals(instance))
+        .reduce((first, second) -> second)
+        .orElse(null);
   }
 
-  /** Returns the run of an instance that is running or unknown; null if there is none. */
-  private Run active(Instance instance) {
-    return runsOf(instance)
-        .filter(run -> run.state != State.STOPPED)
-        .min(Comparator.comparing(run -> run.state))
-        .orElse(null);
+  /** Returns the services that have been seen running. */
+  Set<String> services() {
+    return runs.keySet();
+  }
+
+  /** Returns the instances of a service that are running or unknown. */
+  Set<Instance> activeOf(String service) {
+    return active.getOrDefault(service, Set.of());
   }
 
   /** Returns the instances that are running or unknown on the selected nodes. */
   List<Instance> activeOn(Predicate<String> nodes) {
-    return all()
-        .filter(run -> run.state != State.STOPPED && nodes.test(run.instance.node()))
-        .map(run -> run.instance)
+    return active.values().stream()
+        .flatMap(Set::stream)
+        .filter(instance -> nodes.test(instance.node()))
         .toList();
   }
 
+  boolean isActive(Instance instance) {
+    return activeOf(instance.service()).contains(instance);
+  }
+
   boolean isRunning(Instance instance) {
-    return runsOf(instance).anyMatch(run -> run.state == State.RUNNING);
+    Run run = lastRun(instance);
+    return run != null && run.toMs == ONGOING;
+  }
+
+  /** Records that an instance may be running, unless it is known to be. */
+  void held(Instance instance) {
+    active.computeIfAbsent(instance.service(), key -> new LinkedHashSet<>()).add(instance);
   }
 
   private Run begin(Instance instance, long fromMs) {
@@ -121,33 +121,10 @@ final class ServiceStates {
 
   /** Records that an instance was found running, and whether a recurring monitor now watches it. */
   void running(Instance instance, long atMs, boolean monitored) {
-    if (!isRunning(instance)) {
-      gone(instance, atMs, ONGOING);
-      begin(instance, atMs);
-    }
-    Run run = active(instance);
+    Run run = isRunning(instance) ? lastRun(instance) : begin(instance, atMs);
     run.seenMs = Math.max(run.seenMs, atMs);
     run.monitored = monitored;
-  }
-
-  /**
-   * Records that a monitor found an instance running. If the instance was never seen to stop, it
-   * may have run all the time, so the interruption that this ends is not an outage.
-   */
-  void foundRunning(Instance instance, long atMs, boolean monitored) {
-    Run previous = active(instance);
-    if (previous != null && previous.state == State.UNKNOWN && previous.missingMs == 0) {
-      long lastBeginMs =
-          runsOf(instance.service())
-              .mapToLong(run -> run.fromMs)
-              .filter(fromMs -> fromMs <= atMs)
-              .max()
-              .orElse(ONGOING);
-      runsOf(instance.service())
-          .filter(run -> run.downMs > lastBeginMs)
-          .forEach(run -> run.downMs = ONGOING);
-    }
-    running(instance, atMs, monitored);
+    held(instance);
   }
 
   /**
@@ -159,10 +136,10 @@ final class ServiceStates {
    */
   void runningSince(Instance instance, long second, long nowMs) {
     long sinceMs = second * 1000 + 999;
-    if (runsOf(instance).anyMatch(run -> run.missingMs > sinceMs)) {
+    Run run = lastRun(instance);
+    if (run != null && run.missingMs > sinceMs) {
       return; // The history is outdated, or a later failure has been cleared from it.
     }
-    Run run = active(instance);
     if (run != null && run.missingMs == 0 && second * 1000 <= run.toMs) {
       resume(instance);
     } else {
@@ -172,79 +149,50 @@ final class ServiceStates {
 
   /** Records that an unknown instance has been running all the time. */
   void resume(Instance instance) {
-    Run run = active(instance);
+    Run run = lastRun(instance);
     if (run == null) {
       return; // The run has been discarded.
     }
-    run.state = State.RUNNING;
-    run.unprobed = false;
-    run.assumedDown = false;
     run.toMs = ONGOING;
     run.noticedMs = ONGOING;
     run.downMs = ONGOING;
     run.neededMs = ONGOING;
+    held(instance);
   }
 
   /**
-   * Records that the state of an instance is no longer known.
+   * Records that the state of an active instance is no longer known.
    *
    * @param confirmedMs when it was last confirmed running, unless an operation saw it later
    * @param noticedMs when a failure was noticed; {@code ONGOING} if nothing is known to have failed
    */
   void unknown(Instance instance, long confirmedMs, long noticedMs) {
-    runsOf(instance)
-        .filter(run -> run.state != State.STOPPED)
-        .forEach(
-            run -> {
-              if (run.state == State.RUNNING) {
-                run.state = State.UNKNOWN;
-                run.toMs = Math.max(confirmedMs, run.seenMs);
-                run.neededMs = required.test(run) ? ONGOING : run.toMs;
-              }
-              run.noticedMs = Math.min(run.noticedMs, noticedMs);
-              run.unprobed = false;
-            });
+    Run run = isActive(instance) ? lastRun(instance) : null;
+    if (run == null) {
+      return;
+    }
+    if (run.toMs == ONGOING) {
+      run.toMs = Math.max(confirmedMs, run.seenMs);
+      run.neededMs = required.test(run) ? ONGOING : run.toMs;
+    }
+    run.noticedMs = Math.min(run.noticedMs, noticedMs);
   }
 
-  /** Records that an instance is unknown until a probe reports, or until the cluster is idle. */
-  void unprobed(Instance instance, long confirmedMs) {
-    unknown(instance, confirmedMs, ONGOING);
-    runsOf(instance).forEach(run -> run.unprobed = run.state == State.UNKNOWN);
-  }
-
-  /** Records that an unknown instance counts as down until it is seen again. */
-  void assumeDown(Instance instance, long atMs) {
-    unknown(instance, atMs, atMs);
-    runsOf(instance).forEach(run -> run.assumedDown = true);
-  }
-
-  /** Records that an instance is not running, although its service may be running elsewhere. */
-  void gone(Instance instance, long confirmedMs, long noticedMs) {
+  /** Records that an instance is not running. The times are those of {@link #unknown}. */
+  void stopped(Instance instance, long confirmedMs, long noticedMs) {
     unknown(instance, confirmedMs, noticedMs);
-    runsOf(instance).forEach(run -> run.state = State.STOPPED);
+    if (isActive(instance)) {
+      active.get(instance.service()).remove(instance);
+      active.remove(instance.service(), Set.of());
+    }
   }
 
-  /** Records that an instance was seen to stop. Its service is down if no other one may run. */
-  void stopped(Instance instance, long confirmedMs, long atMs) {
-    gone(instance, confirmedMs, atMs);
-    markDownUnless(instance.service(), atMs, Run::mayBeRunning);
-  }
-
-  /**
-   * Records that an operation did not leave an instance running.
-   *
-   * @param state the state that the operation showed
-   * @param fromMs when the operation began
-   * @param toMs when it ended
-   */
-  void interrupted(Instance instance, State state, long fromMs, long toMs) {
-    Run run = active(instance);
+  /** Records that an operation during the given period did not leave an instance running. */
+  void interrupted(Instance instance, long fromMs, long toMs) {
+    Run run = isActive(instance) ? lastRun(instance) : null;
     if (run != null) {
       run.missingMs = toMs;
       unknown(instance, fromMs, fromMs);
-      if (state == State.STOPPED) {
-        stopped(instance, fromMs, toMs);
-      }
     }
   }
 
@@ -254,52 +202,38 @@ final class ServiceStates {
    * @param previousMs when the monitor last ran, if it has run before
    * @param recurring false for a probe
    */
-  void monitorFailed(
-      Instance instance, State state, long previousMs, long atMs, boolean recurring) {
-    Run run = active(instance);
-    if (run == null) {
-      return;
-    }
-    boolean wasRunning = run.state == State.RUNNING;
-    run.missingMs = atMs;
-    run.failed |= wasRunning && recurring;
-    unknown(instance, run.monitored ? previousMs : run.seenMs, atMs);
-    if (state == State.STOPPED && wasRunning) {
-      stopped(instance, atMs, atMs);
-    } else if (state == State.STOPPED) {
-      gone(instance, atMs, atMs); // It may have moved to a node that has not been probed yet.
+  void monitorFailed(Instance instance, long previousMs, long atMs, boolean recurring) {
+    Run run = isActive(instance) ? lastRun(instance) : null;
+    if (run != null) {
+      run.missingMs = atMs;
+      run.failed |= recurring && run.toMs == ONGOING;
+      unknown(instance, run.monitored ? previousMs : run.seenMs, atMs);
     }
   }
 
-  /**
-   * Records that the cluster starts an instance. Its service was down unless another one runs.
-   *
-   * @param undecided selects the unknown instances that may be running despite this start
-   */
-  void starting(Instance instance, long atMs, Predicate<Instance> undecided) {
-    unknown(instance, atMs, atMs); // Its stop may have been implied, as on a restarted guest node.
-    markDownUnless(
-        instance.service(),
-        atMs,
-        run -> run.state == State.RUNNING || (run.mayBeRunning() && undecided.test(run.instance)));
-    // An outage that is already known precedes this start, even if this node's clock is behind.
-    runsOf(instance.service())
-        .filter(run -> run.downMs != ONGOING)
+  /** Records that a service runs on no node. */
+  void down(String service, long atMs) {
+    runsOf(service)
+        .filter(run -> run.neededMs == ONGOING)
         .forEach(run -> run.downMs = Math.min(run.downMs, atMs));
   }
 
-  /** Records that all nodes have been probed, so that a service without an instance is down. */
-  void idle(long atMs) {
-    all().filter(run -> run.unprobed).forEach(run -> gone(run.instance, atMs, atMs));
-    runs.keySet().forEach(name -> markDownUnless(name, atMs, Run::mayBeRunning));
+  /** Dates a known outage before a start, in case the clock of the starting node is behind. */
+  void downBefore(String service, long startMs) {
+    runsOf(service)
+        .filter(run -> run.downMs != ONGOING)
+        .forEach(run -> run.downMs = Math.min(run.downMs, startMs));
   }
 
-  private void markDownUnless(String service, long atMs, Predicate<Run> alive) {
-    if (runsOf(service).noneMatch(alive)) {
-      runsOf(service)
-          .filter(run -> run.neededMs == ONGOING)
-          .forEach(run -> run.downMs = Math.min(run.downMs, atMs));
-    }
+  /** Reverts {@link #down} for the interruption that includes the given time. */
+  void retractDown(String service, long atMs) {
+    long lastBeginMs =
+        runsOf(service)
+            .mapToLong(run -> run.fromMs)
+            .filter(fromMs -> fromMs <= atMs)
+            .max()
+            .orElse(ONGOING);
+    runsOf(service).filter(run -> run.downMs > lastBeginMs).forEach(run -> run.downMs = ONGOING);
   }
 
   /**
@@ -311,7 +245,7 @@ final class ServiceStates {
   void require(long atMs, Set<String> managed, Set<String> enabled) {
     required = run -> (run.failed ? enabled : managed).contains(run.instance.service());
     all()
-        .filter(run -> run.state != State.RUNNING && !required.test(run))
+        .filter(run -> run.toMs != ONGOING && !required.test(run))
         .forEach(run -> run.neededMs = Math.min(run.neededMs, atMs));
   }
 
@@ -319,19 +253,19 @@ final class ServiceStates {
     return all().map(Run::toPeriod).toList();
   }
 
-  /** Adds a saved period. Its instance is unknown unless the service was running or down. */
+  /** Adds a saved period. */
   void restore(RunPeriod saved) {
     Instance instance = new Instance(saved.service(), saved.service(), saved.node());
-    runsOf(instance)
-        .filter(earlier -> earlier.state == State.UNKNOWN)
-        .forEach(earlier -> earlier.state = State.STOPPED);
+    if (isRunning(instance)) {
+      return; // The instances of a unique clone on one node are restored as one.
+    }
     Run run = begin(instance, saved.fromMs());
     run.toMs = saved.toMs();
     run.noticedMs = saved.noticedMs();
     run.downMs = saved.downMs();
     run.neededMs = saved.neededMs();
-    if (saved.toMs() != ONGOING) {
-      run.state = saved.downMs() == ONGOING ? State.UNKNOWN : State.STOPPED;
+    if (saved.toMs() == ONGOING) {
+      held(instance);
     }
   }
 

@@ -1,28 +1,37 @@
 package io.rulemaker.analysis.history;
 
-import static io.rulemaker.analysis.history.ServiceStates.State.RUNNING;
-import static io.rulemaker.analysis.history.ServiceStates.State.STOPPED;
+import static io.rulemaker.analysis.history.Observation.State.RUNNING;
+import static io.rulemaker.analysis.history.Observation.State.STOPPED;
 import static io.rulemaker.controller.report.Timeline.ONGOING;
 
+import io.rulemaker.analysis.history.Observation.State;
 import io.rulemaker.analysis.history.ServiceStates.Instance;
-import io.rulemaker.analysis.history.ServiceStates.State;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Derives {@link ServiceStates} from operation results, operation histories and node failures. */
+/**
+ * Derives {@link ServiceStates} from operation results, operation histories and node failures. It
+ * follows the leader's exclusion check: a service is down only while it has no possible holder.
+ */
 final class ServiceTracker {
   private final ServiceStates states;
 
-  /** For each node that is lost or down, what was last noticed about it. */
+  /** For each node that is not connected, what was last noticed about it. */
   private final Map<String, Absence> absences = new HashMap<>();
+
+  /** The nodes that may be running anything, because they have not reported since a gap. */
+  private final Set<String> unreported = new HashSet<>();
 
   /** The nodes without a vote. They report only to a leader that has quorum. */
   private final Set<String> executors = new HashSet<>();
@@ -30,14 +39,23 @@ final class ServiceTracker {
   /** The instances on executors that are unknown only because the leader has no quorum. */
   private final Set<Instance> awaitingQuorum = new HashSet<>();
 
-  /** The instances that their nodes did not stop before shutting down, such as unmanaged ones. */
-  private final Set<Instance> leftRunning = new HashSet<>();
-
   /** When the last gap in the recording ended. */
   private long gapEndMs;
 
-  /** The loss of a node. A node that is {@code down} is known to run nothing. */
-  private record Absence(long contactMs, long noticedMs, boolean down) {}
+  private boolean quorate = true;
+  private boolean fencingEnabled = true;
+
+  /** Why a node is not connected. */
+  enum Cause {
+    /** The node is unreachable. */
+    LOST,
+    /** The node has shut down gracefully. */
+    LEFT,
+    /** The node was fenced, and runs nothing. */
+    FENCED
+  }
+
+  private record Absence(Cause cause, long contactMs, long noticedMs) {}
 
   ServiceTracker(ServiceStates states) {
     this.states = states;
@@ -47,34 +65,56 @@ final class ServiceTracker {
     executors.add(node);
   }
 
+  void setFencingEnabled(boolean enabled) {
+    fencingEnabled = enabled;
+  }
+
   /**
    * Records that the cluster has not been observed between the given times.
    *
-   * @param holders the committed holders at the end of the gap
+   * @param holders all possible holders at the end of the gap
    */
-  void unobserved(long sinceMs, long untilMs, Set<Holder> holders) {
+  void unobserved(long sinceMs, long untilMs, List<Holder> holders) {
     gapEndMs = untilMs;
     states.activeOn(node -> true).forEach(each -> states.unknown(each, sinceMs, ONGOING));
     absences.clear();
+    unreported.clear();
     awaitingQuorum.clear();
-    leftRunning.clear();
     for (Holder holder : holders) {
-      if (holder.contact() == Holder.Contact.LEFT) {
-        states.activeOn(holder.node()::equals).stream()
-            .filter(instance -> holds(holder, instance.service()))
-            .forEach(leftRunning::add);
+      if (holder.resource() == null) {
+        unreported.add(holder.node());
+      }
+      if (holder.contact() == Holder.Contact.LOST) {
+        absences.put(holder.node(), new Absence(Cause.LOST, sinceMs, untilMs));
       }
     }
+    holdersChanged(node -> !unreported.contains(node), holders, untilMs);
   }
 
-  private static boolean holds(Holder holder, String service) {
-    return holder.mayHold(service)
-        || (holder.promoted()
-            && service.equals(Observation.promotedOf(holder.resource(), holder.node()).service()));
+  /**
+   * Records the possible holders on some nodes.
+   *
+   * @param complete selects the nodes that hold nothing else
+   */
+  void holdersChanged(Predicate<String> complete, List<Holder> holders, long atMs) {
+    Set<Instance> held = new LinkedHashSet<>();
+    for (Holder holder : holders) {
+      if (holder.resource() != null) {
+        held.add(Observation.serviceOf(holder.resource(), holder.node()));
+        if (holder.promoted()) {
+          held.add(Observation.promotedOf(holder.resource(), holder.node()));
+        }
+      }
+    }
+    held.forEach(states::held);
+    states.activeOn(complete).stream()
+        .filter(instance -> !held.contains(instance))
+        .forEach(instance -> states.stopped(instance, atMs, atMs));
   }
 
   /** Records whether the leader has quorum. If not, executors may follow another leader. */
-  void quorum(long sinceMs, boolean quorate) {
+  void quorum(long sinceMs, boolean now) {
+    quorate = now;
     if (quorate) {
       awaitingQuorum.forEach(states::resume);
       awaitingQuorum.clear();
@@ -88,73 +128,48 @@ final class ServiceTracker {
     }
   }
 
-  /** Records that a node is unreachable. It was last heard from at {@code contactMs}. */
-  void lost(String node, long contactMs, long atMs) {
-    absent(node, new Absence(contactMs, atMs, false));
-  }
-
-  /** Records that a node has shut down gracefully. An instance that it did not stop is unknown. */
-  void left(String node, long contactMs, long atMs) {
-    for (Instance instance : states.activeOn(node::equals)) {
-      if (states.isRunning(instance)) {
-        leftRunning.add(instance);
-      } else if (!leftRunning.contains(instance)) {
-        states.stopped(instance, contactMs, atMs);
-      }
-    }
-    lost(node, contactMs, atMs);
-  }
-
-  /** Records that a node runs nothing, because it was fenced. */
-  void down(String node, long contactMs, long atMs) {
-    absent(node, new Absence(contactMs, atMs, true));
-  }
-
-  private void absent(String node, Absence absence) {
-    absences.put(node, absence);
+  /** Records that a node is not connected. It was last heard from at {@code contactMs}. */
+  void absent(String node, Cause cause, long contactMs, long atMs) {
+    absences.put(node, new Absence(cause, contactMs, atMs));
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
+    if (cause != Cause.LOST) {
+      unreported.remove(node);
+    }
     for (Instance instance : states.activeOn(node::equals)) {
-      if (absence.down()) {
-        states.stopped(instance, absence.contactMs(), absence.noticedMs());
+      if (cause == Cause.FENCED) {
+        states.stopped(instance, contactMs, atMs);
       } else {
-        states.unknown(instance, absence.contactMs(), absence.noticedMs());
+        states.unknown(instance, contactMs, atMs);
       }
     }
   }
 
-  /** Without fencing, the cluster itself treats a lost node as down. */
-  void assumeLostNodesAreDown(long atMs) {
-    states.activeOn(absences::containsKey).forEach(instance -> states.assumeDown(instance, atMs));
-  }
-
-  /** Records that a node went down during a gap, in which its services may have moved. */
-  void shutDownUnobserved(String node, long atMs) {
-    states.activeOn(node::equals).stream()
-        .filter(instance -> !leftRunning.contains(instance))
-        .forEach(instance -> states.gone(instance, atMs, atMs));
+  /** Records that an executor is expected to report what it runs. */
+  void awaited(String node) {
+    absences.remove(node);
+    unreported.add(node);
   }
 
   /** Records that a node has joined. It may have restarted before its absence was noticed. */
   void joined(String node, long contactMs) {
     absences.remove(node);
-    leftRunning.removeIf(instance -> instance.node().equals(node));
+    unreported.remove(node);
     awaitingQuorum.removeIf(instance -> instance.node().equals(node));
-    states.activeOn(node::equals).forEach(instance -> states.unprobed(instance, contactMs));
+    states.activeOn(node::equals).forEach(each -> states.unknown(each, contactMs, ONGOING));
   }
 
   /**
-   * Applies the operation history of a node that has joined. A history has only the last operation
-   * of each resource, so it cannot show that a service was down.
+   * Applies the operation history of a connected node. A history has only the last operation of
+   * each resource, so it cannot show that a service was down.
    */
-  void restore(String node, Element nodeState, long contactMs, long atMs) {
-    joined(node, contactMs);
+  void restore(Element nodeState, long atMs) {
     for (Element history : StatusDocument.historiesOf(nodeState)) {
       if (!"stonith".equals(history.get("class"))) {
         Observation.Recorded last = Observation.ofHistory(history);
         last.state()
             .forEach(
                 history.id(),
-                node,
+                nodeState.get("uname", ""),
                 (instance, state) -> restore(instance, state, last.sinceSeconds(), atMs));
       }
     }
@@ -162,9 +177,8 @@ final class ServiceTracker {
 
   private void restore(Instance instance, State state, long sinceSeconds, long atMs) {
     if (state == RUNNING) {
+      foundRunning(instance, atMs);
       states.runningSince(instance, sinceSeconds, atMs);
-    } else if (state == STOPPED) {
-      states.gone(instance, atMs, atMs);
     } else {
       states.unknown(instance, atMs, atMs);
     }
@@ -175,40 +189,51 @@ final class ServiceTracker {
     if ("stonith".equals(request.agent().standard())) {
       return;
     }
-    String resource = request.resource();
+    Instance service = Observation.serviceOf(request.resource(), request.node());
+    Instance promoted = Observation.promotedOf(request.resource(), request.node());
     if (request.is(Task.START)) {
-      starting(Observation.serviceOf(resource, request.node()), fromMs);
+      starting(service, request.meta().get("clone_max"), fromMs);
     } else if (request.is(Task.PROMOTE)) {
-      starting(Observation.promotedOf(resource, request.node()), fromMs);
+      starting(promoted, request.meta().get("promoted_max"), fromMs);
     } else if (request.is(Task.MIGRATE_FROM)) {
-      Instance source =
-          Observation.serviceOf(resource, request.meta().getOrDefault("migrate_source", ""));
-      states.unknown(source, seen.service() == RUNNING ? toMs : fromMs, toMs);
+      String source = request.meta().getOrDefault("migrate_source", "");
+      states.held(service);
+      states.unknown(
+          Observation.serviceOf(request.resource(), source),
+          seen.service() == RUNNING ? toMs : fromMs,
+          toMs);
     }
     seen.forEach(
-        resource,
+        request.resource(),
         request.node(),
         (instance, state) -> apply(request, instance, state, fromMs, toMs));
     // A result can arrive after the loss of its node.
     Absence absence = absences.get(request.node());
     if (absence != null && fromMs <= absence.noticedMs()) {
-      absent(request.node(), absence);
+      absent(request.node(), absence.cause(), absence.contactMs(), absence.noticedMs());
     }
+    detectOutage(service.service(), toMs);
+    detectOutage(promoted.service(), toMs);
   }
 
   /**
-   * Records a start, which may only add an instance to a clone. The result of a start that began
-   * during a gap can arrive before the executors have reported their instances to the new leader.
+   * Records that the cluster activates an instance, which it does only if the instance is stopped.
+   *
+   * @param limit how many instances the exclusion check allows; null for one
    */
-  private void starting(Instance instance, long atMs) {
-    Predicate<String> awaited =
-        node ->
-            atMs < gapEndMs
-                && executors.contains(node)
-                && !absences.containsKey(node)
-                && !node.equals(instance.node());
-    states.starting(
-        instance, atMs, other -> leftRunning.contains(other) || awaited.test(other.node()));
+  private void starting(Instance instance, String limit, long atMs) {
+    String service = instance.service();
+    // Nothing is known about the other instances at a time during a gap.
+    if (atMs >= gapEndMs) {
+      states.stopped(instance, atMs, atMs); // The stop may be implied, as on a restarted guest.
+      if (Integers.parse(limit, 1) <= 1
+          && states.activeOf(service).stream().noneMatch(states::isRunning)) {
+        states.down(service, atMs);
+      }
+      detectOutage(service, atMs);
+      states.downBefore(service, atMs);
+    }
+    states.held(instance);
   }
 
   private void apply(
@@ -216,15 +241,49 @@ final class ServiceTracker {
     if (awaitingQuorum.remove(instance)) {
       states.resume(instance);
     }
-    if (state == RUNNING && request.is(Task.MONITOR)) {
-      states.foundRunning(instance, toMs, request.recurring());
-    } else if (state == RUNNING) {
+    if (state == RUNNING) {
+      if (request.is(Task.MONITOR)) {
+        foundRunning(instance, toMs);
+      }
       states.running(instance, toMs, request.recurring());
     } else if (request.is(Task.MONITOR)) {
-      states.monitorFailed(
-          instance, state, fromMs - request.intervalMs(), toMs, request.recurring());
+      states.monitorFailed(instance, fromMs - request.intervalMs(), toMs, request.recurring());
     } else {
-      states.interrupted(instance, state, fromMs, toMs);
+      states.interrupted(instance, fromMs, toMs);
     }
+    if (state == STOPPED) {
+      states.stopped(instance, toMs, toMs);
+    }
+  }
+
+  /** Handles an instance that is running although its node may have been assumed to be down. */
+  private void foundRunning(Instance instance, long atMs) {
+    if (!fencingEnabled && states.isActive(instance) && !states.isRunning(instance)) {
+      states.retractDown(instance.service(), atMs);
+    }
+  }
+
+  /** Records an outage of each service that has no possible holder. */
+  void detectOutages(long atMs) {
+    states.services().forEach(service -> detectOutage(service, atMs));
+  }
+
+  private void detectOutage(String service, long atMs) {
+    // Without quorum, another partition may be running any service.
+    if (quorate
+        && states.activeOf(service).stream().noneMatch(this::mayBeRunning)
+        && unreported.stream().allMatch(this::isAssumedDown)) {
+      states.down(service, atMs);
+    }
+  }
+
+  private boolean mayBeRunning(Instance active) {
+    return !isAssumedDown(active.node()) || states.isRunning(active);
+  }
+
+  /** Without fencing, the cluster itself treats a lost node as down. */
+  private boolean isAssumedDown(String node) {
+    Absence absence = absences.get(node);
+    return !fencingEnabled && absence != null && absence.cause() == Cause.LOST;
   }
 }

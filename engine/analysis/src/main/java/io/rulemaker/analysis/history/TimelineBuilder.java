@@ -1,7 +1,8 @@
 package io.rulemaker.analysis.history;
 
+import io.rulemaker.analysis.history.Observation.State;
 import io.rulemaker.analysis.history.ServiceStates.Instance;
-import io.rulemaker.analysis.history.ServiceStates.State;
+import io.rulemaker.analysis.history.ServiceTracker.Cause;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
@@ -12,7 +13,6 @@ import io.rulemaker.cib.value.Redactor;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
@@ -66,7 +66,6 @@ public final class TimelineBuilder {
   private long term = -1;
 
   private boolean quorate = true;
-  private boolean fencingEnabled = true;
   private volatile long detectionMs;
 
   /** The time up to which no message has been missed; -1 unless the recording is live. */
@@ -91,27 +90,9 @@ public final class TimelineBuilder {
     saved.runPeriods().forEach(states::restore);
   }
 
-  /**
-   * Records that the leader took no further step before the given time.
-   *
-   * @param idle whether it also has no actions in progress
-   */
-  public void confirm(long atMs, boolean idle) {
+  /** Records that the leader took no further step before the given time. */
+  public void confirm(long atMs) {
     confirmedMs = atMs;
-    if (idle) {
-      idle(atMs);
-    }
-  }
-
-  /** Records that the leader has no actions in progress, so that all nodes have been probed. */
-  public void idle(long atMs) {
-    if (!quorate) {
-      return; // Another partition may be running any service.
-    }
-    if (!fencingEnabled) {
-      services.assumeLostNodesAreDown(atMs);
-    }
-    states.idle(atMs);
   }
 
   /** Returns the time up to which the timeline is known to be complete. */
@@ -187,10 +168,22 @@ public final class TimelineBuilder {
       term = beginning.controller().term();
       addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
     }
-    services.unobserved(gapMs, atMs, Holder.read(beginning.cib(), Holder.COMMITTED));
+    services.unobserved(gapMs, atMs, beginning.holders());
     configured(atMs, beginning.cib().child("configuration"));
-    StatusDocument.statesOf(beginning.cib()).forEach(state -> restoreNode(beginning, state, gapMs));
+    // A new leader's CIB has states only for absent members; the others join in its first step.
+    boolean current = isAfterFirstStep(beginning);
+    for (Element state : StatusDocument.statesOf(beginning.cib())) {
+      if (ExecutorNodes.isExecutor(state)) {
+        services.addExecutor(state.get("uname", ""));
+      }
+      if (current && hasJoined(state) && !"down".equals(state.get("expected"))) {
+        services.restore(state, atMs);
+      }
+    }
     quorum(atMs, atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
+    if (current) {
+      services.detectOutages(atMs);
+    }
   }
 
   /** Returns whether a checkpoint includes the leader's first step, even if its decision failed. */
@@ -206,20 +199,6 @@ public final class TimelineBuilder {
     return "member".equals(state.get("join"));
   }
 
-  private void restoreNode(Recording.SegmentBegun beginning, Element state, long gapMs) {
-    String node = state.get("uname", "");
-    // A new leader's CIB has states only for absent members; the others join in its first step.
-    boolean member = hasJoined(state) && isAfterFirstStep(beginning);
-    if (ExecutorNodes.isExecutor(state)) {
-      services.addExecutor(node);
-    }
-    if ("down".equals(state.get("expected"))) {
-      services.shutDownUnobserved(node, beginning.atMs());
-    } else if (member) {
-      services.restore(node, state, gapMs, beginning.atMs());
-    }
-  }
-
   /** Records which services should run from now on, so that a requested stop is not an outage. */
   private void configured(long atMs, Element configuration) {
     Element cib = new Element("cib");
@@ -231,7 +210,7 @@ public final class TimelineBuilder {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
     cluster.nodes.stream().filter(node -> node.remote).forEach(n -> services.addExecutor(n.name));
-    fencingEnabled = cluster.options().fencingEnabled;
+    services.setFencingEnabled(cluster.options().fencingEnabled);
     states.require(atMs, ServiceLocations.wanted(cluster), ServiceLocations.enabled(cluster));
   }
 
@@ -260,6 +239,7 @@ public final class TimelineBuilder {
   public void runs(long atMs, Map<String, Set<String>> places) {
     extendTo(atMs);
     states.activeOn(node -> true).forEach(instance -> states.stopped(instance, atMs, atMs));
+    services.detectOutages(atMs);
     places.forEach(
         (resource, nodes) -> {
           String service = resource.replaceFirst(":\\d+(?= |$)", ""); // A role may follow the ID.
@@ -276,6 +256,7 @@ public final class TimelineBuilder {
       membershipChanged(atMs, change);
     } else if (event instanceof Event.ConfigurationChanged change) {
       configured(atMs, change.configuration());
+      services.detectOutages(atMs);
     } else if (event instanceof Event.OperationFinished end) {
       operation(atMs, end.request(), end.result());
     } else if (event instanceof Event.FencingFinished end) {
@@ -284,28 +265,28 @@ public final class TimelineBuilder {
   }
 
   private void membershipChanged(long atMs, Event.MembershipChanged change) {
+    long contactMs = lastContactMs(atMs);
     change.executors().forEach(services::addExecutor);
-    change.lost().forEach(node -> lost(atMs, node));
-    change.joined().forEach(node -> joined(atMs, node, change.historyOf(node)));
+    change.awaited().forEach(services::awaited);
+    for (String node : change.lost()) {
+      addEvent(atMs, Kind.FAILURE, node, node + " was lost");
+      services.absent(node, Cause.LOST, contactMs, atMs);
+    }
+    for (String node : change.joined()) {
+      addEvent(atMs, Kind.NEWS, node, node + " joined");
+      services.joined(node, contactMs);
+    }
     for (String node : change.left()) {
       addEvent(atMs, Kind.NEWS, node, node + " left");
-      services.left(node, lastContactMs(atMs), atMs);
+      services.absent(node, Cause.LEFT, contactMs, atMs);
     }
-    quorum(lastContactMs(atMs), atMs, change.quorate());
-  }
-
-  private void lost(long atMs, String node) {
-    addEvent(atMs, Kind.FAILURE, node, node + " was lost");
-    services.lost(node, lastContactMs(atMs), atMs);
-  }
-
-  private void joined(long atMs, String node, Element history) {
-    addEvent(atMs, Kind.NEWS, node, node + " joined");
-    if (history == null) {
-      services.joined(node, lastContactMs(atMs));
-    } else {
-      services.restore(node, history, lastContactMs(atMs), atMs);
-    }
+    services.holdersChanged(
+        node -> change.joined().contains(node) || change.left().contains(node),
+        change.holders(),
+        atMs);
+    change.histories().forEach(history -> services.restore(history, atMs));
+    quorum(contactMs, atMs, change.quorate());
+    services.detectOutages(atMs);
   }
 
   private void fencingFinished(long atMs, Event.FencingFinished end) {
@@ -322,7 +303,8 @@ public final class TimelineBuilder {
       addEvent(atMs, Kind.FAILURE, node, "fencing of " + node + " " + outcome);
     }
     if (end.confirmsTargetDown()) {
-      services.down(node, lastContactMs(atMs), atMs);
+      services.absent(node, Cause.FENCED, lastContactMs(atMs), atMs);
+      services.detectOutages(atMs);
     }
   }
 
@@ -335,7 +317,8 @@ public final class TimelineBuilder {
     // A result is delayed if there is no leader or if the leader is computing a decision.
     long endedMs = result.endedMs() == 0 ? atMs : Math.min(atMs, result.endedMs());
     long beganMs = endedMs - result.execTimeMs();
-    Observation seen = Observation.of(request.type(), result.status(), result.exitCode());
+    Observation seen =
+        Observation.of(request.type(), request.recurring(), result.status(), result.exitCode());
     String failure = failure(request, result);
     boolean failed;
     if (request.is(Task.MONITOR)) {

@@ -192,10 +192,9 @@ public record Incident(
 
   /** Describes which services are still down or unknown, since when (UTC) and, if known, why. */
   public String describeOngoingOutages() {
-    // Without quorum, this member cannot see whether another partition has recovered a service.
-    String down = blocker.isEmpty() ? "down" : "possibly down";
     return "ONGOING: "
-        + Stream.of(describeOngoing(outages, down), describeOngoing(unknown, "in an unknown state"))
+        + Stream.of(
+                describeOngoing(outages, "down"), describeOngoing(unknown, "in an unknown state"))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("; "))
         + (blocker.isEmpty() ? "" : " (" + blocker + ")");

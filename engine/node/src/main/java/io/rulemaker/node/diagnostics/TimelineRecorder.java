@@ -222,7 +222,7 @@ public final class TimelineRecorder implements AutoCloseable {
           listener.onStep(term, ++number, line, timeline.take(line));
         }
         if (page.completeMs() > 0) {
-          timeline.confirm(page.completeMs(), page.settled());
+          timeline.confirm(page.completeMs());
         }
       }
       contactMs = clock.nowMs();

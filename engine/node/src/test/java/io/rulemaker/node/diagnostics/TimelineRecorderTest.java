@@ -110,7 +110,8 @@ class TimelineRecorderTest {
     lines.add(segmentStart(BEGIN_MS + 80_000));
     Incident resolved = recorded(2).get(0);
     assertEquals(incidents.get(0).id(), resolved.id());
-    assertEquals("n1 was lost: 3 services were in an unknown state for 30.9 s", resolved.account());
+    assertEquals(
+        "n1 was lost: 3 services were down (1.0 s until noticed, then 29.9 s)", resolved.account());
     assertEquals(List.of(resolved), incidents(timelineRecorder(), null).incidents());
   }
 

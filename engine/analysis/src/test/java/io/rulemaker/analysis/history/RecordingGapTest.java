@@ -1,0 +1,190 @@
+package io.rulemaker.analysis.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.controller.report.Timeline;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests what is reported for the time in which a member did not follow a leader. */
+class RecordingGapTest extends TimelineScript {
+  /**
+   * Only the saved timeline, not the new leader's CIB, shows which services ran before the restart.
+   */
+  @Test
+  void tracksOutageAcrossLeaderRestart() {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    restart(builder.build());
+    builder.runs(BEGIN_MS + 80_000, Map.of());
+    builder.runs(BEGIN_MS + 90_000, Map.of("web", Set.of("s2")));
+    assertEquals(web("s1", "s2", 59_000, 60_000, 90_000), outages());
+  }
+
+  @Test
+  void reportsNoDowntimeForServiceOnFollowerWhenLeaderIsLost() {
+    webRunsOn("s2");
+    builder.confirm(BEGIN_MS + 59_000);
+    newLeader(62_000, holder("s2"), lostNode("s1"));
+    joinWithHistory(62_000, -5_000, "s1");
+    advanceTo(98_000);
+
+    assertEquals("s1 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void showsStartFromHistoryIfClockOfNewLeaderIsBehind() {
+    operation(44_000, "probe", "web", "s2", 7, 10);
+    newLeader(42_000);
+    joinWithHistory(42_000, 45_000);
+
+    assertEquals(
+        List.of(Timeline.ONGOING),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
+  }
+
+  @Test
+  void doesNotShowDeletedResourceAsRunningIfThatIsOnlyAssumed() {
+    String probe = "operation='monitor' last-rc-change='%d' unconfirmed='true'";
+    joinWithEntry(60_000, probe.formatted(seconds(30_000)));
+
+    assertEquals(List.of(), builder.build().runPeriods());
+  }
+
+  @Test
+  void reportsNoDowntimeIfNoOperationRanDuringLeaderChange() {
+    operation(59_100, "start", "web", "s2", 0, 10);
+    builder.confirm(BEGIN_MS + 59_200);
+    newLeader(62_000, holder("s2"), lostNode("s1"));
+    joinWithHistory(62_000, 59_100, "s1");
+
+    assertEquals(
+        List.of(Timeline.ONGOING),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
+  }
+
+  @Test
+  void reportsFullClusterOutageFromLastSavedConfirmation() {
+    webRunsOn("s2");
+    restart(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(300_000);
+    join(300_000, "s2");
+    operation(303_000, "start", "web", "s2", 0, 1_000);
+
+    assertEquals(
+        "this member was down or had no leader: 1 service was down (240.0 s until noticed, then 3.0 s)",
+        incidents().get(0).account());
+  }
+
+  /** Failed decisions interrupt the recording, and a refresh replaces the start with a probe. */
+  @Test
+  void reportsNoOutageIfRefreshErasesStartDuringGapInRecording() {
+    operation(28_400, "start", "web", "s2", 0, 10);
+    builder.confirm(BEGIN_MS + 29_000);
+    newLeader(58_000, holder("s2"));
+    joinWithEntry(58_000, "operation='monitor' last-rc-change='%d'".formatted(seconds(45_000)));
+    builder.confirm(BEGIN_MS + 60_000);
+
+    assertEquals(List.of(), incidents());
+    assertEquals(
+        List.of(BEGIN_MS + 29_000, Timeline.ONGOING),
+        builder.build().runPeriods().stream().map(Timeline.RunPeriod::toMs).toList());
+  }
+
+  @Test
+  void reportsNoOutageIfProbesFindThatServiceMovedDuringGapInRecording() {
+    operation(1_000, "start", "web", "s1", 0, 10);
+    newLeader(58_000, holder("s2"));
+    join(58_000, "s2", holder("s2"));
+    operation(59_000, "probe", "web", "s1", 7, 10);
+    operation(60_000, "probe", "web", "s2", 0, 10);
+    builder.confirm(BEGIN_MS + 61_000);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsNoOutageIfStartFromGapIsReportedBeforeExecutorJoins() {
+    joinExecutor("x1");
+    operation(1_000, "start", "web", "x1", 0, 10);
+    newLeader(60_000, lostNode("x1"));
+    operation(60_000, "start", "web", "s2", 0, 5_000);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsOutageAfterShutdownOfLeaderOnlyIfItStoppedService() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s1")));
+    builder.confirm(BEGIN_MS + 59_000);
+    newLeader(60_000, leftRunning("s1", "mail"));
+    leave(60_000, "s1", leftRunning("s1", "mail"));
+    operation(90_000, "start", "web", "s2", 0, 100);
+    advanceTo(91_000);
+
+    assertEquals(web("s1", "s2", 59_000, 60_000, 90_000), outages());
+  }
+
+  @Test
+  void reportsNoOutageUntilNodeThatMayHaveStartedServiceIsFenced() {
+    webRunsOn("s2");
+    builder.confirm(BEGIN_MS + 59_000);
+    newLeader(62_000, lostNode("s1"));
+    join(62_000, "s2");
+    loss(62_000, "s1");
+    assertEquals(List.of(), outages());
+
+    fence(65_000, "s1");
+    assertEquals(web("s2", "", 59_000, 62_000, 65_000), outages());
+  }
+
+  @Test
+  void reportsNoOutageOfCloneThatStartsBeforeItsHolderIsProbed() {
+    webRunsOn("s1", "x1");
+    restart(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(90_000, lostNode("x1"));
+    join(90_000, "s1");
+    join(90_010, "x1", holder("x1"));
+    startInstance(91_000, "s1");
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsOutageOfCloneThatNoNodeHoldsAfterRestart() {
+    webRunsOn("s1");
+    restart(builder.build().until(BEGIN_MS + 60_000));
+    newLeader(90_000, lostNode("x1"));
+    join(90_000, "s1");
+    join(90_010, "x1");
+    startInstance(91_000, "s1");
+
+    assertEquals(web("s1", "s1", 60_000, 90_000, 91_000), outages());
+  }
+
+  @Test
+  void reportsNoOutageOfServiceThatWasLeftRunningDuringGap() {
+    webRunsOn("s1");
+    newLeader(60_000, leftRunning("s1", "web"));
+    join(60_000, "s2");
+    advanceTo(90_000);
+
+    assertEquals(List.of(), incidents());
+  }
+
+  @Test
+  void reportsNoOutageIfNodeThatWasAssumedDownHasServiceAfterRestart() {
+    webRunsOn("s1");
+    disableFencing();
+    loss(60_000, "s1");
+    restart(builder.build());
+    newLeader(90_000, holder("s1"));
+    join(90_000, "s1", holder("s1"));
+    operation(91_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(List.of(), outages());
+    assertEquals(web("s1", "s1", 59_000, 60_000, 91_000), unknown());
+  }
+}

@@ -1,0 +1,144 @@
+package io.rulemaker.analysis.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.controller.report.Incident;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests which operation results show that a service was down. */
+class ResourceOutageTest extends TimelineScript {
+  @Test
+  void reportsOutageUntilFailedResourceRestarts() {
+    webRunsOn("s1");
+    operation(30_000, "monitor", "web", "s1", 0, 5);
+    operation(40_000, "monitor", "web", "s1", 7, 5);
+    operation(41_000, "stop", "web", "s1", 0, 900);
+    operation(43_000, "start", "web", "s1", 0, 1_000);
+    Incident incident = incidents().get(0);
+    assertEquals("web: monitor on s1 returned 'Not running' (disk full)", incident.summary());
+    assertEquals(web("s1", "s1", 30_000, 40_000, 43_000), incident.outages());
+  }
+
+  @Test
+  void failureFoundByFirstMonitorMayHaveOccurredAtAnyTimeSinceTheStart() {
+    operation(1_000, "start", "web", "s1", 0, 10);
+    operation(60_000, "monitor", "web", "s1", 7, 5);
+    operation(62_000, "start", "web", "s1", 0, 1_000);
+
+    assertEquals(web("s1", "s1", 1_000, 60_000, 62_000), outages());
+  }
+
+  @Test
+  void reportsOutageThatBeganWhileResourceWasUnmanaged() {
+    webRunsOn("s1");
+    configured(10_000, UNMANAGED);
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    configured(45_000, UNMANAGED);
+    configured(50_000, "");
+    operation(52_000, "start", "web", "s1", 0, 1_000);
+    assertEquals(web("s1", "s1", 30_000, 40_000, 52_000), outages());
+  }
+
+  @Test
+  void endsOutageWhenProbeFindsServiceRunning() {
+    webRunsOn("s1");
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    operation(41_000, "stop", "web", "s1", 0, 100);
+    operation(600_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(web("s1", "s1", 30_000, 40_000, 600_000), outages());
+  }
+
+  @Test
+  void reportsOutageIfSecondInstanceStartsOnNodeWhoseClockIsBehind() {
+    webRunsOn("s1");
+    loss(60_000, "s1");
+    fence(65_500, "s1");
+    startInstance(66_000, "s2");
+    startInstance(65_000, "s3");
+
+    assertEquals(web("s1", "s3", 59_000, 60_000, 65_000), outages());
+  }
+
+  @Test
+  void reportsOutageIfServiceIsStartedAgainAfterImpliedStop() {
+    webRunsOn("guest");
+    loss(9_000, "s3");
+    operation(12_000, "start", "web", "guest", 0, 1_000);
+
+    assertEquals(web("guest", "guest", 11_000, 11_000, 12_000), outages());
+  }
+
+  @Test
+  void liveMigrationDoesNotInterruptService() {
+    webRunsOn("s1");
+    loss(9_000, "s3");
+    migrate(10_000, "migrate_to", "s1");
+    migrate(11_000, "migrate_from", "s2");
+    operation(12_000, "stop", "web", "s1", 0, 100);
+
+    assertEquals("s3 was lost: no downtime", incidents().get(0).account());
+  }
+
+  @Test
+  void lossOfFormerMigrationTargetCausesNoOutage() {
+    webRunsOn("s1");
+    migrate(10_000, "migrate_to", "s1");
+    operation(11_000, "stop", "web", "s1", 0, 100);
+    operation(12_000, "start", "web", "s1", 0, 100);
+    loss(60_000, "s2");
+
+    assertEquals("s2 was lost: no downtime", incidents().get(0).account());
+  }
+
+  private void migrate(long atMs, String task, String node) {
+    operation(
+        atMs, task, "web", node, 0, 100, Map.of("migrate_source", "s1", "migrate_target", "s2"));
+  }
+
+  /** The monitor has changed parameters; the probe has those with which the resource started. */
+  @Test
+  void reportsNoOutageIfProbeContradictsRecurringMonitor() {
+    webRunsOn("s1");
+    configured(10_000, UNMANAGED);
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    operation(41_000, "probe", "web", "s1", 0, 10);
+
+    assertEquals(List.of(), outages());
+    assertEquals(web("s1", "s1", 30_000, 40_000, 41_000), unknown());
+  }
+
+  @Test
+  void reportsOutageOfUnmanagedResourceOnceProbeConfirmsIt() {
+    webRunsOn("s1");
+    configured(10_000, UNMANAGED);
+    operation(40_000, "monitor", "web", "s1", 7, 0);
+    operation(41_000, "probe", "web", "s1", 7, 10);
+
+    assertEquals(web("s1", "", 30_000, 40_000, 41_000), outages());
+  }
+
+  @Test
+  void reportsNoOutageOfCloneWhileInstanceThatFailedToStopMayBeRunning() {
+    webRunsOn("s1", "s2");
+    operation(10_000, "stop", "web", "s1", 1, 100);
+    operation(12_000, "stop", "web", "s2", 0, 1_000);
+    startInstance(13_000, "s2");
+
+    assertEquals(List.of(), outages());
+    assertEquals(web("s2", "s2", 11_000, 11_000, 13_000), unknown());
+  }
+
+  @Test
+  void reportsNoOutageOfCloneWhileInstanceThatFailedToStartMayBeRunning() {
+    webRunsOn("s1");
+    operation(10_000, "start", "web", "s2", 1, 100, Map.of("clone_max", "2"));
+    operation(12_000, "stop", "web", "s1", 0, 1_000);
+    assertEquals(List.of(), outages());
+
+    operation(13_000, "stop", "web", "s2", 0, 100);
+    assertEquals(web("s1", "", 11_000, 11_000, 13_000), outages());
+  }
+}
