@@ -3,6 +3,7 @@
 <kmodule xmlns="http://www.drools.org/xsd/kmodule">
   <kbase name="observe" packages="io.rulemaker.policies.observe"/>
   <kbase name="place" packages="io.rulemaker.policies.place"/>
+  <kbase name="relate" packages="io.rulemaker.policies.relate"/>
   <kbase name="act" packages="io.rulemaker.policies.act"/>
   <kbase name="order" packages="io.rulemaker.policies.order"/>
   <kbase name="fence" packages="io.rulemaker.policies.fence"/>

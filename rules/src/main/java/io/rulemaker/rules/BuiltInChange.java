@@ -101,9 +101,10 @@ public record BuiltInChange(String file, Change change) {
           "prevents a resource from being active on several nodes; add @EndangersData"
               + " after its name to override it anyway");
     }
-    // The PLACE phase is exempt, because an added conclusion there can only restrict resources.
+    // PLACE and RELATE are exempt, because an added conclusion there cannot remove a protection.
     if (!change.endangers()
         && phase != Phase.PLACE
+        && phase != Phase.RELATE
         && !disjoint(change.concludes(), protectedTypes)) {
       return Optional.of(
           "inserts a conclusion that affects split-brain protection; add"

@@ -13,6 +13,8 @@ public enum Phase {
   OBSERVE,
   /** Derives scores, bans and colocations from configuration and history. */
   PLACE,
+  /** Decides which colocations and orderings resources imply, and what a colocation enforces. */
+  RELATE,
   /**
    * Decides what may start without quorum, what is live-migrated, and how multiple-active resources
    * are recovered.

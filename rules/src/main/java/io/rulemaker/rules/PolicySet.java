@@ -92,16 +92,18 @@ public final class PolicySet {
             listener.accept(fact, rule);
           }
         };
-    return withListener(this.listener == null ? changesOnly : this.listener.andThen(changesOnly));
+    return withListener(changesOnly);
   }
 
   /**
-   * Returns a copy that reports all conclusions of the built-in rules to a callback.
+   * Returns a copy that also reports all conclusions of the built-in rules to a callback.
    *
    * @param listener receives each conclusion with its rule, possibly more than once
    */
   public PolicySet withListener(BiConsumer<Object, Derivation> listener) {
-    return new PolicySet(builtIn, user, factOrder, cancelled, listener);
+    BiConsumer<Object, Derivation> all =
+        this.listener == null ? listener : this.listener.andThen(listener);
+    return new PolicySet(builtIn, user, factOrder, cancelled, all);
   }
 
   /**

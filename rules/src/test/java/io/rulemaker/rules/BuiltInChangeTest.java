@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests custom policies that replace, disable or add built-in rules. */
 class BuiltInChangeTest {
-  private static final QuorumSetting WITHOUT_QUORUM = new QuorumSetting("stop", false, true, true);
+  private static final QuorumSetting WITHOUT_QUORUM =
+      new QuorumSetting("stop", false, true, true, false);
 
   /**
    * A resource with stickiness 7 and migration threshold 3 that runs on n1 and has failed three
@@ -162,6 +163,25 @@ class BuiltInChangeTest {
   }
 
   @Test
+  void requiresAnnotationToIgnoreQuorumInsteadOfFreezing() throws PolicyException {
+    String rule =
+        """
+        package io.rulemaker.policies.observe;
+        import io.rulemaker.rules.observe.*;
+        rule "no-quorum-policy=ignore falls back to freeze with fencing and more than two nodes"
+        when QuorumSetting( policy == "ignore", thirdNode, $policy : policy )
+        then insertLogical( new QuorumPosture( $policy ) ); end
+        """;
+    PolicySet policies = PolicySet.builtIn().with(compile(rule));
+    QuorumSetting unsafe = new QuorumSetting("ignore", false, true, true, true);
+
+    PolicyFailure failure =
+        assertThrows(
+            PolicyFailure.class, () -> policies.answer(Phase.OBSERVE, unsafe, QuorumPosture.class));
+    assertTrue(failure.getMessage().contains("add @EndangersData"), failure.getMessage());
+  }
+
+  @Test
   void warnsAboutUnchangedCopyAndMisspelledRuleName() throws PolicyException {
     String copy = BuiltInTexts.all().get("place/stickiness.drl");
     List<String> copied = compile(copy).warnings();
@@ -212,6 +232,13 @@ class BuiltInChangeTest {
             place
                 + "rule \"loss-policy=stop stops the resource when its ticket is lost\" enabled false when then end",
             "add @EndangersData"),
+        Arguments.of(
+            "package io.rulemaker.policies.relate; rule \"a resource stops before it starts again\" enabled false when then end",
+            "add @EndangersData"),
+        Arguments.of(
+            "package io.rulemaker.policies.relate; import io.rulemaker.rules.order.*; rule \"x\" when then"
+                + " insertLogical( new ActionOrder( \"strat\", \"start\", OrderEffect.BLOCK ) ); end",
+            "invalid firstAction 'strat' for 'ActionOrder'"),
         Arguments.of(
             "package io.rulemaker.policies; rule \"x\" enabled false when then end",
             "has no built-in rules"));

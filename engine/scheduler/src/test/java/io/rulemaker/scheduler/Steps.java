@@ -60,6 +60,11 @@ public final class Steps {
    *     {@code a gone} (it was shut down), {@code a unseen}; {@code no quorum}
    */
   public static String of(String configuration, String... status) {
+    return of(PolicySet.builtIn(), configuration, status);
+  }
+
+  /** Like {@link #of(String, String...)}, with the given policies. */
+  public static String of(PolicySet policies, String configuration, String... status) {
     try {
       Element cib = ClusterReader.parse(configuration, "test", Status.NODES_UP);
       SchemaUpgrade.upgrade(cib, notice -> {});
@@ -69,7 +74,7 @@ public final class Steps {
         steps.apply(List.of(fact.split(" ")));
       }
       ClusterSnapshot snapshot = new ClusterSnapshot(cib, NOW);
-      return text(new Scheduler(PolicySet.builtIn()).schedule(snapshot).graph());
+      return text(new Scheduler(policies).schedule(snapshot).graph());
     } catch (CibException e) {
       throw new AssertionError(configuration, e);
     }

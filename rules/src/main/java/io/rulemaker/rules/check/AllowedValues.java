@@ -7,6 +7,10 @@ import io.rulemaker.rules.event.OperationFailed;
 import io.rulemaker.rules.observe.FailureReaction;
 import io.rulemaker.rules.observe.QuorumPosture;
 import io.rulemaker.rules.observe.Requirement;
+import io.rulemaker.rules.order.ActionOrder;
+import io.rulemaker.rules.order.OrderedActions;
+import io.rulemaker.rules.relate.BlockDependent;
+import io.rulemaker.rules.relate.BlockedPrimary;
 import java.util.List;
 import java.util.Map;
 
@@ -49,6 +53,9 @@ public final class AllowedValues {
           key(QuorumDemand.class, "policy"), QUORUM,
           key(OrderDemand.class, "firstAction"), ACTIONS,
           key(OrderDemand.class, "thenAction"), ACTIONS,
+          key(ActionOrder.class, "firstAction"), ACTIONS,
+          key(ActionOrder.class, "thenAction"), ACTIONS,
+          key(BlockDependent.class, "action"), List.of("start", "promote"),
           key(OrderDemand.class, "kind"), List.of("Mandatory", "Optional", "Serialize"));
 
   /**
@@ -79,6 +86,10 @@ public final class AllowedValues {
 
   /** Returns the values that a string field of a fact can have, or null if it can have any. */
   static List<String> ofField(Class<?> fact, String field) {
+    if (fact == BlockedPrimary.class
+        || (fact == OrderedActions.class && field.endsWith("Action"))) {
+      return OPERATIONS;
+    }
     return fact == OperationFailed.class && field.equals("operation") ? OPERATIONS : null;
   }
 

@@ -143,7 +143,9 @@ public final class Vocabulary {
 
   /** The subpackages of {@link #ROOT} that contain facts and conclusions. */
   static final List<String> SUBPACKAGES =
-      List.of("fact", "place", "demand", "event", "observe", "act", "order", "fence", "control");
+      List.of(
+          "fact", "place", "demand", "event", "observe", "relate", "act", "order", "fence",
+          "control");
 
   private Vocabulary() {}
 

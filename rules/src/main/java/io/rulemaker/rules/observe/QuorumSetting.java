@@ -9,6 +9,12 @@ package io.rulemaker.rules.observe;
  * @param fencingEnabled the option {@code stonith-enabled}
  * @param everQuorate whether the cluster has had quorum before ({@code no-quorum-panic} is
  *     non-zero)
+ * @param thirdNode whether the cluster has more than two nodes, including executors and the
+ *     witness; false for the CIB of a Pacemaker cluster, and if a custom rule selected the policy
  */
 public record QuorumSetting(
-    String policy, boolean quorate, boolean fencingEnabled, boolean everQuorate) {}
+    String policy,
+    boolean quorate,
+    boolean fencingEnabled,
+    boolean everQuorate,
+    boolean thirdNode) {}

@@ -10,8 +10,8 @@ package io.rulemaker.rules.place;
  * @param primary the resource that the dependent is placed with
  * @param score the colocation score, never 0; a negative score keeps the resources apart
  * @param attribute the node attribute to compare
- * @param dependentRole the dependent's role to which the constraint is limited; never STARTED
- * @param primaryRole the primary's role to which the constraint is limited; never STARTED
+ * @param dependentRole the dependent's role to which the constraint is limited
+ * @param primaryRole the primary's role to which the constraint is limited
  * @param influence the attribute {@code influence}; null if absent or invalid
  * @param critical the default for {@code influence}: the meta-attribute {@code critical} of the
  *     dependent or, in a resource set, of the member that would influence the other

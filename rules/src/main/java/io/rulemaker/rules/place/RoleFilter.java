@@ -13,10 +13,7 @@ public enum RoleFilter {
   /** The configured value is not a valid role. */
   INVALID;
 
-  /**
-   * Returns the filter to use for a colocation, where STARTED means any role (specification chapter
-   * 03 §5).
-   */
+  /** Returns the filter to use for a ticket constraint, where STARTED means any role. */
   public RoleFilter unlessStarted() {
     return this == STARTED ? ANY : this;
   }

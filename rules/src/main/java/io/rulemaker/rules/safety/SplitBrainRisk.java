@@ -58,7 +58,9 @@ public enum SplitBrainRisk {
    */
   public static Optional<SplitBrainRisk> of(Record question, Object answer) {
     if (question instanceof QuorumSetting setting && answer instanceof QuorumPosture posture) {
-      return when(ignores(posture.policy()) && !ignores(setting.policy()), IGNORES_QUORUM);
+      boolean configured =
+          ignores(setting.policy()) && !(setting.fencingEnabled() && setting.thirdNode());
+      return when(ignores(posture.policy()) && !configured, IGNORES_QUORUM);
     }
     if (question instanceof OnFailSetting failed && answer instanceof FailureReaction reaction) {
       boolean added = ignores(reaction.reaction()) && !ignores(failed.onFail());

@@ -12,27 +12,39 @@ class QuorumPolicyTest extends PolicyTest {
 
   @Test
   void usesConfiguredPolicy() {
-    given(new QuorumSetting("freeze", false, true, true)).derives(new QuorumPosture("freeze"));
+    given(new QuorumSetting("freeze", false, true, true, false))
+        .derives(new QuorumPosture("freeze"));
+  }
+
+  @Test
+  void freezesInsteadOfIgnoringQuorumOnlyWithFencingAndThirdNode() {
+    given(new QuorumSetting("ignore", false, true, true, true))
+        .derives(new QuorumPosture("freeze"));
+    given(new QuorumSetting("ignore", false, false, true, true))
+        .derives(new QuorumPosture("ignore"));
+    given(new QuorumSetting("ignore", false, true, true, false))
+        .derives(new QuorumPosture("ignore"));
   }
 
   @Test
   void keepsFencePolicyWhileQuorate() {
-    given(new QuorumSetting("suicide", true, true, false)).derives(new QuorumPosture("fence"));
+    given(new QuorumSetting("suicide", true, true, false, false))
+        .derives(new QuorumPosture("fence"));
   }
 
   @Test
   void fallsBackToStopPolicyIfClusterNeverHadQuorum() {
-    given(new QuorumSetting("fence", false, true, false)).derives(new QuorumPosture("stop"));
+    given(new QuorumSetting("fence", false, true, false, false)).derives(new QuorumPosture("stop"));
   }
 
   @Test
   void keepsFencePolicyAfterQuorumLoss() {
-    given(new QuorumSetting("fence", false, true, true)).derives(new QuorumPosture("fence"));
+    given(new QuorumSetting("fence", false, true, true, false)).derives(new QuorumPosture("fence"));
   }
 
   @Test
   void fallsBackToStopPolicyWhenFencingIsDisabled() {
-    given(new QuorumSetting("fence", true, false, true)).derives(new QuorumPosture("stop"));
+    given(new QuorumSetting("fence", true, false, true, false)).derives(new QuorumPosture("stop"));
   }
 
   @Test

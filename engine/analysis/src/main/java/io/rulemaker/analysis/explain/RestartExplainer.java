@@ -60,7 +60,7 @@ record RestartExplainer(TransitionOutcome outcome) {
    */
   private void addNonInterleavedNote(Resource primitive, Node node, Set<String> why) {
     Clone clone = primitive.enclosingClone();
-    if (clone == null || clone.settings.interleave()) {
+    if (clone == null || clone.plan.isInterleaved()) {
       return;
     }
     for (Action start : clone.plan.actionsCreatedFor(Task.START)) {

@@ -101,7 +101,7 @@ final class ColocationCycles {
   }
 
   private Group addMemberEdges(Group group) {
-    if (group.colocated && expandedGroups.add(group)) {
+    if (group.colocated() && expandedGroups.add(group)) {
       for (int i = 1; i < group.members.size(); i++) {
         cycles.add(group.members.get(i).id, group.members.get(i - 1).id);
       }

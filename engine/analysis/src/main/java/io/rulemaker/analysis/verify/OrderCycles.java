@@ -2,6 +2,7 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
@@ -149,22 +150,25 @@ final class OrderCycles {
     cycles.add(new Event(resource.id, "start", true), new Event(resource.id, "promote", false));
     List<? extends Resource> parts =
         resource instanceof Clone clone ? clone.instances.subList(0, 1) : resource.children();
-    boolean ordered = resource instanceof Group group && group.ordered;
     for (String action : List.of("start", "promote")) {
       Event begin = new Event(resource.id, action, false);
       Event end = new Event(resource.id, action, true);
       cycles.add(begin, end);
-      Resource previous = null;
-      for (Resource part : parts) {
-        cycles.add(begin, new Event(part.id, action, false));
-        cycles.add(new Event(part.id, action, true), end);
-        if (ordered && previous != null) {
-          cycles.add(new Event(previous.id, action, true), new Event(part.id, action, false));
+      for (int i = 0; i < parts.size(); i++) {
+        Event partBegin = new Event(parts.get(i).id, action, false);
+        cycles.add(begin, partBegin);
+        cycles.add(new Event(parts.get(i).id, action, true), end);
+        if (i > 0 && resource instanceof Group group && startsAfterPrevious(group, i)) {
+          cycles.add(new Event(parts.get(i - 1).id, action, true), partBegin);
         }
-        previous = part;
       }
     }
     parts.forEach(this::addStructuralEdges);
+  }
+
+  private static boolean startsAfterPrevious(Group group, int index) {
+    return group.orders(index).stream()
+        .anyMatch(order -> !order.reversed() && order.then() == Task.START);
   }
 
   private void report(Set<Event> cycle) {

@@ -121,7 +121,7 @@ final class RelationCheck {
     if (order.left() instanceof Clone first
         && order.right() instanceof Clone then
         && order.leftRole().equals("start")
-        && !then.settings.interleave()
+        && !Booleans.isTrue(then.config.meta("interleave"))
         && first.settings.max() > 1
         && then.settings.max() > 1) {
       cluster.warn(

@@ -1,7 +1,6 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -65,8 +64,6 @@ final class CloneReader {
         nodeMax,
         promotable ? count(valueOrLegacy("promoted-max", "master-max"), 1) : 0,
         promotable ? count(valueOrLegacy("promoted-node-max", "master-node-max"), 1) : 0,
-        Booleans.isTrue(config.meta("ordered")),
-        Booleans.isTrue(config.meta("interleave")),
         forcedAnonymous);
   }
 

@@ -63,32 +63,26 @@ public final class OptionsReader {
    * cluster's state.
    *
    * @param policy the requested {@code no-quorum-policy}, in lower case
+   * @param thirdNode see {@link QuorumSetting#thirdNode}
    */
-  public static void applyQuorumPolicy(Cluster cluster, String policy) {
+  public static void applyQuorumPolicy(Cluster cluster, String policy, boolean thirdNode) {
     boolean everQuorate = Integers.parse(cluster.cib.get("no-quorum-panic"), 0) != 0;
     QuorumPosture posture =
         cluster.policies.answer(
             Phase.OBSERVE,
             new QuorumSetting(
-                policy, cluster.quorate, cluster.options().fencingEnabled, everQuorate),
+                policy, cluster.quorate, cluster.options().fencingEnabled, everQuorate, thirdNode),
             QuorumPosture.class);
     cluster.noQuorumPolicy(QuorumPolicy.valueOf(posture.policy().toUpperCase(Locale.ROOT)));
   }
 
-  /**
-   * Returns whether {@code ignore} applies. A Rulemaker cluster rejects the unsafe combination, but
-   * may have it after an upgrade or because an executor has registered. The CIBs of other clusters
-   * are evaluated as specified (CF-26).
-   */
-  private boolean mayIgnoreQuorum() {
-    return !cluster.options().isRulemakerCluster()
-        || !cluster.options().fencingEnabled
-        || !IgnoredQuorum.hasThirdNode(cluster.cib, List.of(), texts.containsKey("witness"));
-  }
-
   private void readQuorumPolicy() {
     String policy = quorumPolicy();
-    applyQuorumPolicy(cluster, policy.equals("ignore") && !mayIgnoreQuorum() ? "freeze" : policy);
+    // The CIBs of other clusters are evaluated as specified (CF-26).
+    boolean thirdNode =
+        cluster.options().isRulemakerCluster()
+            && IgnoredQuorum.hasThirdNode(cluster.cib, List.of(), texts.containsKey("witness"));
+    applyQuorumPolicy(cluster, policy, thirdNode);
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
           section,

@@ -95,7 +95,7 @@ public final class ResourceReader {
       Cluster cluster, String id, Resource parent, ResourceConfig config) {
     return switch (config.definition().name()) {
       case "primitive" -> new Primitive(id, parent, config);
-      case "group" -> new Group(id, parent, config);
+      case "group" -> new Group(cluster, id, parent, config);
       case "clone" -> {
         Clone.Settings settings = CloneReader.read(cluster, config);
         yield settings == null ? null : new Clone(id, parent, config, settings);

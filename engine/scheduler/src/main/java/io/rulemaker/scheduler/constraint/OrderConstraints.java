@@ -8,10 +8,10 @@ import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,20 +48,16 @@ public final class OrderConstraints {
     Task firstTask = task(constraint, "first-action", Task.START);
     Task thenTask = task(constraint, "then-action", firstTask);
     OrderingSemantics semantics = OrderingSemantics.of(cluster, constraint);
-    int kinds = semantics.kinds(false, firstTask);
     int minimum = minimum(constraint, first);
-    if (minimum > 0) {
-      String key = "clone-one-or-more:" + constraint.id();
-      Action enough = OrderSet.atLeast(cluster, key, minimum, first.children(), firstTask);
-      Orderings.store(cluster, enough, then, thenTask, kinds | Kind.BLOCK);
-    } else {
-      Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
-    }
-    Task firstInverse = Tasks.inverse(firstTask);
-    Task thenInverse = Tasks.inverse(thenTask);
-    if (semantics.symmetric() && firstInverse != null && thenInverse != null) {
-      int inverse = semantics.kinds(true, thenInverse);
-      Orderings.store(cluster, then, thenInverse, first, firstInverse, inverse);
+    for (ImpliedOrder order : semantics.orders(cluster, firstTask, thenTask, false)) {
+      if (minimum > 0 && !order.reversed()) {
+        String key = "clone-one-or-more:" + constraint.id();
+        Action enough = OrderSet.atLeast(cluster, key, minimum, first.children(), order.first());
+        Orderings.store(cluster, enough, then, order.then(), order.kinds() | Kind.BLOCK);
+        cluster.placementRecorder.ordered(first, then, order);
+      } else {
+        Orderings.store(cluster, first, then, order);
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.constraint;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Tasks;
@@ -31,68 +32,38 @@ record OrderSet(
 
   /** Stores the orderings between the members of this set (OG-8). */
   void storeInternalOrderings(Cluster cluster) {
-    if (semantics.serializes()) {
-      storeSerialized(cluster);
-    } else if (!Boolean.FALSE.equals(sequential)) {
-      storeSequence(cluster);
-    }
-  }
-
-  private void storeSerialized(Cluster cluster) {
-    int kinds = semantics.kinds(false, action);
-    for (int i = 0; i < members.size(); i++) {
-      for (int j = i + 1; j < members.size(); j++) {
-        Orderings.store(cluster, members.get(i), action, members.get(j), action, kinds);
-      }
-    }
-  }
-
-  private void storeSequence(Cluster cluster) {
-    int forward = semantics.kinds(false, action);
-    for (int i = 1; i < members.size(); i++) {
-      Orderings.store(cluster, members.get(i - 1), action, members.get(i), action, forward);
-    }
-    Task inverse = Tasks.inverse(action);
-    if (!semantics.symmetric() || inverse == null) {
+    if (Boolean.FALSE.equals(sequential) && !semantics.serializes()) {
       return;
     }
-    int backward = semantics.kinds(true, inverse);
-    for (int i = members.size() - 1; i > 0; i--) {
-      Orderings.store(cluster, members.get(i), inverse, members.get(i - 1), inverse, backward);
+    for (ImpliedOrder order : semantics.orders(cluster, action, action, false)) {
+      for (int step = 1; step < members.size(); step++) {
+        int i = order.reversed() ? members.size() - step : step;
+        // Serialization is not transitive, so it applies to every pair.
+        int end = semantics.serializes() ? members.size() : i + 1;
+        for (Resource later : members.subList(i, end)) {
+          Orderings.store(cluster, members.get(i - 1), later, order);
+        }
+      }
     }
   }
 
   /** Stores the orderings between this set and the next one (OG-9). */
   void storeBefore(Cluster cluster, OrderSet next, OrderingSemantics constraint) {
-    order(cluster, this, action, next, next.action, constraint, false);
-    Task inverse = Tasks.inverse(action);
-    Task nextInverse = Tasks.inverse(next.action);
-    if (constraint.symmetric() && inverse != null && nextInverse != null) {
-      order(cluster, next, nextInverse, this, inverse, constraint, true);
-    }
-  }
-
-  private static void order(
-      Cluster cluster,
-      OrderSet first,
-      Task firstAction,
-      OrderSet then,
-      Task thenAction,
-      OrderingSemantics constraint,
-      boolean inverse) {
-    // Between sets, whether the ordering is blocking depends on the task of the "then" set, not on
-    // that of the "first" set.
-    int kinds = constraint.kinds(inverse, thenAction);
-    if (!first.requireAll && !Tasks.deactivates(firstAction)) {
-      Action any = atLeast(cluster, "one-or-more:" + first.id, 1, first.members, firstAction);
-      for (Resource after : then.members) {
-        Orderings.store(cluster, any, after, thenAction, kinds | Kind.BLOCK);
+    for (ImpliedOrder order : constraint.orders(cluster, action, next.action, true)) {
+      boolean reversed = order.reversed();
+      OrderSet first = reversed ? next : this;
+      OrderSet then = reversed ? this : next;
+      if (!first.requireAll && !Tasks.deactivates(order.first())) {
+        Action any = atLeast(cluster, "one-or-more:" + first.id, 1, first.members, order.first());
+        for (Resource after : then.members) {
+          Orderings.store(cluster, any, after, order.then(), order.kinds() | Kind.BLOCK);
+        }
+        continue;
       }
-      return;
-    }
-    for (Resource before : first.boundary(inverse)) {
-      for (Resource after : then.boundary(!inverse)) {
-        Orderings.store(cluster, before, firstAction, after, thenAction, kinds);
+      for (Resource before : first.boundary(reversed)) {
+        for (Resource after : then.boundary(!reversed)) {
+          Orderings.store(cluster, reversed ? after : before, reversed ? before : after, order);
+        }
       }
     }
   }

@@ -7,12 +7,15 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.order.OrderSetting;
 import io.rulemaker.rules.order.OrderStrictness;
+import io.rulemaker.rules.order.OrderedActions;
 import io.rulemaker.rules.order.Strictness;
 import io.rulemaker.rules.order.SymmetricOrder;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.ImpliedOrder;
+import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Subjects;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,22 +24,23 @@ import java.util.Objects;
  * The strictness and symmetry of an ordering constraint, as determined by the policies (OG-4 to
  * OG-6).
  *
+ * @param policies the policies, bound to the constraint's resources
  * @param symmetric whether the inverse actions are ordered too
  */
-record OrderingSemantics(Strictness strictness, boolean symmetric) {
+record OrderingSemantics(PolicySet policies, Strictness strictness, boolean symmetric) {
   /** Returns the semantics given by a constraint's own attributes. */
   static OrderingSemantics of(Cluster cluster, Element constraint) {
-    return of(policies(cluster, constraint), constraint, constraint.get("symmetrical"));
+    return of(bind(cluster, constraint), constraint, constraint.get("symmetrical"));
   }
 
   /** Returns the semantics of a resource set, which inherits attributes from its constraint. */
   static OrderingSemantics ofSet(Cluster cluster, Element constraint, Element set) {
     boolean own = set.has("kind") || set.has("score");
     String symmetrical = set.get("symmetrical", constraint.get("symmetrical"));
-    return of(policies(cluster, constraint), own ? set : constraint, symmetrical);
+    return of(bind(cluster, constraint), own ? set : constraint, symmetrical);
   }
 
-  private static PolicySet policies(Cluster cluster, Element constraint) {
+  private static PolicySet bind(Cluster cluster, Element constraint) {
     return Subjects.aboutAll(cluster, () -> resources(cluster, constraint));
   }
 
@@ -64,25 +68,21 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
             symmetrical == null ? "unset" : Boolean.toString(Booleans.isTrue(symmetrical)));
     OrderStrictness strictness = policies.answer(Phase.ORDER, setting, OrderStrictness.class);
     boolean symmetric = !policies.ask(Phase.ORDER, setting, SymmetricOrder.class).isEmpty();
-    return new OrderingSemantics(strictness.strictness(), symmetric);
+    return new OrderingSemantics(policies, strictness.strictness(), symmetric);
   }
 
-  /** Returns the {@link Kind} flags of the forward or the inverse ordering (OG-6). */
-  int kinds(boolean inverse, Task firstTask) {
-    return switch (strictness) {
-      case OPTIONAL -> Kind.ORDER;
-      case SERIALIZE -> Kind.SERIAL;
-      case MANDATORY -> {
-        if (!symmetric) {
-          yield Kind.ORDER | Kind.ASYM;
-        } else if (inverse) {
-          yield Kind.ORDER | Kind.NEED;
-        }
-        boolean activates =
-            firstTask == Task.START || firstTask == Task.PROMOTE || firstTask == Task.MIGRATE_FROM;
-        yield Kind.ORDER | Kind.FORCE | (activates ? Kind.BLOCK : Kind.NONE);
-      }
-    };
+  /** Returns the forward and reverse orderings that the policies conclude for two tasks (OG-6). */
+  List<ImpliedOrder> orders(Cluster cluster, Task first, Task then, boolean betweenSets) {
+    OrderedActions actions =
+        new OrderedActions(
+            first.toString(),
+            then.toString(),
+            Objects.toString(Tasks.inverse(first), ""),
+            Objects.toString(Tasks.inverse(then), ""),
+            strictness,
+            symmetric,
+            betweenSets);
+    return Relations.orders(cluster, policies, Phase.ORDER, actions);
   }
 
   boolean serializes() {

@@ -19,8 +19,6 @@ public final class Clone extends Resource {
    * The limits and modes of a clone.
    *
    * @param child the definition from which instances are created, with templates merged in
-   * @param ordered whether the instances start sequentially
-   * @param interleave whether each instance waits only for other clones' instances on the same node
    * @param forcedAnonymous whether the clone is configured as unique but treated as anonymous,
    *     because its agents do not support unique instances (CF-44)
    */
@@ -30,8 +28,6 @@ public final class Clone extends Resource {
       int nodeMax,
       int promotedMax,
       int promotedNodeMax,
-      boolean ordered,
-      boolean interleave,
       boolean forcedAnonymous) {}
 
   public Clone(String id, Resource parent, ResourceConfig config, Settings settings) {

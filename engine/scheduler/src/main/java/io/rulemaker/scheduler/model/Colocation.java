@@ -1,6 +1,8 @@
 package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Derivation;
+import java.util.List;
 
 /**
  * A preference of one resource to run with, or apart from, another (specification chapter 03 §5).
@@ -8,12 +10,15 @@ import io.rulemaker.cib.value.Score;
  * @param id the constraint's id, or a name such as {@code #group-members}
  * @param dependent the resource that is placed relative to the other
  * @param primary the resource that is placed first
- * @param score the strength; a negative score keeps the resources apart
+ * @param score the strength, which is infinite if the policies make the colocation mandatory; a
+ *     negative score keeps the resources apart
  * @param attribute the node attribute to compare, normally {@code #uname}
  * @param dependentRole the role of the dependent that it applies to; UNKNOWN for any
  * @param primaryRole the role of the primary that it applies to; UNKNOWN for any
  * @param influence whether the dependent influences the primary's placement
  * @param explicit true for configured constraints
+ * @param interleaved whether each instance of the dependent is paired with one of the primary
+ * @param rules the rules that decided how the colocation applies
  * @param sequence its creation number; among otherwise equal colocations, the newest sorts first
  */
 public record Colocation(
@@ -26,6 +31,8 @@ public record Colocation(
     Role primaryRole,
     boolean influence,
     boolean explicit,
+    boolean interleaved,
+    List<Derivation> rules,
     int sequence) {
 
   /** Returns whether the score is INFINITY or -INFINITY. */

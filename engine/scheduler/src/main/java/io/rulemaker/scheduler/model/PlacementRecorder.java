@@ -55,6 +55,9 @@ public interface PlacementRecorder {
   default void colocated(
       Resource resource, Colocation by, Node node, int before, int after, boolean fromDependent) {}
 
+  /** Called when rules make an action of {@code then} depend on an action of {@code first}. */
+  default void ordered(Resource first, Resource then, ImpliedOrder order) {}
+
   /** Called when a colocation is ignored because it would have left no usable node. */
   default void colocationSkipped(Resource resource, Colocation by) {}
 

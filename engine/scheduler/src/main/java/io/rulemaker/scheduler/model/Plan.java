@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Derivation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -30,6 +31,9 @@ public final class Plan {
    * The actions of this resource, oldest first. Only {@link Cluster#newAction} adds to this list.
    */
   public final List<Action> actions = new ArrayList<>();
+
+  /** The rules by which the orderings of a clone or bundle apply instance by instance (OG-29). */
+  public final List<Derivation> interleavedBy = new ArrayList<>();
 
   private final List<KeyedActions> byKey = new ArrayList<>();
 
@@ -99,6 +103,10 @@ public final class Plan {
    */
   public boolean hasUnexpectedStop() {
     return stopsUnexpected;
+  }
+
+  public boolean isInterleaved() {
+    return !interleavedBy.isEmpty();
   }
 
   public void markUnexpectedStop() {

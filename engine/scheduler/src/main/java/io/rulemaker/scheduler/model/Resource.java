@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.value.Integers;
+import io.rulemaker.rules.fact.ResourceKind;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -225,6 +226,16 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
   /** Returns whether both configuration and history allow live migration. */
   public boolean mayMigrate() {
     return config.migratable() && !seen.migrationRuledOut;
+  }
+
+  public ResourceKind kind() {
+    if (this instanceof Primitive) {
+      return ResourceKind.PRIMITIVE;
+    }
+    if (this instanceof Group) {
+      return ResourceKind.GROUP;
+    }
+    return this instanceof Clone ? ResourceKind.CLONE : ResourceKind.BUNDLE;
   }
 
   public boolean isCollective() {

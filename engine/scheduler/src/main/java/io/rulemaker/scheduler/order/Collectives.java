@@ -1,10 +1,7 @@
 package io.rulemaker.scheduler.order;
 
-import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
-import io.rulemaker.scheduler.model.Bundle;
-import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.KeyedActions;
 import io.rulemaker.scheduler.model.Node;
@@ -52,19 +49,11 @@ final class Collectives {
       return false;
     }
     boolean down = then.key.endsWith("_stop_0") || then.key.endsWith("_demote_0");
-    return interleaves(down ? first.resource : then.resource);
+    return (down ? first : then).resource.plan.isInterleaved();
   }
 
   static boolean hasInstances(Action action) {
     return action.resource != null && action.resource.hasInstances();
-  }
-
-  static boolean interleaves(Resource resource) {
-    if (resource instanceof Clone clone) {
-      return clone.settings.interleave();
-    }
-    String interleave = resource.config.meta("interleave");
-    return resource instanceof Bundle && Booleans.isTrue(interleave);
   }
 
   /**

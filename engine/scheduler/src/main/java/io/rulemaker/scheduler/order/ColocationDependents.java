@@ -2,25 +2,38 @@ package io.rulemaker.scheduler.order;
 
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.place.RoleFilter;
+import io.rulemaker.rules.relate.BlockDependent;
+import io.rulemaker.rules.relate.BlockedPrimary;
 import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.ImpliedOrder;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ColocationLists;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Blocks resources that must be colocated with a resource that cannot run (OG-19, CL-27). */
 final class ColocationDependents {
+  private final Cluster cluster;
   private final Propagation propagation;
   private final Changes changes;
 
-  ColocationDependents(Propagation propagation, Changes changes) {
+  ColocationDependents(Cluster cluster, Propagation propagation, Changes changes) {
+    this.cluster = cluster;
     this.propagation = propagation;
     this.changes = changes;
   }
 
   /**
-   * Blocks the resource's mandatory dependents if the action is an unrunnable start or promotion.
+   * Blocks the dependents that the policies select if the action is an unrunnable start or
+   * promotion.
    */
   void blockColocatedDependents(Action action) {
     if (action.runnable()
@@ -34,14 +47,31 @@ final class ColocationDependents {
     if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
       return;
     }
-    for (Colocation colocation : colocations) {
-      boolean mandatory = colocation.score() >= Score.INFINITY;
-      boolean applies = action.is(Task.START) || colocation.primaryRole() == Role.PROMOTED;
-      if (mandatory && applies) {
-        boolean promoted = colocation.dependentRole() == Role.PROMOTED;
-        block(colocation.dependent(), promoted ? Task.PROMOTE : Task.START, action.resource);
+    colocations.forEach(colocation -> apply(colocation, action));
+  }
+
+  private void apply(Colocation by, Action blocked) {
+    BlockedPrimary fact =
+        new BlockedPrimary(
+            blocked.task().toString(),
+            by.score() >= Score.INFINITY,
+            filter(by.dependentRole()),
+            filter(by.primaryRole()));
+    List<Derivation> rules = new ArrayList<>();
+    List<BlockDependent> answers =
+        Relations.about(cluster, by.dependent(), rules)
+            .ask(Phase.RELATE, fact, BlockDependent.class);
+    for (Task task : List.of(Task.START, Task.PROMOTE)) {
+      if (answers.contains(new BlockDependent(task.toString()))) {
+        block(by.dependent(), task, blocked.resource);
+        ImpliedOrder reason = new ImpliedOrder(blocked.task(), task, false, Kind.BLOCK, rules);
+        cluster.placementRecorder.ordered(blocked.resource, by.dependent(), reason);
       }
     }
+  }
+
+  private static RoleFilter filter(Role role) {
+    return role == Role.UNKNOWN ? RoleFilter.ANY : RoleFilter.valueOf(role.name());
   }
 
   private static boolean someChildMayStillRun(Resource top, Task task) {

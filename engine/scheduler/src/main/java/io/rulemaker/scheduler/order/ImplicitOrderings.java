@@ -7,20 +7,26 @@ import static io.rulemaker.scheduler.model.Kind.GRAPH_FIRST;
 import static io.rulemaker.scheduler.model.Kind.GRAPH_THEN;
 import static io.rulemaker.scheduler.model.Kind.GUEST_OK;
 import static io.rulemaker.scheduler.model.Kind.NEED;
-import static io.rulemaker.scheduler.model.Kind.NEED_PROMOTED;
 import static io.rulemaker.scheduler.model.Kind.ORDER;
-import static io.rulemaker.scheduler.model.Kind.RESTART;
 import static io.rulemaker.scheduler.model.Kind.SAME_NODE;
 
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.relate.CloneSetting;
+import io.rulemaker.rules.relate.Interleave;
+import io.rulemaker.rules.relate.ResourceLifecycle;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Bundle.Replica;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.place.ImplicitColocations;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
@@ -29,7 +35,8 @@ import java.util.List;
 /**
  * Adds the orderings implied by resource structure (phase 10; phase B of chapter 07). A
  * collective's start precedes the starts of its children, and its {@code running} event follows
- * those starts, so an action that waits for the collective waits for all its children. Do not
+ * those starts, so an action that waits for the collective waits for all its children. The policies
+ * order a resource's own actions, the members of a group and the instances of a clone. Do not
  * rearrange the calls: the sequence in which orderings are stored affects the result (OG-18).
  */
 public final class ImplicitOrderings {
@@ -61,16 +68,21 @@ public final class ImplicitOrderings {
     Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
   }
 
+  /** Orders the stop, start, promotion and demotion of one resource as the policies conclude. */
+  private void addLifecycle(Resource x, boolean promotable) {
+    ResourceLifecycle fact = new ResourceLifecycle(x.kind(), promotable);
+    for (ImpliedOrder o : Relations.orders(cluster, x, fact)) {
+      order(x, x.isCollective() ? Tasks.completed(o.first()) : o.first(), x, o.then(), o.kinds());
+      cluster.placementRecorder.ordered(x, x, o);
+    }
+  }
+
   /** Adds the orderings of a primitive (OG-13). */
   private void addPrimitive(Primitive x) {
     if (!x.isManaged()) {
       return;
     }
-    order(x, Task.STOP, x, Task.START, ORDER | FORCE | RESTART);
-    if (x.role() == Role.PROMOTED || x.isInPromotableClone()) {
-      order(x, Task.DEMOTE, x, Task.STOP, NEED_PROMOTED);
-      order(x, Task.START, x, Task.PROMOTE, BLOCK);
-    }
+    addLifecycle(x, x.role() == Role.PROMOTED || x.isInPromotableClone());
     // A required probe cancels the deletion of the resource's history on the same node.
     order(x, Task.LRM_DELETE, x, Task.MONITOR, SAME_NODE | CANCEL_FIRST);
     Unfencing.addImplicit(cluster, x);
@@ -97,20 +109,19 @@ public final class ImplicitOrderings {
     }
   }
 
-  /**
-   * Adds the orderings of a group, whose members start in order and stop in reverse order (OG-14).
-   */
+  /** Adds the orderings of a group (OG-14). */
   private void addGroup(Group g) {
-    order(g, Task.STOP, g, Task.STOPPED, BLOCK);
-    order(g, Task.STOPPED, g, Task.START, ORDER);
-    order(g, Task.START, g, Task.RUNNING, BLOCK);
     boolean promotable = g.isInPromotableClone();
-    Primitive previous = null;
+    order(g, Task.STOP, g, Task.STOPPED, BLOCK);
+    addLifecycle(g, promotable);
+    order(g, Task.START, g, Task.RUNNING, BLOCK);
     Primitive earlierActive = null;
-    for (Primitive m : g.members) {
+    for (int i = 0; i < g.members.size(); i++) {
+      Primitive m = g.members.get(i);
+      List<ImpliedOrder> orders = g.orders(i);
       addAll(m);
       // The first member of an ordered group stops last, which completes the group's stop.
-      boolean last = g.ordered && previous == null;
+      boolean last = i == 0 && !orders.isEmpty();
       int beginKinds = last ? GRAPH_FIRST | ORDER : GRAPH_FIRST;
       int completionKinds = last ? FORCE : GRAPH_THEN;
       if (promotable) {
@@ -123,15 +134,14 @@ public final class ImplicitOrderings {
       order(m, Task.STOP, g, Task.STOPPED, completionKinds);
       order(g, Task.START, m, Task.START, GRAPH_FIRST);
       order(m, Task.START, g, Task.RUNNING, BLOCK | FORCE | GRAPH_THEN);
-      if (!g.ordered) {
+      if (orders.isEmpty()) {
         order(g, Task.START, m, Task.START, FORCE | BLOCK | GRAPH_FIRST);
         if (promotable) {
           order(g, Task.PROMOTE, m, Task.PROMOTE, FORCE | BLOCK | GRAPH_FIRST);
         }
-      } else if (previous != null) {
-        addSuccessor(previous, m, earlierActive, promotable);
+      } else if (i > 0) {
+        addSuccessor(g.members.get(i - 1), m, earlierActive, orders);
       }
-      previous = m;
       earlierActive = m.seen.active() ? m : earlierActive;
     }
   }
@@ -140,37 +150,29 @@ public final class ImplicitOrderings {
    * Orders member {@code m} of an ordered group relative to its predecessor {@code p}.
    *
    * @param earlierActive the nearest earlier member that is active; null if there is none
-   * @param promotable whether the group is in a promotable clone
    */
-  private void addSuccessor(Primitive p, Primitive m, Primitive earlierActive, boolean promotable) {
-    boolean activeWithoutPredecessor = m.seen.active() && !p.seen.active();
-    order(p, Task.START, m, Task.START, FORCE | BLOCK);
-    order(m, Task.STOP, p, Task.STOP, ORDER | RESTART);
-    if (activeWithoutPredecessor) {
-      order(m, Task.STOP, p, Task.START, NEED | BLOCK);
-    }
-    if (promotable) {
-      order(p, Task.PROMOTE, m, Task.PROMOTE, FORCE | BLOCK);
-      order(m, Task.DEMOTE, p, Task.DEMOTE, ORDER);
-    }
-    if (activeWithoutPredecessor && earlierActive != null) {
+  private void addSuccessor(
+      Primitive p, Primitive m, Primitive earlierActive, List<ImpliedOrder> orders) {
+    orders.forEach(o -> Orderings.store(cluster, p, m, o));
+    // An inactive predecessor has no stop that would pass the stop order on.
+    if (m.seen.active()
+        && !p.seen.active()
+        && earlierActive != null
+        && orders.stream().anyMatch(o -> o.reversed() && o.then() == Task.STOP)) {
       order(m, Task.STOP, earlierActive, Task.STOP, ORDER);
     }
   }
 
   /**
-   * Adds the orderings of a clone (OG-15, CL-38). If the clone is ordered, also sorts its
-   * instances.
+   * Adds the orderings of a clone (OG-15, CL-38). If its instances are ordered, also sorts them.
    */
   private void addClone(Clone c) {
-    order(c, Task.STOPPED, c, Task.START, ORDER);
+    addLifecycle(c, c.config.promotable());
     order(c, Task.START, c, Task.RUNNING, BLOCK);
     order(c, Task.STOP, c, Task.STOPPED, BLOCK);
-    if (c.config.promotable()) {
-      order(c, Task.DEMOTED, c, Task.STOP, ORDER);
-      order(c, Task.RUNNING, c, Task.PROMOTE, BLOCK);
-    }
-    if (c.settings.ordered()) {
+    decideInterleave(c);
+    List<ImpliedOrder> orders = Relations.orders(cluster, c, setting(c));
+    if (!orders.isEmpty()) {
       c.sortInstances();
     }
     List<Resource> instances = c.instances;
@@ -181,48 +183,48 @@ public final class ImplicitOrderings {
       order(instance, Task.START, c, Task.RUNNING, GRAPH_THEN);
       order(c, Task.STOP, instance, Task.STOP, GRAPH_FIRST);
       order(instance, Task.STOP, c, Task.STOPPED, GRAPH_THEN);
-      for (int j = i + 1; c.settings.ordered() && j < instances.size(); j++) {
-        order(instance, Task.START, instances.get(j), Task.START, ORDER);
-        order(instances.get(j), Task.STOP, instance, Task.STOP, ORDER);
+      for (int j = i + 1; !orders.isEmpty() && j < instances.size(); j++) {
+        addInstancePair(instance, instances.get(j), orders, false);
       }
     }
     if (c.config.promotable()) {
-      addPromotion(c);
-      addInstancePromotion(c);
+      addInstancePromotion(c, orders);
     }
   }
 
-  /**
-   * Orders promotions after all demotions and stops, so that the old and the new promoted instance
-   * never accept writes at the same time.
-   *
-   * @param c a promotable clone, or a bundle that contains one
-   */
-  private void addPromotion(Resource c) {
-    order(c, Task.STOPPED, c, Task.START, ORDER);
-    order(c, Task.STOPPED, c, Task.PROMOTE, ORDER);
-    order(c, Task.DEMOTED, c, Task.STOP, ORDER);
-    order(c, Task.DEMOTED, c, Task.START, ORDER);
-    order(c, Task.DEMOTED, c, Task.PROMOTE, ORDER);
-    order(c, Task.RUNNING, c, Task.PROMOTE, ORDER);
-    order(c, Task.DEMOTE, c, Task.DEMOTED, ORDER);
+  private static CloneSetting setting(Resource c) {
+    return new CloneSetting(
+        Booleans.isTrue(c.config.meta("ordered")), Booleans.isTrue(c.config.meta("interleave")));
   }
 
-  private void addInstancePromotion(Clone c) {
+  private void decideInterleave(Resource c) {
+    Relations.about(cluster, c, c.plan.interleavedBy)
+        .ask(Phase.RELATE, setting(c), Interleave.class);
+  }
+
+  /** Stores either the orderings that involve promotion or demotion, or all others. */
+  private void addInstancePair(
+      Resource lower, Resource higher, List<ImpliedOrder> orders, boolean promotion) {
+    for (ImpliedOrder o : orders) {
+      if (o.involvesPromotion() == promotion) {
+        Orderings.store(cluster, lower, higher, o);
+      }
+    }
+  }
+
+  private void addInstancePromotion(Clone c, List<ImpliedOrder> orders) {
+    order(c, Task.DEMOTE, c, Task.DEMOTED, ORDER);
     Resource previous = null;
     for (Resource instance : c.instances) {
       order(instance, Task.DEMOTE, instance, Task.PROMOTE, ORDER);
       order(c, Task.PROMOTE, instance, Task.PROMOTE, ORDER);
       order(instance, Task.PROMOTE, c, Task.PROMOTED, ORDER);
-      if (previous != null) {
-        order(previous, Task.PROMOTE, instance, Task.PROMOTE, ORDER);
-      }
       order(c, Task.DEMOTE, instance, Task.DEMOTE, GRAPH_FIRST);
       order(instance, Task.DEMOTE, c, Task.DEMOTED, GRAPH_THEN);
       if (previous != null) {
-        order(instance, Task.DEMOTE, previous, Task.DEMOTE, ORDER);
+        addInstancePair(previous, instance, orders, true);
       }
-      previous = c.settings.ordered() ? instance : null;
+      previous = instance;
     }
   }
 
@@ -232,6 +234,8 @@ public final class ImplicitOrderings {
       addReplica(b, replica);
     }
     Clone inner = b.inner();
+    addLifecycle(b, inner != null && inner.config.promotable());
+    decideInterleave(b);
     if (inner == null) {
       return;
     }
@@ -241,7 +245,7 @@ public final class ImplicitOrderings {
     order(inner, Task.STOPPED, b, Task.STOPPED, GRAPH_THEN);
     addAll(inner);
     if (inner.config.promotable()) {
-      addPromotion(b);
+      order(b, Task.DEMOTE, b, Task.DEMOTED, ORDER);
       order(b, Task.DEMOTE, inner, Task.DEMOTE, GRAPH_FIRST);
       order(inner, Task.DEMOTED, b, Task.DEMOTED, GRAPH_THEN);
       order(b, Task.PROMOTE, inner, Task.PROMOTE, GRAPH_FIRST);

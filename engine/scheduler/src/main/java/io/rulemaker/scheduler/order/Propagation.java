@@ -33,7 +33,7 @@ final class Propagation {
   Propagation(Cluster cluster) {
     ActionViews views = new ActionViews(cluster, changes);
     effects = new LinkEffects(changes, views, new LinkPropagation(cluster, this, changes, views));
-    dependents = new ColocationDependents(this, changes);
+    dependents = new ColocationDependents(cluster, this, changes);
   }
 
   /** Blocks the colocation dependents of unrunnable starts and promotions (phase E, OG-19). */

@@ -141,7 +141,7 @@ final class RestartProbes {
         || !(below instanceof Primitive || below instanceof Group)) {
       return false;
     }
-    return !Collectives.interleaves(collective)
+    return !collective.plan.isInterleaved()
         || InstancePairing.instance(
                 cluster, probe.resource, collective, PairingBasis.INITIALLY_ASSIGNED)
             == below;

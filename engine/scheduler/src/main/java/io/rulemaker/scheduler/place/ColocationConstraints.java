@@ -180,8 +180,8 @@ final class ColocationConstraints {
             primary.id,
             score,
             attribute,
-            dependentRole.unlessStarted(),
-            primaryRole.unlessStarted(),
+            dependentRole,
+            primaryRole,
             Booleans.parse(constraint.get("influence")).orElse(null),
             influencing.config.critical()));
   }

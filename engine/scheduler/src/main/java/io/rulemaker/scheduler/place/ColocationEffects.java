@@ -53,7 +53,7 @@ final class ColocationEffects {
    * colocation uses the first member, which determines the group's node.
    */
   private void applyGroup(Primitive dependent, Group group, Colocation by) {
-    if (group.colocated) {
+    if (group.colocated()) {
       int index = by.score() >= Score.INFINITY ? group.members.size() - 1 : 0;
       applyPrimitive(dependent, group.members.get(index), by);
     } else if (by.score() >= Score.INFINITY) {

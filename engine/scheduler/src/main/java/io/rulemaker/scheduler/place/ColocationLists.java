@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Derivation;
 import io.rulemaker.scheduler.constraint.OrderConstraints;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -64,7 +65,8 @@ public final class ColocationLists {
       Resource dependent,
       Resource primary,
       int score,
-      boolean influence) {
+      boolean influence,
+      Derivation... rules) {
     store(
         cluster,
         new Colocation(
@@ -77,6 +79,8 @@ public final class ColocationLists {
             Role.UNKNOWN,
             influence,
             false,
+            false,
+            List.of(rules),
             cluster.colocations.size()));
   }
 
@@ -160,7 +164,7 @@ public final class ColocationLists {
      */
     private void addFromGroup(Group group, Resource except) {
       addFromParent(group);
-      if (!group.colocated) {
+      if (!group.colocated()) {
         return;
       }
       for (Primitive member : group.members) {

@@ -1,9 +1,12 @@
 package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.place.ColocationPreference;
 import io.rulemaker.rules.place.LeaveAlone;
@@ -11,6 +14,11 @@ import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.ProbeMode;
 import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.rules.place.RoleFilter;
+import io.rulemaker.rules.relate.ColocationSetting;
+import io.rulemaker.rules.relate.DependentRole;
+import io.rulemaker.rules.relate.Interleave;
+import io.rulemaker.rules.relate.MandatoryColocation;
+import io.rulemaker.rules.relate.PrimaryRole;
 import io.rulemaker.rules.safety.SplitBrainRisk;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
@@ -20,10 +28,12 @@ import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Relations;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.FenceRequests;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -226,19 +236,44 @@ final class ConclusionApplier {
           "specify two different resources");
       return;
     }
-    ColocationLists.store(
-        cluster,
-        new Colocation(
-            source,
-            dependent,
-            primary,
-            Score.clamp(preference.score()),
-            preference.attribute(),
-            toRole(preference.dependentRole()),
-            toRole(preference.primaryRole()),
-            preference.influence(),
-            true,
-            cluster.colocations.size()));
+    ColocationLists.store(cluster, interpret(source, dependent, primary, preference));
+  }
+
+  /**
+   * Asks the policies whether a colocation is mandatory, and which roles and instances it binds.
+   */
+  private Colocation interpret(
+      String source, Resource dependent, Resource primary, ColocationPreference preference) {
+    int score = Score.clamp(preference.score());
+    ColocationSetting setting =
+        new ColocationSetting(
+            score > 0,
+            Math.abs(score) == Score.INFINITY,
+            preference.dependentRole(),
+            preference.primaryRole(),
+            dependent.kind(),
+            primary.kind(),
+            Booleans.isTrue(dependent.config.meta("interleave")));
+    List<Derivation> rules = new ArrayList<>();
+    PolicySet policies = Relations.about(cluster, dependent, rules);
+    boolean mandatory = policies.askOne(Phase.RELATE, setting, MandatoryColocation.class) != null;
+    DependentRole dependentRole = policies.askOne(Phase.RELATE, setting, DependentRole.class);
+    PrimaryRole primaryRole = policies.askOne(Phase.RELATE, setting, PrimaryRole.class);
+    int strength = mandatory ? Score.INFINITY : Math.min(Math.abs(score), Score.INFINITY - 1);
+    return new Colocation(
+        source,
+        dependent,
+        primary,
+        Integer.signum(score) * strength,
+        preference.attribute(),
+        dependentRole == null ? Role.UNKNOWN : toRole(dependentRole.role()),
+        primaryRole == null ? Role.UNKNOWN : toRole(primaryRole.role()),
+        preference.influence(),
+        true,
+        dependent.hasInstances()
+            && policies.askOne(Phase.RELATE, setting, Interleave.class) != null,
+        rules,
+        cluster.colocations.size());
   }
 
   /** Requests the fencing required by the loss of a ticket (T-4). */

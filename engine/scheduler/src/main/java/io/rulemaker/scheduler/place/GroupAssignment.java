@@ -37,6 +37,6 @@ final class GroupAssignment {
   }
 
   private static Node nodeOf(Group group) {
-    return group.colocated ? Instances.firstAssigned(group).placement.assigned() : null;
+    return group.colocated() ? Instances.firstAssigned(group).placement.assigned() : null;
   }
 }

@@ -1,6 +1,8 @@
 package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.relate.MemberColocation;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
@@ -8,6 +10,8 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** Adds the colocations and bans that the resource structure implies (PL-17, PL-26). */
@@ -102,15 +106,19 @@ public final class ImplicitColocations {
   }
 
   private void addGroup(Group group) {
-    for (int i = 1; group.colocated && i < group.members.size(); i++) {
-      Primitive member = group.members.get(i);
-      ColocationLists.storeImplicit(
-          cluster,
-          "#group-members",
-          member,
-          group.members.get(i - 1),
-          Score.INFINITY,
-          member.config.critical());
+    for (int i = 1; i < group.members.size(); i++) {
+      List<Derivation> rules = new ArrayList<>();
+      MemberColocation colocation = group.colocation(i, rules);
+      if (colocation != null && colocation.score() != 0) {
+        ColocationLists.storeImplicit(
+            cluster,
+            "#group-members",
+            group.members.get(i),
+            group.members.get(i - 1),
+            colocation.score(),
+            colocation.influence(),
+            rules.get(0));
+      }
     }
   }
 

@@ -1,6 +1,5 @@
 package io.rulemaker.scheduler.place;
 
-import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
@@ -52,8 +51,7 @@ final class InstanceColocation {
   }
 
   void apply(Primitive dependent, Bundle bundle, Colocation by) {
-    if (by.dependent().hasInstances()) {
-      // Instances are paired regardless of the dependent's interleave meta-attribute.
+    if (by.interleaved()) {
       applyPaired(dependent, bundle, by);
     } else if (by.score() >= Score.INFINITY) {
       restrictToInstances(dependent, bundle, by.primaryRole(), by);
@@ -113,12 +111,12 @@ final class InstanceColocation {
   }
 
   /**
-   * Returns whether instances are paired: the dependent sets {@code interleave}, and both resources
-   * allow the same number of instances per node.
+   * Returns whether instances are paired: the policies interleave them, and both resources allow
+   * the same number of instances per node.
    */
   private boolean isInterleaved(Clone clone, Colocation by) {
     Resource dependent = by.dependent();
-    if (!dependent.hasInstances() || !Booleans.isTrue(dependent.config.meta("interleave"))) {
+    if (!by.interleaved()) {
       return false;
     }
     int perNode = dependent.maxInstancesPerNode();

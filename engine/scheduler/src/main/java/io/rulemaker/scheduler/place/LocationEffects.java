@@ -47,7 +47,7 @@ final class LocationEffects {
    * same nodes, which allows them to run there and sets their probe mode.
    */
   private void applyToMembers(Group group, LocationPreference location) {
-    LocationPreference forOthers = group.colocated ? withoutScores(location) : location;
+    LocationPreference forOthers = group.colocated() ? withoutScores(location) : location;
     for (Resource member : group.members) {
       apply(member, member == group.members.get(0) ? location : forOthers);
     }

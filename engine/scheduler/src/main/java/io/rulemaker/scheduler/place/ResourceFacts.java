@@ -5,12 +5,9 @@ import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.FailCount;
-import io.rulemaker.rules.fact.ResourceKind;
 import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
-import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
@@ -38,7 +35,7 @@ final class ResourceFacts {
   static ConfiguredResource configured(Cluster cluster, Resource resource) {
     return new ConfiguredResource(
         resource.id,
-        kind(resource),
+        resource.kind(),
         resource.config.agent().toString(),
         resource.parent == null ? "" : resource.parent.id,
         resource.config.priority(),
@@ -147,15 +144,5 @@ final class ResourceFacts {
       // as Unpromoted.
       default -> primitive.config.promotable() ? ResourceRole.UNPROMOTED : ResourceRole.STARTED;
     };
-  }
-
-  private static ResourceKind kind(Resource resource) {
-    if (resource instanceof Primitive) {
-      return ResourceKind.PRIMITIVE;
-    }
-    if (resource instanceof Group) {
-      return ResourceKind.GROUP;
-    }
-    return resource instanceof Clone ? ResourceKind.CLONE : ResourceKind.BUNDLE;
   }
 }

@@ -113,7 +113,7 @@ public final class UserPolicyRun {
       // partitions from running the same resources.
       boolean onlyStopIsSafe = !conflicts.isEmpty() && !cluster.options().fencingEnabled;
       String policy = onlyStopIsSafe ? "stop" : demand.policy().toLowerCase(Locale.ROOT);
-      OptionsReader.applyQuorumPolicy(cluster, policy);
+      OptionsReader.applyQuorumPolicy(cluster, policy, false);
       for (Conflict each : conflicts) {
         cluster.report(
             each.saferValue().equals(policy)

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.request;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Ordering;
@@ -21,6 +22,14 @@ public final class Orderings {
   public static void store(
       Cluster cluster, Resource first, Task firstTask, Resource then, Task thenTask, int kinds) {
     store(cluster, new Ordering(first, firstTask, null, then, thenTask, null, kinds));
+  }
+
+  /** Stores an ordering that rules concluded for two resources, given in configuration order. */
+  public static void store(Cluster cluster, Resource earlier, Resource later, ImpliedOrder order) {
+    Resource first = order.reversed() ? later : earlier;
+    Resource then = order.reversed() ? earlier : later;
+    store(cluster, first, order.first(), then, order.then(), order.kinds());
+    cluster.placementRecorder.ordered(first, then, order);
   }
 
   /** Stores an ordering in which an action precedes a resource's task. */

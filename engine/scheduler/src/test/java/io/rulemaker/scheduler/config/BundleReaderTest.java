@@ -86,7 +86,8 @@ class BundleReaderTest {
     assertEquals(
         "[web-docker-0, web-ip-10.0.0.5, web-0, web-docker-1, web-ip-10.0.0.6, web-1, web-master]",
         web.children().toString());
-    assertTrue(web.inner().settings.ordered() && web.inner().config.promotable());
+    assertTrue(
+        "true".equals(web.inner().config.meta("ordered")) && web.inner().config.promotable());
     assertEquals("[p:0, p:1]", web.inner().instances.toString());
     assertEquals("10.0.0.6", web.addressOf(web.replicas.get(1).instance()));
     assertEquals(web.containers.get(1), web.replicas.get(1).connection().launcher());

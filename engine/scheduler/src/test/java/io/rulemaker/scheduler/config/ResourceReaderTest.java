@@ -278,8 +278,8 @@ class ResourceReaderTest {
             resources(
                 group("g", meta("m", "ordered", "maybe", "collocated", "no"), primitive("a"))));
     Group g = (Group) cluster.resource("g");
-    assertTrue(g.ordered);
-    assertFalse(g.colocated);
+    assertFalse(g.orders(0).isEmpty());
+    assertFalse(g.colocated());
   }
 
   @Test
