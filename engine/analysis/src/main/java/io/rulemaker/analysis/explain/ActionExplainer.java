@@ -1,21 +1,26 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Derivation;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Explains why actions run, are blocked, or are not needed. */
-record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
+record ActionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
   private static final int MAX_LISTED = 12;
 
   /**
@@ -39,7 +44,44 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
         fate(action),
         reasons(action),
         describeLinks(action.inputs),
-        describeLinks(action.outputs));
+        describeLinks(action.outputs),
+        rules(action));
+  }
+
+  /** Cites the rules that relate an action, or that of an enclosing resource, to other actions. */
+  private List<String> rules(Action action) {
+    Set<String> lines = new TreeSet<>();
+    for (Resource own = action.resource; own != null; own = own.parent) {
+      for (PlacementReasons.Dependency each : recording.dependencies(own)) {
+        ImpliedOrder order = each.order();
+        if (each.then() == own
+            && action.is(order.then())
+            && has(each.first(), order.first(), !action.runnable())) {
+          cite(each, "depends on " + order.first() + " of " + each.first().id, lines);
+        }
+        if (each.first() == own
+            && action.is(order.first())
+            && has(each.then(), order.then(), false)) {
+          cite(each, "precedes " + order.then() + " of " + each.then().id, lines);
+        }
+      }
+    }
+    return limit(List.copyOf(lines));
+  }
+
+  private static boolean has(Resource resource, Task task, boolean orBlocked) {
+    return resource.primitives().stream()
+        .flatMap(primitive -> primitive.plan.actionsCreatedFor(task).stream())
+        .anyMatch(other -> isScheduled(other) || (orBlocked && !other.runnable()));
+  }
+
+  private static void cite(PlacementReasons.Dependency by, String relation, Set<String> lines) {
+    List<Derivation> rules = new ArrayList<>(by.order().rules());
+    if (by.first() != by.then() && by.first().hasInstances() && by.then().hasInstances()) {
+      boolean down = Tasks.deactivates(by.order().then());
+      rules.addAll((down ? by.first() : by.then()).plan.interleavedBy);
+    }
+    rules.forEach(rule -> lines.add(relation + ": " + rule));
   }
 
   private String fate(Action action) {
@@ -127,13 +169,16 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
   }
 
   private static List<String> describeLinks(List<Link> links) {
-    List<String> names =
+    return limit(
         links.stream()
             .filter(link -> link.kinds() != Kind.NONE && isScheduled(link.other))
             .map(link -> link.other.toString())
             .distinct()
             .sorted()
-            .toList();
+            .toList());
+  }
+
+  private static List<String> limit(List<String> names) {
     if (names.size() <= MAX_LISTED) {
       return names;
     }

@@ -11,6 +11,7 @@ import java.util.List;
  * @param why the reasons, the most direct first
  * @param waitsFor keys (with nodes) of the actions that must come first
  * @param holdsUp keys (with nodes) of the actions that wait for this action
+ * @param rules the rules that relate this action to others, each preceded by the relation
  */
 public record ActionExplanation(
     String key,
@@ -20,4 +21,5 @@ public record ActionExplanation(
     String fate,
     List<String> why,
     List<String> waitsFor,
-    List<String> holdsUp) {}
+    List<String> holdsUp,
+    List<String> rules) {}

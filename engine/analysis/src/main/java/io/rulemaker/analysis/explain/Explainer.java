@@ -238,7 +238,7 @@ public final class Explainer {
   }
 
   private ActionExplainer actions() {
-    return new ActionExplainer(cluster, outcome());
+    return new ActionExplainer(cluster, recording, outcome());
   }
 
   private PlacementOutcomes placements() {
@@ -349,7 +349,8 @@ public final class Explainer {
           c.fromDependent()
               ? "dependent resource " + c.other() + preference
               : "colocation with " + c.other();
-      return new Contribution(c.change(), false, ScoreSources.name(c.by()), text, List.of());
+      List<String> cited = c.by().rules().stream().map(Derivation::toString).toList();
+      return new Contribution(c.change(), false, ScoreSources.name(c.by()), text, cited);
     }
     return null;
   }

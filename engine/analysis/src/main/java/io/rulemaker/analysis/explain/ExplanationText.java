@@ -85,6 +85,7 @@ public final class ExplanationText {
     if (full) {
       a.waitsFor().forEach(other -> lines.add(indent + INDENT + "after  " + other));
       a.holdsUp().forEach(other -> lines.add(indent + INDENT + "before " + other));
+      a.rules().forEach(rule -> lines.add(indent + INDENT + rule));
     }
   }
 }

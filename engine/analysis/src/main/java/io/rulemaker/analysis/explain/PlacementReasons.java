@@ -2,6 +2,7 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.ImpliedOrder;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.PlacementRecorder;
@@ -31,6 +32,23 @@ public final class PlacementReasons implements PlacementRecorder {
   private final Map<Resource, Map<Node, Integer>> scoresBeforePromotion = new HashMap<>();
 
   private final Set<Resource> beingPromoted = new HashSet<>();
+
+  /** The orderings that rules concluded, under each of their two resources. */
+  private final Map<Resource, Set<Dependency>> dependencies = new HashMap<>();
+
+  /** An ordering between actions of two resources, or of one. */
+  record Dependency(Resource first, Resource then, ImpliedOrder order) {}
+
+  Set<Dependency> dependencies(Resource resource) {
+    return dependencies.getOrDefault(resource, Set.of());
+  }
+
+  @Override
+  public void ordered(Resource first, Resource then, ImpliedOrder order) {
+    Dependency dependency = new Dependency(first, then, order);
+    dependencies.computeIfAbsent(first, key -> new HashSet<>()).add(dependency);
+    dependencies.computeIfAbsent(then, key -> new HashSet<>()).add(dependency);
+  }
 
   /** Returns the score that a resource had on a node when it was assigned. */
   int score(Resource resource, Node node) {

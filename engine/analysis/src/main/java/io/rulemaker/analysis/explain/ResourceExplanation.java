@@ -50,7 +50,7 @@ public record ResourceExplanation(
    * @param source a constraint id, a rule's file, or an internal name
    * @param text a short description; for a rule, its name
    * @param facts the facts that the rule matched or, for a location constraint, the conditions that
-   *     matched
+   *     matched; for a colocation, the rules that decided how it applies
    */
   public record Contribution(
       int score, boolean set, String source, String text, List<String> facts) {}

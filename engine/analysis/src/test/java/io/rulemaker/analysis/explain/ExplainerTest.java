@@ -123,6 +123,25 @@ class ExplainerTest {
   }
 
   @Test
+  void citesRulesThatOrderAnAction() {
+    List<String> why = ExplanationText.of(explainer.action("B_stop_0").get(0));
+    assertMentions(
+        why,
+        "precedes stop of A: rule \"a symmetrical ordering stops and demotes in reverse order\"");
+    assertMentions(why, "precedes start of B: rule \"a resource stops before it starts again\"");
+    assertMentions(
+        ExplanationText.of(explainer.action("B_start_0").get(0)),
+        "depends on start of A: rule \"a mandatory symmetrical ordering repeats the second action");
+  }
+
+  @Test
+  void citesRuleThatMakesColocationMandatory() {
+    assertMentions(
+        resource("B"),
+        "because rule \"a colocation with a score of INFINITY or -INFINITY is mandatory\"");
+  }
+
+  @Test
   void listsObstaclesToRunningOnAnotherNode() {
     List<String> obstacles =
         explainer.obstacles(decision.cluster().resource("C"), decision.cluster().nodes.named("n1"));
