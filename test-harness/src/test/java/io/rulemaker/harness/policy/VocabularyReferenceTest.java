@@ -6,6 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.observe.OnFailSetting;
+import io.rulemaker.rules.order.ActionOrder;
+import io.rulemaker.rules.order.OrderedActions;
+import io.rulemaker.rules.relate.BlockDependent;
+import io.rulemaker.rules.relate.BlockedPrimary;
+import io.rulemaker.rules.relate.CloneSetting;
+import io.rulemaker.rules.relate.ColocationSetting;
+import io.rulemaker.rules.relate.DependentRole;
+import io.rulemaker.rules.relate.GroupMember;
+import io.rulemaker.rules.relate.Interleave;
+import io.rulemaker.rules.relate.MandatoryColocation;
+import io.rulemaker.rules.relate.MemberColocation;
+import io.rulemaker.rules.relate.PrimaryRole;
+import io.rulemaker.rules.relate.ResourceLifecycle;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -13,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,6 +40,23 @@ import org.junit.jupiter.api.Test;
 class VocabularyReferenceTest {
   private static final Path REFERENCE = Path.of("../docs/reference/vocabulary.md");
   private static final Path SOURCES = Path.of("../rules/src/main/java");
+  private static final List<Class<? extends Record>> RELATION_FACTS =
+      List.of(
+          GroupMember.class,
+          CloneSetting.class,
+          ResourceLifecycle.class,
+          ColocationSetting.class,
+          BlockedPrimary.class,
+          OrderedActions.class);
+  private static final List<Class<? extends Record>> RELATION_CONCLUSIONS =
+      List.of(
+          ActionOrder.class,
+          MemberColocation.class,
+          Interleave.class,
+          MandatoryColocation.class,
+          DependentRole.class,
+          PrimaryRole.class,
+          BlockDependent.class);
   private static final Pattern COMMENT =
       Pattern.compile("/\\*\\*(.*?)\\*/\\s*(?:@.*?\\n)*", Pattern.DOTALL);
 
@@ -69,20 +100,31 @@ class VocabularyReferenceTest {
 
             """);
     for (Class<? extends Record> fact : Vocabulary.FACTS) {
-      append(text, fact);
+      append(text, fact, false);
     }
     for (Class<? extends Record> fact : Vocabulary.OVERRIDE_FACTS) {
-      append(text, fact);
+      append(text, fact, false);
     }
-    append(text, OnFailSetting.class);
+    append(text, OnFailSetting.class, false);
     text.append("## What rules conclude\n\n");
     for (Class<? extends Record> demand : Vocabulary.CONCLUSION_TYPES) {
-      append(text, demand);
+      append(text, demand, true);
+    }
+    text.append("## Facts of the colocation and ordering rules\n\n");
+    text.append(
+        "Only [overrides](policies.md#colocation-and-ordering-rules) can use these types.\n\n");
+    for (Class<? extends Record> fact : RELATION_FACTS) {
+      append(text, fact, false);
+    }
+    text.append("## Conclusions of the colocation and ordering rules\n\n");
+    for (Class<? extends Record> conclusion : RELATION_CONCLUSIONS) {
+      append(text, conclusion, true);
     }
     return text.toString();
   }
 
-  private static void append(StringBuilder text, Class<? extends Record> type) throws IOException {
+  private static void append(StringBuilder text, Class<? extends Record> type, boolean conclusion)
+      throws IOException {
     String source = source(type);
     String name = type.getSimpleName();
     Comment whole = Comment.before("public record " + name + "(", source);
@@ -90,7 +132,7 @@ class VocabularyReferenceTest {
     text.append("`import ").append(type.getName()).append(";`\n\n");
     text.append(whole.text()).append("\n\n");
     table(text, type.getRecordComponents(), whole.parameters());
-    if (!Vocabulary.CONCLUSION_TYPES.contains(type)) {
+    if (!conclusion) {
       return; // Policies cannot create facts.
     }
     for (Matcher shorter = constructors(name).matcher(source); shorter.find(); ) {
@@ -116,6 +158,9 @@ class VocabularyReferenceTest {
 
   private static void table(
       StringBuilder text, RecordComponent[] components, Map<String, String> meanings) {
+    if (components.length == 0) {
+      return;
+    }
     text.append("| component | type | meaning |\n|---|---|---|\n");
     for (RecordComponent component : components) {
       String meaning = meanings.get(component.getName());
