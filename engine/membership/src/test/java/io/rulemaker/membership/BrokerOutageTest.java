@@ -3,8 +3,13 @@ package io.rulemaker.membership;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.ScriptedCluster.Machine;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -66,7 +71,7 @@ class BrokerOutageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"c", "x"})
+  @ValueSource(strings = {"a", "c", "x"})
   void fencesNodeThatAloneLosesBrokersOnceAndWithoutDelay(String node) {
     start();
 
@@ -74,8 +79,15 @@ class BrokerOutageTest {
 
     cluster.run(4 * ScriptedCluster.LEASE_MS);
     assertEquals(List.of(node), fencedNodes());
-    cluster.run(20_000);
+    // The node reboots while it still cannot reach the brokers, and returns later.
+    cluster.machine(node).start();
+    cluster.run(30_000);
+    cluster.heal();
+    cluster.run(5_000);
+    cluster.settle();
     assertEquals(List.of(node), fencedNodes());
+    assertTrue(cluster.machine(node).up());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   @Test
@@ -110,5 +122,85 @@ class BrokerOutageTest {
 
     assertEquals(List.of(), alone.fenced);
     assertEquals(1, alone.nodesOf("db").size());
+  }
+
+  private static String cib(String property, String value) {
+    String pair = "<nvpair id='p' name='%s' value='%s'/>".formatted(property, value);
+    return ScriptedCluster.cib(true, "a")
+        .replace("</cluster_property_set>", pair + "</cluster_property_set>");
+  }
+
+  private static ScriptedCluster start(String cib, String... members) {
+    ScriptedCluster started = new ScriptedCluster(false, false, cib, members);
+    started.virtual.network().useBrokers();
+    started.startAll();
+    started.settle();
+    started.run(15_000);
+    return started;
+  }
+
+  /** The others may have a quorum, which takes over the resources after the grace period. */
+  @Test
+  void minorityStopsResourcesBeforeGracePeriodEnds() {
+    ScriptedCluster three = start(ScriptedCluster.cib(false, "a"), "a", "b", "c");
+
+    three.machine("b").stall(true);
+    three.machine("c").stall(true);
+    three.run(3 * ScriptedCluster.LEASE_MS);
+    assertEquals(Set.of("a"), three.nodesOf("db"));
+
+    three.run(FailureTimeout.DEFAULT.reconnectMs() - 3 * ScriptedCluster.LEASE_MS);
+    assertEquals(Set.of(), three.nodesOf("db"));
+  }
+
+  @Test
+  void minorityThatIgnoresQuorumWaitsForReconnectingPeer() {
+    ScriptedCluster two = start(cib("no-quorum-policy", "ignore"), "a", "b");
+
+    two.virtual.network().interruptBrokers(new TreeMap<>(Map.of("a", 2_000L, "b", 10_000L)), false);
+    two.run(20_000);
+
+    assertEquals(List.of(), two.fenced);
+    assertEquals(Set.of("a"), two.nodesOf("db"));
+  }
+
+  /** A refused start is retried when its transition ends, which must not bypass the pause. */
+  @Test
+  void refusedStartDoesNotFenceNodeWithinGracePeriod() {
+    ScriptedCluster five = start(ScriptedCluster.cib(true, "e"), "a", "b", "c", "d", "e");
+    Machine leader = five.machine("a");
+    Element configuration = leader.state().cib().child("configuration").copy();
+    five.setProperty("maintenance-mode", "true");
+    five.machine("e").answer(new Command.SubmitEvent(new Event.ShutdownRequested("e")));
+    five.until(() -> five.machine("e").left != null);
+    five.settle();
+
+    five.startMs = 4_000;
+    configuration
+        .child("resources")
+        .add("primitive", "web")
+        .set("class", "ocf")
+        .set("provider", "heartbeat")
+        .set("type", "Dummy");
+    leader.answer(new Command.ChangeConfiguration(null, configuration, "a change", "the test"));
+    five.run(500);
+    five.machine("d").stall(true);
+    five.run(7_000);
+
+    assertEquals(Set.of("e"), five.nodesOf("db"));
+    assertEquals(1, five.nodesOf("web").size());
+    assertEquals(List.of(), five.fenced);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "no-quorum-policy, suicide, true",
+    "stonith-watchdog-timeout, -1, true",
+    "no-quorum-policy, freeze, false"
+  })
+  void statusWarnsIfOutageResetsNodes(String property, String value, boolean warns) {
+    List<String> notes = start(cib(property, value), "a", "b", "c").machine("b").state().notes();
+
+    assertEquals(warns, notes.toString().contains("A Kafka outage can reset"), notes::toString);
   }
 }

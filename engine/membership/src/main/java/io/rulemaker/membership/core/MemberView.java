@@ -1,6 +1,7 @@
 package io.rulemaker.membership.core;
 
 import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
@@ -23,6 +24,7 @@ public final class MemberView {
   private List<String> connected = List.of();
   private List<String> members = List.of();
   private List<String> executors = List.of();
+  private boolean brokered;
   private boolean isolated;
   private long highestTerm;
 
@@ -69,8 +71,14 @@ public final class MemberView {
     return isolated;
   }
 
-  public void setIsolated(boolean isolated) {
-    this.isolated = isolated;
+  /** Returns whether message brokers carry all messages. */
+  public boolean isBrokered() {
+    return brokered;
+  }
+
+  public void setBrokerState(ClusterView view) {
+    brokered = view.brokered();
+    isolated = view.cutOff();
   }
 
   /** Returns the last known service instance on a node, or null if none is known. */

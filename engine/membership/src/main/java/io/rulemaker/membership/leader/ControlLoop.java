@@ -67,7 +67,7 @@ public final class ControlLoop {
     this.voterChanges = new VoterChanges(leader, replication, memberChanges);
     this.memberChanges = memberChanges;
     this.acknowledgements = acknowledgements;
-    this.holders = new HolderResolver(leader, dispatcher);
+    this.holders = new HolderResolver(leader, dispatcher, pause);
     this.localHoldings = leader.member().localActions().holdings();
   }
 

@@ -48,6 +48,7 @@ final class HolderResolver {
   private final FencingCoordinator fencings;
   private final WatchdogPromises promises;
   private final ActionDispatcher dispatcher;
+  private final ReconnectPause pause;
 
   /** The holders that were probed or fenced since the retry timer was set. */
   private final Set<Holder> attempted = new HashSet<>();
@@ -59,7 +60,7 @@ final class HolderResolver {
   private boolean statusChanged;
   private int probes;
 
-  HolderResolver(LeaderContext leader, ActionDispatcher dispatcher) {
+  HolderResolver(LeaderContext leader, ActionDispatcher dispatcher, ReconnectPause pause) {
     this.out = leader.member().out();
     this.term = leader.term();
     this.control = leader.control();
@@ -67,6 +68,7 @@ final class HolderResolver {
     this.fencings = leader.fencings();
     this.promises = leader.promises();
     this.dispatcher = dispatcher;
+    this.pause = pause;
     this.reported = Holder.read(control.cib(), Holder.REPORTED);
   }
 
@@ -239,6 +241,7 @@ final class HolderResolver {
     ObservedNode seen = control.nodeNamed(node);
     if ((seen != null && seen.unclean())
         || !(term.hasConfirmedQuorum() || "ignore".equals(control.noQuorumPolicy()))
+        || pause.reconnecting().contains(node)
         || fencings.targets().contains(node)) {
       return;
     }

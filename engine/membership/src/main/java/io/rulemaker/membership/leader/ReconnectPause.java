@@ -3,10 +3,12 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.ReconnectGrace;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +17,17 @@ import java.util.Optional;
  * Pauses the leader's decisions while a node is within its {@link ReconnectGrace}. A node that
  * joins in time is therefore not fenced, whatever the status has recorded about it during the
  * outage.
+ *
+ * <p>A leader without quorum does not pause, because it must apply {@code no-quorum-policy} before
+ * a quorum takes over its resources. It cannot fence the missing nodes, unless it ignores quorum.
  */
 final class ReconnectPause {
   private static final String TIMER = "reconnecting nodes";
   private static final long CHECK_INTERVAL_MS = 100;
 
   private final Outbox out;
+  private final Term term;
+  private final Quorum quorum;
   private final ReconnectGrace grace;
   private final ExclusionGuard guard;
   private final LeaderController control;
@@ -29,6 +36,8 @@ final class ReconnectPause {
 
   ReconnectPause(LeaderContext leader) {
     this.out = leader.member().out();
+    this.term = leader.term();
+    this.quorum = leader.member().quorum();
     this.grace = leader.member().grace();
     this.guard = leader.registry().guard();
     this.control = leader.control();
@@ -70,9 +79,13 @@ final class ReconnectPause {
     return Optional.empty();
   }
 
-  private List<String> reconnecting() {
+  /** Returns the nodes that the leader must wait for. */
+  List<String> reconnecting() {
     List<String> missing = new ArrayList<>(guard.nodes(Contact.LOST));
     missing.addAll(guard.nodes(Contact.AWAITED));
-    return grace.reconnecting(missing);
+    List<String> nodes = grace.reconnecting(missing);
+    return nodes.isEmpty() || term.quorate() || quorum.isIgnoredBy(control.cib())
+        ? nodes
+        : List.of();
   }
 }

@@ -22,6 +22,9 @@ import java.util.List;
 
 /** Answers the commands of this member's clients, or passes them to the leader. */
 final class ClientHandler {
+  private static final String SELF_FENCING_MESSAGE =
+      "A Kafka outage can reset healthy nodes, because they fence themselves without quorum. To"
+          + " prevent that, use fence devices, stonith-watchdog-timeout=0 and no-quorum-policy=freeze";
   private static final String ISOLATED_MESSAGE =
       "this node is isolated: it cannot reach the message brokers";
 
@@ -125,6 +128,8 @@ final class ClientHandler {
     List<String> notes = new ArrayList<>(replica.notes());
     if (view.isIsolated()) {
       notes.add(ISOLATED_MESSAGE);
+    } else if (view.isBrokered() && self.options(cib).selfFencesWithoutQuorum()) {
+      notes.add(SELF_FENCING_MESSAGE);
     }
     return new Reply.State(
         self.name(),

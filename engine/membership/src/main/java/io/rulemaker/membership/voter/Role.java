@@ -112,6 +112,7 @@ final class Role {
     view.update(next.members());
     grace.update(next);
     boolean isolationChanged = view.isIsolated() != next.cutOff();
+    view.setBrokerState(next);
     if (!isolationChanged
         && view.members().equals(members)
         && !view.executors().equals(executors)) {
@@ -123,7 +124,6 @@ final class Role {
     }
     candidacy.rules().allowRegrouping();
     if (isolationChanged) {
-      view.setIsolated(next.cutOff());
       campaigner.abandonElection();
       stepDown.resign(
           view.isIsolated() ? "this node is isolated" : "this node is no longer isolated");

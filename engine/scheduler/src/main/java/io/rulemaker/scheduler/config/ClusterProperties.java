@@ -56,6 +56,15 @@ public final class ClusterProperties {
     return new Options(texts, (problem, remedy) -> {}).fencingEnabled;
   }
 
+  /** Returns whether a node that stays without quorum is reset, by its watchdog or by a device. */
+  public boolean selfFencesWithoutQuorum() {
+    WatchdogOptions watchdog = new WatchdogOptions(texts::get);
+    return fencingEnabled()
+        && (watchdog.isActive()
+            || watchdog.noQuorumPolicyIs("fence")
+            || watchdog.noQuorumPolicyIs("suicide"));
+  }
+
   /** Returns a boolean option, or the given default if it is absent or invalid. */
   public boolean flag(String name, boolean otherwise) {
     return Booleans.parse(texts.get(name)).orElse(otherwise);
