@@ -112,7 +112,8 @@ final class EventHandler {
       results.abandon(node);
       ExecutorNodes.mark(cib.nodeState(node), event.executors().contains(node));
       boolean joined = join(node, event.historyOf(node), step);
-      controller.abortAndDecide(joined ? node + " joined" : event.leader() + BECAME_LEADER);
+      boolean voted = !joined && event.joined().contains(event.leader());
+      controller.abortAndDecide(voted ? event.leader() + BECAME_LEADER : node + " joined");
     }
     if (cib.setLeader(event.leader(), FEATURE_SET)) {
       controller.abortAndDecide(event.leader() + BECAME_LEADER);

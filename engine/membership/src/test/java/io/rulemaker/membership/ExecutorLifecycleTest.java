@@ -7,16 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.virtual.SimulatedService;
+import io.rulemaker.scenarios.virtual.Watcher;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.ScoreListener;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -124,6 +129,27 @@ class ExecutorLifecycleTest {
     assertEquals(Set.of("x"), cluster.nodesOf("db"));
     assertTrue(
         cluster.performed.stream().noneMatch(each -> each.request().key().equals("db_stop_0")));
+  }
+
+  @Test
+  void registrationWithNewLeaderIsLoggedAsJoin() {
+    start("x", "</resources>");
+    List<String> causes = new ArrayList<>();
+    cluster.virtual.watch(
+        new Watcher() {
+          @Override
+          public void onEffect(SimulatedService service, Effect effect) {
+            if (effect instanceof Effect.Decided decided) {
+              causes.addAll(decided.causes());
+            }
+          }
+        });
+
+    cluster.machine("a").powerOff();
+    cluster.settle();
+
+    assertTrue(causes.contains("x joined"), causes::toString);
+    assertEquals(1, Collections.frequency(causes, "b became the leader"), causes::toString);
   }
 
   @Test
