@@ -9,8 +9,10 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,12 +69,13 @@ public final class NodeChanges {
     return attribute(nodes, MAINTENANCE, null, "Took %s out of maintenance mode");
   }
 
-  /** Deletes nodes from the configuration. Fails if a node is still a member. */
+  /** Deletes nodes from the configuration. Fails if one is a member or an online executor. */
   public static Change delete(List<String> nodes) {
     return Change.edit(
         (edit, state) -> {
           for (String node : nodes) {
             rejectMember(state, node);
+            rejectOnlineExecutor(state, node);
             edit.deleteNode(node);
           }
           return "Deleted " + String.join(", ", nodes);
@@ -114,6 +117,20 @@ public final class NodeChanges {
       throw INVALID_ARGUMENT.exception(
           "Cannot delete '%1$s': it is a member. Run 'rulemaker cluster remove %1$s' on"
               + " another host.",
+          node);
+    }
+  }
+
+  /** Fails if the node is an executor that the leader would immediately add again. */
+  private static void rejectOnlineExecutor(Reply.State state, String node) {
+    boolean online =
+        StatusDocument.stateOf(state.cib(), node)
+            .filter(each -> ExecutorNodes.isExecutor(each) && "member".equals(each.get("join")))
+            .isPresent();
+    // A file has no members, and no leader that adds nodes.
+    if (online && !state.members().isEmpty()) {
+      throw INVALID_ARGUMENT.exception(
+          "Cannot delete '%s': the executor is online. Stop the Rulemaker service on it first.",
           node);
     }
   }

@@ -20,6 +20,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -244,7 +245,9 @@ public final class ResourceChanges {
     String expiry = expiry(lifetime);
     return Change.edit(
         (edit, state) -> {
-          Resource resource = ActiveNodes.find(Cibs.observe(state.cib()), id);
+          Cluster cluster = Cibs.observe(state.cib());
+          ActiveNodes.requireMovable(cluster, id);
+          Resource resource = ActiveNodes.find(cluster, id);
           if (resource != null
               && ActiveNodes.of(resource).size() == 1
               && ActiveNodes.runsOn(resource, node, promoted)) {
@@ -266,7 +269,9 @@ public final class ResourceChanges {
     String expiry = expiry(lifetime);
     return Change.edit(
         (edit, state) -> {
-          String banned = node == null ? currentNode(state.cib(), id, promoted) : node;
+          Cluster cluster = Cibs.observe(state.cib());
+          ActiveNodes.requireMovable(cluster, id);
+          String banned = node == null ? currentNode(cluster, id, promoted) : node;
           edit.ban(id, target(banned, promoted, expiry));
           String from = promoted ? " from promotion on " : " from ";
           return "Banned " + id + from + banned + until(id, expiry);
@@ -288,8 +293,8 @@ public final class ResourceChanges {
     return resource == null ? Set.of() : ActiveNodes.of(resource).keySet();
   }
 
-  private static String currentNode(Element cib, String id, boolean promoted) {
-    Resource resource = ActiveNodes.require(Cibs.observe(cib), id);
+  private static String currentNode(Cluster cluster, String id, boolean promoted) {
+    Resource resource = ActiveNodes.require(cluster, id);
     List<String> nodes =
         promoted
             ? ActiveNodes.promotedOn(resource)

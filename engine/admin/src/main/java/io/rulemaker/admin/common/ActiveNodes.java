@@ -1,5 +1,6 @@
 package io.rulemaker.admin.common;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.scheduler.model.Clone;
@@ -89,5 +90,15 @@ public final class ActiveNodes {
       }
     }
     return cluster.named(id);
+  }
+
+  /** Fails if a resource only defines an executor, and therefore has no location. */
+  public static void requireMovable(Cluster cluster, String id) {
+    if (cluster.executorConnections.containsKey(id)) {
+      throw INVALID_ARGUMENT.exception(
+          "Cannot move or ban '%1$s': it defines an executor and runs on no node. To move the"
+              + " executor's resources, run 'rulemaker node standby %1$s'.",
+          id);
+    }
   }
 }

@@ -65,6 +65,9 @@ public final class ConfigurationVerifier {
     new UtilizationCheck(cluster).check();
     Element constraints = cluster.document.configuration("constraints");
     ResourceNames names = new ResourceNames(cluster);
+    if (configuration != null) {
+      new ExecutorCheck(cluster, names).check(configuration);
+    }
     new PlacementCheck(cluster, names).check(constraints);
     if (constraints != null) {
       new ConstraintCheck(cluster, names).check(constraints);

@@ -277,7 +277,7 @@ record ConstraintCheck(Cluster cluster, ResourceNames names) {
   }
 
   private void checkExists(Element where, String name) {
-    if (name == null || names.known(name)) {
+    if (name == null || names.known(name) || cluster.executorConnections.containsKey(name)) {
       return;
     }
     Resource collective = names.collectiveOf(name);

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.resource;
 
+import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.MoveTarget;
@@ -41,12 +42,14 @@ final class Moves {
 
   void ban() {
     Resource resource = request.wholeResource();
+    ActiveNodes.requireMovable(request.cluster(), resource.id);
     addBan(request.node().orElseGet(() -> onlyNode(resource)));
     request.edit(edits);
   }
 
   void move() {
     Resource resource = request.wholeResource();
+    ActiveNodes.requireMovable(request.cluster(), resource.id);
     if (options.node == null) {
       ban();
       return;
