@@ -1,6 +1,11 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -8,16 +13,38 @@ import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
-/** Injects outages of the Kafka brokers, and checks that they get no healthy node fenced. */
+/**
+ * Injects outages of the Kafka brokers, and checks that they get no healthy node fenced.
+ *
+ * <p>A node cannot tell an outage from its own isolation. If the outage outlasts the failure
+ * timeout, its watchdog or {@code no-quorum-policy=suicide} may therefore reset it. Only then may a
+ * quorum fence it.
+ */
 final class BrokerOutages implements Watcher {
   private static final int MAX_OUTAGE_MS = 90_000;
 
   private final VirtualCluster cluster;
   private final RandomChoices random;
-  private boolean allHealthy;
+
+  /** The nodes that have reset themselves or exited since the last outage began. */
+  private final Set<String> down = new TreeSet<>();
+
+  /** The terms whose last heartbeat announced quorum. */
+  private final Set<Long> quorateTerms = new HashSet<>();
+
+  private boolean onlyBrokersFail;
+  private boolean fencesWithoutQuorum;
+
+  /** Whether a machine lost the brokers for long enough to consider itself isolated. */
+  private boolean outlastsTimeout;
 
   BrokerOutages(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
@@ -25,15 +52,19 @@ final class BrokerOutages implements Watcher {
   }
 
   /**
-   * Runs one or two outages on a healthy cluster, which must converge after each without fencing.
-   * Does nothing without brokers, or with watchdogs, which reset every member that loses quorum.
+   * Runs one or two outages on a healthy cluster, which must converge after each. Does nothing
+   * without brokers.
+   *
+   * @param awaitConvergence receives the only permitted intervention, which starts the nodes that
+   *     have fenced themselves
    */
-  void runOnHealthyCluster(Runnable awaitConvergence) {
-    if (!cluster.network().usesBrokers() || cluster.hasWatchdogs()) {
+  void runOnHealthyCluster(Element cib, Consumer<Runnable> awaitConvergence) {
+    if (!cluster.network().usesBrokers()) {
       return;
     }
     cluster.watch(this);
-    allHealthy = true;
+    fencesWithoutQuorum = "suicide".equals(CibQueries.property(cib, "no-quorum-policy"));
+    onlyBrokersFail = true;
     for (int left = random.between(1, 2); left > 0; left--) {
       cluster.pass(random.between(0, 5_000));
       inject();
@@ -41,9 +72,10 @@ final class BrokerOutages implements Watcher {
         cluster.pass(cluster.failureTimeoutMs());
       }
       cluster.pass(2 * cluster.failureTimeoutMs());
-      awaitConvergence.run();
+      awaitConvergence.accept(() -> down.forEach(node -> cluster.boot(cluster.machine(node))));
+      down.clear();
     }
-    allHealthy = false;
+    onlyBrokersFail = false;
   }
 
   /** Begins an outage of a random length, after which the machines reconnect one by one. */
@@ -58,16 +90,48 @@ final class BrokerOutages implements Watcher {
     for (SimulatedMachine machine : cluster.all()) {
       durationsMs.put(machine.name(), outageMs + random.skewedLow(0, slowestMs));
     }
+    outlastsTimeout = Collections.max(durationsMs.values()) >= timeout.ms();
     String what = losesData ? "the brokers lose their data" : "the brokers are unavailable";
     cluster.trace().log("network", () -> what + "; ms until reconnection: " + durationsMs);
     cluster.network().interruptBrokers(durationsMs, losesData);
   }
 
   @Override
+  public void sent(SimulatedService service, Message message) {
+    if (message instanceof MemberMessage.Heartbeat heartbeat) {
+      if (heartbeat.quorate()) {
+        quorateTerms.add(heartbeat.term());
+      } else {
+        quorateTerms.remove(heartbeat.term());
+      }
+    }
+  }
+
+  @Override
   public void fencing(SimulatedService service, Effect.FenceNode action) {
-    if (allHealthy && !action.request().unfences()) {
-      throw new InvariantViolation(
-          action.request().target() + " was fenced although only the brokers had failed");
+    String target = action.request().target();
+    if (!onlyBrokersFail || action.request().unfences() || down.contains(target)) {
+      return;
+    }
+    if (!fencesWithoutQuorum || quorateTerms.contains(action.term())) {
+      throw new InvariantViolation(target + " was fenced although only the brokers had failed");
+    }
+    recordSelfFencing(target, true);
+  }
+
+  @Override
+  public void poweredOff(String node) {
+    recordSelfFencing(node, cluster.hasWatchdogs());
+  }
+
+  @Override
+  public void left(String node, MemberOutput.Leave leave) {
+    recordSelfFencing(node, fencesWithoutQuorum);
+  }
+
+  private void recordSelfFencing(String node, boolean configured) {
+    if (onlyBrokersFail && down.add(node) && !(configured && outlastsTimeout)) {
+      throw new InvariantViolation(node + " fenced itself needlessly during a broker outage");
     }
   }
 }

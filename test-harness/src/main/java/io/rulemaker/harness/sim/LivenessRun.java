@@ -40,6 +40,7 @@ public final class LivenessRun {
   private final Fencing fencing;
   private final boolean recovery;
   private final FailureTimeout timeout;
+  private final Element cib;
   private final VirtualCluster cluster;
   private final List<String> resources;
   private final List<SimulatedMachine> core = new ArrayList<>();
@@ -58,7 +59,7 @@ public final class LivenessRun {
     // Skip recovery runs with two members: the survivor may have missed configuration changes.
     this.recovery = size > 2 && random.percent(40);
     this.timeout = RandomSettings.initialTimeout(random);
-    Element cib = configuration(nodes);
+    this.cib = configuration(nodes);
     this.resources = CibQueries.services(cib);
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
@@ -125,7 +126,9 @@ public final class LivenessRun {
     ConvergenceChecker.await(cluster, operator, "at the start", () -> {});
     new BrokerOutages(cluster, random)
         .runOnHealthyCluster(
-            () -> ConvergenceChecker.await(cluster, operator, "after a broker outage", () -> {}));
+            cib,
+            restart ->
+                ConvergenceChecker.await(cluster, operator, "after a broker outage", restart));
     cluster.pass(5 * timeout.ms()); // Let the members arm watchdogs and register with the witness.
     if (recovery) {
       injectTransientFaults();

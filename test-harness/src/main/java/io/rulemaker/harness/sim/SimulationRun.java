@@ -201,10 +201,8 @@ public final class SimulationRun {
     if (isNew) {
       loadConfiguration();
     }
-    if (!"suicide".equals(CibQueries.property(cib, "no-quorum-policy"))) {
-      new BrokerOutages(cluster, new RandomChoices(seed ^ OUTAGE_SALT))
-          .runOnHealthyCluster(() -> awaitConvergence("after a broker outage", () -> {}));
-    }
+    new BrokerOutages(cluster, new RandomChoices(seed ^ OUTAGE_SALT))
+        .runOnHealthyCluster(cib, restart -> awaitConvergence("after a broker outage", restart));
     if (start.percent(10)) {
       cluster
           .network()
