@@ -103,7 +103,7 @@ public sealed interface MemberInput {
    */
   record ResourcesInherited(List<OperationRequest> started) implements MemberInput {}
 
-  /** The executor or the fencer of this node reports an event. */
+  /** The operation runner or the fencer of this node reports an event. */
   record LocalEvent(Event event) implements MemberInput {
     /**
      * Returns the event. An operation result gets a timestamp, because it may reach the leader

@@ -28,7 +28,6 @@ class DeposedLeaderTest {
       <expression id="e" attribute="nice" operation="eq" value="1"/></rule></rsc_location>
       <rsc_location id="away" rsc="db"><rule id="r2" score="-INFINITY">
       <expression id="e2" attribute="away" operation="eq" value="1"/></rule></rsc_location>
-      <rsc_location id="connection" rsc="x" score="100" node="a"/>
       </constraints>
       """;
 

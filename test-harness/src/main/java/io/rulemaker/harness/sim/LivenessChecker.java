@@ -125,9 +125,7 @@ final class LivenessChecker implements Watcher {
       // healthy member is no longer a violation.
       forbidsDisruption = false;
     }
-    boolean service =
-        !request.agent().standard().equals("stonith") && !request.agent().isRemoteConnection();
-    if (request.task().equals("stop") && service) {
+    if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
       handleDisruption(node, "stopped " + request.resource());
     }
   }

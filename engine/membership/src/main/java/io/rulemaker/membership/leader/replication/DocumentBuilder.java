@@ -13,6 +13,7 @@ import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.scheduler.config.ExecutorNodes;
 import io.rulemaker.scheduler.config.IgnoredQuorum;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -120,9 +121,9 @@ record DocumentBuilder(
 
   private boolean ignoresQuorumUnsafely(Element cib) {
     Set<String> nodes = new HashSet<>(quorum.membersOf(cib).names());
-    // An executor whose connection resource an operator has created gets no node entry.
-    cib.child("configuration").childrenOf("resources", "primitive").stream()
-        .filter(resource -> "remote".equals(resource.get("type")))
+    // A connection resource defines an executor, which has no node entry until it joins.
+    cib.child("configuration").childrenOf("resources").stream()
+        .filter(ExecutorNodes::isConnection)
         .forEach(connection -> nodes.add(connection.id()));
     return IgnoredQuorum.isUnsafe(cib, nodes);
   }
