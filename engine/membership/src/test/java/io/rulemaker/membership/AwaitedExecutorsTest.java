@@ -129,6 +129,25 @@ class AwaitedExecutorsTest {
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
+  /** Like a member with a failing disk, it must not keep the cluster from providing service. */
+  @Test
+  void executorThatCannotRegisterIsLostAndStopsItsResourcesWithoutFencing() {
+    String cib = ScriptedCluster.cib(false).replace("<constraints/>", PLACES);
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    Machine x = cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
+    cluster.settle();
+
+    x.diskWorks(false);
+    cluster.machine("a").powerOff();
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5_000);
+    assertEquals(Set.of("b"), cluster.nodesOf("db"), cluster.describe());
+
+    x.diskWorks(true);
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
+  }
+
   @Test
   void stopsWaitingForExecutorOnceItIsFenced() {
     ScriptedCluster cluster = cluster(true);

@@ -335,10 +335,10 @@ public final class ExecutorNode implements Participant {
       leader = sender;
     }
     lease.use(new FailureTimeout(heartbeat.leaseMs()), nowMs);
-    lastHeartbeatMs = nowMs;
-    leavingWithoutLeader = false;
-    resources.resumeControl();
-    out.timer(ISOLATION_TIMER, timeoutMs);
+    // A node that cannot persist the term cannot register, so the leader will consider it lost.
+    if (!promiseFailed || acceptsLeaderTerm(heartbeat.term())) {
+      endIsolation();
+    }
     if (heartbeat.term() > disk.promised()) {
       disk.promise(heartbeat.term(), this::handlePromiseStored);
     } else if (!acceptsLeaderTerm(heartbeat.term())) {
@@ -357,6 +357,13 @@ public final class ExecutorNode implements Participant {
     }
   }
 
+  private void endIsolation() {
+    lastHeartbeatMs = nowMs;
+    leavingWithoutLeader = false;
+    resources.resumeControl();
+    out.timer(ISOLATION_TIMER, timeoutMs);
+  }
+
   private boolean acceptsLeaderTerm(long term) {
     return disk.durable().promised() == term && disk.promised() == term;
   }
@@ -370,10 +377,13 @@ public final class ExecutorNode implements Participant {
       promiseFailed = true;
       return;
     }
-    promiseFailed = false;
     if (leader != null && acceptsLeaderTerm(disk.promised())) {
+      if (promiseFailed) {
+        endIsolation();
+      }
       registerExecutor();
     }
+    promiseFailed = false;
   }
 
   private void registerExecutor() {

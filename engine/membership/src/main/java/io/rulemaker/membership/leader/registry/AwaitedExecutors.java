@@ -2,7 +2,6 @@ package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event.MembershipChanged;
-import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.LocalNode;
@@ -35,9 +34,6 @@ public final class AwaitedExecutors {
 
   /** The awaited executors that have been connected during the grace period. */
   private final Set<String> seen = new HashSet<>();
-
-  /** The executors that were reported to the operator because they fail to register. */
-  private final Set<String> reported = new HashSet<>();
 
   private long untilMs;
   private boolean quorate;
@@ -83,7 +79,6 @@ public final class AwaitedExecutors {
 
   private List<String> begin() {
     untilMs = Math.max(untilMs, self.nowMs() + self.leaseMs());
-    reported.clear();
     seen.clear();
     seen.addAll(view.executors());
     List<String> awaited =
@@ -118,13 +113,6 @@ public final class AwaitedExecutors {
       return seen.contains(node) || lateMs >= 0;
     }
     seen.add(node);
-    boolean expired = lateMs >= REGISTRATION_TIMEOUT_LEASES * self.leaseMs();
-    if (expired && !control.fences() && reported.add(node)) {
-      control.note(
-          Holder.ofAnything(node, Contact.AWAITED).describe(),
-          () -> guard.contact(node) == Contact.AWAITED);
-    }
-    // Without fencing, the resources of a connected executor would be started a second time.
-    return expired && control.fences();
+    return lateMs >= REGISTRATION_TIMEOUT_LEASES * self.leaseMs();
   }
 }
