@@ -141,7 +141,7 @@ class AwaitedExecutorsTest {
 
     x.diskWorks(false);
     cluster.machine("a").powerOff();
-    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5_000);
+    cluster.until(() -> cluster.nodesOf("db").contains("b"));
     assertEquals(Set.of("b"), cluster.nodesOf("db"), cluster.describe());
 
     x.diskWorks(true);

@@ -373,6 +373,8 @@ public final class ExecutorNode implements Participant {
       if (!promiseFailed) {
         out.note(
             "Cannot persist the leader's term, so this executor cannot accept actions: " + problem);
+        // Without fencing, only this stop precedes the recovery of the resources elsewhere.
+        out.timer(ISOLATION_TIMER, Math.min(timeoutMs, 2 * lease.timeout().ms()));
       }
       promiseFailed = true;
       return;
@@ -473,9 +475,11 @@ public final class ExecutorNode implements Participant {
 
   /** Applies {@code no-quorum-policy} after the timeout without a leader has expired. */
   private void applyNoQuorumPolicy() {
-    out.note(
-        "No quorate leader has been connected for %d s; applying no-quorum-policy '%s'"
-            .formatted(timeoutMs / 1000, noQuorumPolicy));
+    String reason =
+        promiseFailed
+            ? "The leader's term still cannot be persisted"
+            : "No quorate leader has been connected for %d s".formatted(timeoutMs / 1000);
+    out.note("%s; applying no-quorum-policy '%s'".formatted(reason, noQuorumPolicy));
     switch (noQuorumPolicy) {
       case "stop" -> resources.shutDown(Task.STOP);
       case "demote" -> resources.shutDown(Task.DEMOTE);
