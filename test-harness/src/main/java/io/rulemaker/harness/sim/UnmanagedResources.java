@@ -15,18 +15,19 @@ final class UnmanagedResources {
   /**
    * Returns whether the operator has told the cluster not to stop a resource on a node.
    *
-   * @param activeOn all nodes that run the resource. Unless it is cloned, the maintenance of any of
-   *     them applies to the resource as a whole.
+   * @param activeOn all nodes that run the resource. Unless it is cloned or deleted, the
+   *     maintenance of any of them applies to the resource as a whole.
    */
   static boolean isUnmanaged(Element cib, String instance, String node, Set<String> activeOn) {
     ConfigurationTree tree = new ConfigurationTree(cib.child("configuration"));
     Element resource = tree.findResource(InstanceIds.stripInstanceNumber(instance));
-    boolean cloned = resource != null && ConfigurationTree.enclosingClone(resource) != null;
+    boolean perNode = resource == null || ConfigurationTree.enclosingClone(resource) != null;
     return "true".equals(CibQueries.property(cib, "maintenance-mode"))
         || lacksFencing(cib)
         || inherits(resource, "is-managed", "false")
         || inherits(resource, "maintenance", "true")
-        || (cloned ? Set.of(node) : activeOn).stream().anyMatch(each -> isInMaintenance(cib, each));
+        || (perNode ? Set.of(node) : activeOn)
+            .stream().anyMatch(each -> isInMaintenance(cib, each));
   }
 
   /** With fencing enabled but no way to fence, all resources are unmanaged. */

@@ -125,7 +125,7 @@ final class HistoryReader {
     }
     Primitive resource = mapping.find(history.id, node);
     if (resource == null && !operations.isEmpty()) {
-      resource = mapping.createRemoved(history.xml);
+      resource = mapping.createRemoved(history.xml, node);
     }
     if (resource == null) {
       return null;

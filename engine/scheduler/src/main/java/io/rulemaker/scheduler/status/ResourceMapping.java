@@ -19,6 +19,10 @@ final class ResourceMapping {
   private final Cluster cluster;
   private final InstanceChooser instances;
   private final Map<String, Primitive> byHistoryName = new HashMap<>();
+  private final Map<RemovedKey, Primitive> removed = new HashMap<>();
+
+  /** Separates the nodes in maintenance, so that a removed resource stops on all others (ST-21). */
+  private record RemovedKey(String historyId, boolean maintenance) {}
 
   ResourceMapping(Cluster cluster) {
     this.cluster = cluster;
@@ -32,6 +36,9 @@ final class ResourceMapping {
   Primitive find(String historyId, Node node) {
     if (!(search(historyId) instanceof Primitive hit)) {
       return null;
+    }
+    if (hit.parent == null && hit.seen.removed() && cluster.options().isRulemakerCluster()) {
+      return removed.get(new RemovedKey(historyId, node.maintenance()));
     }
     Primitive found = hit;
     if (hit.top() instanceof Clone clone && !clone.isUnique()) {
@@ -78,11 +85,12 @@ final class ResourceMapping {
    *
    * @return the resource, or null if the entry specifies no agent
    */
-  Primitive createRemoved(Element history) {
+  Primitive createRemoved(Element history, Node node) {
     Primitive resource = ResourceReader.createRemoved(cluster, history);
     if (resource == null) {
       return null;
     }
+    removed.put(new RemovedKey(resource.id, node.maintenance()), resource);
     if (resource.config.remoteConnection()) {
       linkNode(resource);
     }
