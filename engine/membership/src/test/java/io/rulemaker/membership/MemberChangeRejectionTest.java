@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.controller.Event;
 import io.rulemaker.membership.ScriptedCluster.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -81,5 +82,21 @@ class MemberChangeRejectionTest {
     cluster.heal();
     cluster.settle();
     done("a", add("c"));
+  }
+
+  @Test
+  void keepsLastUpToDateMemberThatDisconnectedMembersKnow() {
+    cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "y", "z");
+    cluster.startAll();
+    cluster.settle();
+    for (String node : List.of("y", "z")) {
+      done("a", new Command.SubmitEvent(new Event.ShutdownRequested(node)));
+    }
+    List.of("d", "e", "f").forEach(this::join);
+    for (String node : List.of("b", "c")) {
+      done("d", new Command.RemoveMember(node));
+    }
+
+    assertRejected("d", new Command.RemoveMember("a"), "'y' is disconnected");
   }
 }

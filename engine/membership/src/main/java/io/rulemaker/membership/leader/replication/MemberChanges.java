@@ -135,9 +135,9 @@ public final class MemberChanges {
     for (String other : staying) {
       if (staying.size() > 1
           && !term.followers().has(other)
-          && !MissedMembers.knowsAny(committed.cib(), other, staying)) {
-        return ("'%2$s' is disconnected and may know no member other than '%1$s', so it could not"
-                + " rejoin; reconnect or remove '%2$s' first")
+          && !MissedMembers.canRejoin(committed.cib(), other, staying, term.followers().names())) {
+        return ("'%2$s' is disconnected and may know no up-to-date member other than '%1$s', so it"
+                + " could not rejoin; reconnect or remove '%2$s' first")
             .formatted(name, other);
       }
     }

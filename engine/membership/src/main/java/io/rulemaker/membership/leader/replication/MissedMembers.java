@@ -3,6 +3,7 @@ package io.rulemaker.membership.leader.replication;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Members;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -38,11 +39,19 @@ final class MissedMembers {
     cib.set(ATTRIBUTE, missed.isEmpty() ? null : String.join(" ", missed));
   }
 
-  /** Returns whether a member is certain to know one of the given other members. */
-  static boolean knowsAny(Element cib, String member, Set<String> others) {
+  /**
+   * Returns whether a member is certain to know another one that can give it the member list. That
+   * one must be connected or know all members, because outdated members may know only each other.
+   */
+  static boolean canRejoin(
+      Element cib, String member, Set<String> all, Collection<String> connected) {
     Set<String> missed = read(cib);
-    return others.stream()
-        .anyMatch(other -> !other.equals(member) && !missed.contains(pair(member, other)));
+    return all.stream()
+        .filter(other -> !other.equals(member) && !missed.contains(pair(member, other)))
+        .anyMatch(
+            other ->
+                connected.contains(other)
+                    || all.stream().noneMatch(each -> missed.contains(pair(other, each))));
   }
 
   private static Set<String> read(Element cib) {
