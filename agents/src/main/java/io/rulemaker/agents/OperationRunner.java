@@ -188,8 +188,10 @@ public final class OperationRunner {
   void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
     OperationRequest requested = action.request();
     if (started.isUndefinedAndInactive(requested)) {
-      int exitCode = requested.probes() ? ExitCode.NOT_RUNNING : ExitCode.OK;
-      outbox.add(() -> locked(() -> whenDone.accept(action, OperationResult.done(exitCode))));
+      OperationResult absent =
+          OperationResult.done(requested.probes() ? ExitCode.NOT_RUNNING : ExitCode.OK);
+      started.recordResult(requested, absent);
+      outbox.add(() -> locked(() -> whenDone.accept(action, absent)));
       return;
     }
     boolean starts = requested.is(Task.START);

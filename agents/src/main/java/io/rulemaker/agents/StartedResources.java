@@ -47,6 +47,12 @@ final class StartedResources {
   private final StartedResourceStore store;
   private final Map<String, OperationRequest> started = new LinkedHashMap<>();
 
+  /**
+   * The last inconclusive operation, such as a failed probe, of each resource that was not started
+   * here. Its parameters may be wrong, so they are used only for a probe that has none.
+   */
+  private final Map<String, OperationRequest> suspected = new HashMap<>();
+
   /** Resources that are being started and were not previously known to be active. */
   private final Set<String> firstStarts = new HashSet<>();
 
@@ -84,7 +90,15 @@ final class StartedResources {
   boolean isUndefinedAndInactive(OperationRequest requested) {
     return requested.lacksDefinition()
         && requested.agent().standard().equals("ocf")
-        && !started.containsKey(requested.resource());
+        && knownRequest(requested) == null;
+  }
+
+  /** Returns the request whose parameters apply to the running instance; null if there is none. */
+  private OperationRequest knownRequest(OperationRequest requested) {
+    OperationRequest known = started.get(requested.resource());
+    return known == null && requested.probes() && requested.lacksDefinition()
+        ? suspected.get(requested.resource())
+        : known;
   }
 
   private static Map<String, String> resourceParameters(OperationRequest request) {
@@ -105,7 +119,7 @@ final class StartedResources {
 
   /** Returns the request with the agent and parameters that the resource was started with. */
   OperationRequest withStartParameters(OperationRequest requested) {
-    OperationRequest known = started.get(requested.resource());
+    OperationRequest known = knownRequest(requested);
     if (known == null) {
       return requested;
     }
@@ -174,6 +188,14 @@ final class StartedResources {
         }
       }
       default -> {}
+    }
+    if (request.is(Task.STOP) || request.probes()) {
+      boolean absent = request.probes() ? isAbsent(result) : ok || neverRan(result);
+      if (absent || started.containsKey(request.resource())) {
+        suspected.remove(request.resource());
+      } else {
+        suspected.put(request.resource(), request);
+      }
     }
   }
 

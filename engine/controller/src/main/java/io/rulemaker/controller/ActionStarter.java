@@ -11,7 +11,11 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** Starts the actions of a transition (L-13) by dispatching them or by updating the CIB. */
 final class ActionStarter {
@@ -19,6 +23,9 @@ final class ActionStarter {
   private final WorkingCib cib;
   private final long term;
   private final OperationTimeouts timeouts = new OperationTimeouts();
+
+  /** The actions that are not dispatched, because their resource has an unfinished operation. */
+  private final Set<TransitionKey> deferred = new LinkedHashSet<>();
 
   ActionStarter(Controller controller) {
     this.controller = controller;
@@ -35,7 +42,10 @@ final class ActionStarter {
       return;
     }
     if (action.isResourceOperation()) {
-      if (isObsolete(action)) {
+      if (!action.is(Task.NOTIFY) && followsUnfinishedOperation(action)) {
+        deferred.add(controller.key(action.id(), 0));
+        expectResponse(action, longestTimeoutMs(action.primitive().id()), step);
+      } else if (isObsolete(action) || erasesActiveHistory(action) || repeatsDemotion(action)) {
         controller.transition().confirm(action.id());
       } else if (action.is(Task.NOTIFY) && !cib.isMember(action.receiver())) {
         // Fail the notification at once, because a lost node would never respond. This case arises
@@ -61,6 +71,71 @@ final class ActionStarter {
       default -> step.add(new Effect.Note("skipped unknown action '" + action.key() + "'"));
     }
     controller.transition().confirm(action.id());
+  }
+
+  /**
+   * Returns whether the node is still running an operation of an earlier transition on the same
+   * resource, usually one of an earlier leader. The scheduler did not know its result, so the
+   * action could fail, as a demote does after a stop. That result causes a new decision.
+   */
+  private boolean followsUnfinishedOperation(GraphAction action) {
+    return history(action).stream()
+        .filter(entry -> HistoryWriter.isPending(entry) && "0".equals(entry.get("interval")))
+        .map(entry -> TransitionKey.fromTransitionMagic(entry.get("transition-magic")))
+        .anyMatch(key -> controller.actionInFlight(key) == null);
+  }
+
+  /** Ends the wait of all deferred actions, because the transition was aborted. */
+  void withdrawDeferred() {
+    for (TransitionKey key : deferred) {
+      if (controller.actionInFlight(key) != null) {
+        controller.transition().fail(key.action());
+      }
+    }
+    deferred.clear();
+  }
+
+  /**
+   * Handles the timeout of a deferred action by clearing the history, so that the resource is
+   * probed. Returns false if the action was dispatched.
+   */
+  boolean expireDeferred(GraphAction action) {
+    if (!deferred.contains(controller.key(action.id(), 0))) {
+      return false;
+    }
+    String resource = action.primitive().id();
+    cib.status().clearOperationHistory(state(action), resource);
+    cib.statusChanged();
+    controller.abortAndDecide(resource + ": no result of an earlier action on " + action.node());
+    return true;
+  }
+
+  /**
+   * Returns whether an action would demote an instance that has just been demoted. The scheduler
+   * demotes a multiple active resource on all its nodes if it is promoted on any. If each demote
+   * changes an attribute, and thereby aborts the transition, the recovery would never end.
+   */
+  private boolean repeatsDemotion(GraphAction action) {
+    return action.is(Task.DEMOTE)
+        && history(action).stream()
+            .filter(entry -> !Task.NOTIFY.toString().equals(entry.get("operation")))
+            .max(Comparator.comparingLong(HistoryWriter::callId))
+            .filter(entry -> HistoryWriter.hasSucceeded(entry, Task.DEMOTE))
+            .isPresent();
+  }
+
+  /**
+   * Returns whether an action would delete the history of an instance that is still active. The
+   * scheduler requests that after a change of the agent, even if it cannot stop the instance.
+   */
+  private boolean erasesActiveHistory(GraphAction action) {
+    return action.is(Task.DELETE)
+        && controller.decision().isActive(action.primitive().id(), action.node())
+        && history(action).stream().noneMatch(each -> HistoryWriter.hasSucceeded(each, Task.STOP));
+  }
+
+  private List<Element> history(GraphAction action) {
+    return cib.status().operations(state(action), action.primitive().id());
   }
 
   /**

@@ -111,7 +111,7 @@ public final class Controller {
     this.cib = new WorkingCib(cib);
     this.history = new EventRecorder(cib, identity.term());
     this.starter = new ActionStarter(this);
-    this.results = new ResultProcessor(this, policies);
+    this.results = new ResultProcessor(this, starter, policies);
     this.events = new EventHandler(this, results);
     this.timer = new DecisionTimer(identity.term());
   }
@@ -189,11 +189,6 @@ public final class Controller {
   /** Returns the longest timeout among the operations of a resource, in ms. */
   public long longestTimeoutMs(String resource) {
     return starter.longestTimeoutMs(resource);
-  }
-
-  /** Returns whether the configuration has the resource of an instance. */
-  public boolean isConfigured(String instance) {
-    return cib.isConfigured(instance);
   }
 
   /**
@@ -316,6 +311,7 @@ public final class Controller {
   void abortAndDecide(String cause) {
     if (transition != null) {
       transition.abort(Score.INFINITY);
+      starter.withdrawDeferred();
     }
     requestDecision(cause);
   }

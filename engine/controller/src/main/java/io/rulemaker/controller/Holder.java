@@ -86,7 +86,7 @@ public record Holder(String node, Contact contact, String resource, boolean prom
           case ADMITTED ->
               "%1$s may be running %2$s, which is not activated elsewhere until a probe or a stop"
                   + " shows that it is not. If this persists, stop it there manually and run"
-                  + " 'rulemaker resource refresh'.";
+                  + " 'rulemaker resource refresh', or restart Rulemaker there if it was deleted.";
           case AWAITED ->
               "No resource is activated until %1$s has reported what it runs. If this persists,"
                   + " check its service and its disk, or "

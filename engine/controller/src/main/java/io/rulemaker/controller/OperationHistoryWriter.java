@@ -34,6 +34,9 @@ final class OperationHistoryWriter {
    */
   private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
 
+  private static final Set<Task> STATE_CHANGING_TASKS =
+      Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
+
   /** The exit codes that establish whether a resource is running. */
   private static final Set<Integer> CONCLUSIVE_EXIT_CODES =
       Set.of(
@@ -141,7 +144,7 @@ final class OperationHistoryWriter {
    *
    * <p>If the action was never delivered, the previous history is restored, because the node may be
    * unreachable and then cannot be probed. Otherwise the history is cleared, so that the resource
-   * is probed.
+   * is probed. A recurring operation changes nothing, so only its own entry is removed.
    */
   static void recordRejected(WorkingCib cib, OperationFinished event) {
     TransitionKey key = event.key();
@@ -152,6 +155,8 @@ final class OperationHistoryWriter {
         Element before = event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
         if (before != null) {
           restoreReplacedEntry(entry.parent(), entry, before);
+        } else if (request.recurring()) {
+          entry.detach();
         } else {
           cib.status().clearOperationHistory(state, request.resource());
         }
@@ -246,6 +251,7 @@ final class OperationHistoryWriter {
     AgentId agent = request.agent();
     long atSeconds = MigrationOrder.timeOf(cib.status(), request, nowSeconds);
     if (request.probes()) {
+      removeEndedMonitors(cib.status().operations(state, request.resource()), request.resource());
       // Record the agent that was probed. If it is not the configured agent, the scheduler replaces
       // the resource.
       for (Element history : cib.status().histories(state, request.resource())) {
@@ -272,6 +278,25 @@ final class OperationHistoryWriter {
     new HistoryWriter(cib.status()).record(state, request.resource(), record);
     unlockUnlessStopped(cib, state, event);
     cib.statusChanged();
+  }
+
+  /**
+   * Removes the entries of the recurring operations that the last change of state has ended. Once a
+   * probe replaces the entry of that change, they would again determine the role.
+   */
+  private static void removeEndedMonitors(List<Element> entries, String resource) {
+    long changed =
+        entries.stream()
+            .filter(entry -> STATE_CHANGING_TASKS.contains(Task.of(entry.get("operation"))))
+            .mapToLong(HistoryWriter::callId)
+            .reduce(0, Math::max);
+    for (Element entry : entries) {
+      boolean recurring =
+          !"0".equals(entry.get("interval")) && !entry.id().equals(resource + "_last_failure_0");
+      if (recurring && !HistoryWriter.isPending(entry) && HistoryWriter.callId(entry) < changed) {
+        entry.detach();
+      }
+    }
   }
 
   /**

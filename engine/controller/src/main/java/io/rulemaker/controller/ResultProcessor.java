@@ -19,12 +19,14 @@ import java.util.Map;
 /** Processes the results of operations and fencing actions (L-14, L-15, L-18). */
 final class ResultProcessor {
   private final Controller controller;
+  private final ActionStarter starter;
   private final WorkingCib cib;
   private final FailCountAttributes failures;
   private final Map<String, Integer> failedFencings = new HashMap<>();
 
-  ResultProcessor(Controller controller, PolicySet policies) {
+  ResultProcessor(Controller controller, ActionStarter starter, PolicySet policies) {
     this.controller = controller;
+    this.starter = starter;
     this.cib = controller.working();
     this.failures = new FailCountAttributes(policies);
   }
@@ -160,8 +162,8 @@ final class ResultProcessor {
       return;
     }
     GraphAction action = transition.underWay(timer.action());
-    if (action == null) {
-      return; // The result has already arrived.
+    if (action == null || starter.expireDeferred(action)) {
+      return; // No result is outstanding.
     }
     if (action.isFencing()) {
       FencingResult timedOut =

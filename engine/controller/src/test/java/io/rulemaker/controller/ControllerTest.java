@@ -17,6 +17,7 @@ import io.rulemaker.controller.port.AgentParameterTraits;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -556,5 +557,61 @@ class ControllerTest extends ControllerSteps {
     step(lost("n1"));
 
     assertTrue(status().contains("-1:193;" + open("start", "db").key()), status());
+  }
+
+  @Test
+  void rejectedMonitorKeepsHistoryOfItsResource() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    answer(open("start", "db"), OperationResult.done(0));
+
+    answer(open("monitor", "db"), refused());
+
+    assertTrue(status().contains("db_start_0"), status());
+    assertFalse(status().contains("db_monitor_10000"), status());
+  }
+
+  @Test
+  void probeDoesNotReviveMonitorThatDemoteHasEnded() {
+    cluster(false);
+    run();
+    reportOnN1("promote", 0, 0);
+    reportOnN1("monitor", 11_000, 8);
+    reportOnN1("demote", 0, 0);
+
+    reportOnN1("monitor", 0, 0);
+
+    assertFalse(status().contains("db_monitor_11000"), status());
+  }
+
+  /** Reports the expected result of an operation on db that no transition has requested. */
+  private void reportOnN1(String task, long intervalMs, int exitCode) {
+    AgentId agent = AgentId.parse("ocf:heartbeat:Dummy");
+    step(
+        new Event.OperationFinished(
+            new TransitionKey(1, 0, exitCode, "earlier"),
+            "n1",
+            new OperationRequest("db", agent, task, intervalMs, "n1", Map.of(), Map.of(), 1, 0),
+            OperationResult.done(exitCode)));
+  }
+
+  @Test
+  void probesResourceIfResultOfEarlierActionNeverArrives() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    String node = open("start", "db").node();
+    Element retained = StatusDocument.stateOf(controller.cib(), node).orElseThrow().copy();
+    open.clear();
+
+    Effects rejoined =
+        step(
+            new Event.MembershipChanged(
+                "n1", List.of(node), List.of(), List.of(), true, List.of(retained)));
+    assertEquals(List.of(), open, "the monitor waits for the start");
+
+    step(new Event.TimerFired(rejoined.of(Effect.SetTimer.class).get(0).timer()));
+    assertTrue(open("monitor", "db").request().probes());
   }
 }

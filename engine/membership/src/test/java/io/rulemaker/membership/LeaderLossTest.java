@@ -153,7 +153,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void repeatedStopOfDeletedResourceDoesNotCallAgentWithoutParameters() {
+  void newLeaderDoesNotRepeatStopOfDeletedResource() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
     cluster.startAll();
@@ -172,7 +172,7 @@ class LeaderLossTest {
     cluster.machine("a").powerOff();
     cluster.run(10_000);
     cluster.settle();
-    assertEquals(2, Collections.frequency(performed(cluster), "c db_stop_0"));
+    assertEquals(1, Collections.frequency(performed(cluster), "c db_stop_0"));
     assertEquals(List.of("db_stop_0"), calls);
     assertEquals(Set.of(), cluster.nodesOf("db"));
   }

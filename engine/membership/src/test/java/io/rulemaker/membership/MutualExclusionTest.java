@@ -1,6 +1,7 @@
 package io.rulemaker.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +20,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.ArrayList;
@@ -47,6 +49,12 @@ class MutualExclusionTest {
       """;
   private static final String DB = "primitive db Dummy op monitor interval=10s\n";
   private static final String MAINTENANCE = "property maintenance-mode=true\n";
+  private static final String PROMOTED_ON_C =
+      """
+      primitive db ocf:pacemaker:Stateful op monitor interval=11s role=Promoted
+      clone dbs db meta promotable=true
+      location primary dbs rule $role=Promoted 1000: #uname eq c
+      """;
 
   private ScriptedCluster cluster;
 
@@ -516,14 +524,16 @@ class MutualExclusionTest {
   }
 
   @Test
-  void instanceInMaintenanceWhoseAgentIsReplacedIsReportedAsHeld() {
+  void instanceInMaintenanceKeepsItsHistoryWhenItsAgentIsReplaced() {
     String clone = DB + "clone dbs db\nlocation members dbs -inf: x\n";
     start(clone);
     submit(new Event.AttributeChanged("c", "maintenance", "true"));
     configure(clone.replace("Dummy", "Delay"));
 
     assertRunsOn("a", "b", "c");
-    assertEquals(Set.of(Holder.connected("c", "db")), reportedHolders());
+    Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "c").orElseThrow();
+    assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
+    assertEquals(Set.of(), reportedHolders());
   }
 
   @Test
@@ -579,5 +589,100 @@ class MutualExclusionTest {
     assertTrue(cluster.machine("b").state().settled());
     assertRunsOn("a", "b", "c");
     assertEquals(1, cluster.virtual.actualState().promotedNodesOf("db").size());
+  }
+
+  @Test
+  void memberStopsResourceWhoseFailedProbeIsClearedDuringItsShutdown() {
+    start("");
+    cluster.fencingWorks(false);
+    ActualState actual = cluster.virtual.actualState();
+    actual.place("c", "db", ActualState.Service.RUNNING);
+    actual.arm(new AgentFault("db", "c", "probe", ExitCode.ERROR, false, "", 1));
+    actual.arm(new AgentFault("db", "c", "stop", ExitCode.ERROR, false, "busy", 1));
+    configure(onlyOn("c"));
+    configure(onlyOn("c") + "property enable-startup-probes=false\n");
+    submit(new Event.ShutdownRequested("c"));
+    assertRunsOn("c");
+
+    submit(new Event.HistoryCleared("db", "c", false));
+
+    assertRunsOn();
+    assertNotNull(cluster.machine("c").left);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", DB + "clone dbs db meta globally-unique=true target-role=Stopped\n"})
+  void maintenanceOfOneNodeDoesNotKeepRemovedInstancesRunningOnOthers(String configuration) {
+    start(DB + "clone dbs db\n");
+    submit(new Event.AttributeChanged("b", "maintenance", "true"));
+
+    configure(configuration);
+    assertRunsOn("b");
+
+    submit(new Event.AttributeChanged("b", "maintenance", null));
+    assertRunsOn();
+  }
+
+  @Test
+  void targetOfInterruptedMigrationIsProbedAfterResourceWasDeleted() {
+    String noProbes = "property enable-startup-probes=false\n";
+    start(migratableOn("a") + noProbes);
+    Element deleted = parse(noProbes).child("configuration");
+
+    interruptMigration(
+        migratableOn("c") + noProbes,
+        Task.MIGRATE_TO,
+        () ->
+            cluster.after(
+                0,
+                () ->
+                    cluster
+                        .machine("a")
+                        .ask(new Command.ChangeConfiguration(null, deleted, "t", "test"))));
+
+    assertTrue(cluster.performed.stream().noneMatch(each -> each.request().is(Task.MIGRATE_FROM)));
+    assertRunsOn();
+    assertEquals(Set.of(), reportedHolders());
+  }
+
+  @Test
+  void newLeaderWaitsForStopInProgressInsteadOfDemotingAgain() {
+    start(PROMOTED_ON_C);
+    cluster.stopMs = 15_000;
+    configure(PROMOTED_ON_C + "location away dbs -inf: c\n");
+
+    cluster.machine("a").powerOff();
+    cluster.settle();
+
+    assertRunsOn("b", "x");
+    String status = CibWriter.write(cluster.machine("b").state().cib().child("status"));
+    assertFalse(status.contains("fail-count-db"), status);
+  }
+
+  @Test
+  void promotableCloneConvergesAfterBecomingPrimitive() {
+    start(PROMOTED_ON_C.replace("eq c", "eq a"));
+
+    configure("primitive db ocf:pacemaker:Stateful\nproperty batch-limit=1\n");
+
+    assertTrue(cluster.machine("b").state().settled());
+    assertEquals(1, cluster.nodesOf("db").size());
+  }
+
+  @Test
+  void overlookedResourceIsProbedIfItsStartOnSameNodeIsRefused() {
+    start(
+        preferring("b")
+            + "location not-c power -inf: c\nlocation not-x x -inf: c\n"
+            + "property enable-startup-probes=false\n");
+    cluster.fencingWorks(false);
+    cluster.machine("c").kill();
+    cluster.run(5_000);
+    submit(new Event.AttributeChanged("c", "shutdown", "1"));
+
+    submit(new Event.HistoryCleared("db", "b", false));
+
+    Element state = StatusDocument.stateOf(cluster.machine("b").state().cib(), "b").orElseThrow();
+    assertTrue(state.descendants("lrm_rsc_op").stream().anyMatch(op -> op.id().startsWith("db_")));
   }
 }

@@ -85,6 +85,12 @@ public final class HistoryWriter {
     return "-1".equals(entry.get("op-status"));
   }
 
+  /** Returns whether a history entry records the success of the given task. */
+  public static boolean hasSucceeded(Element entry, Task task) {
+    return task.toString().equals(entry.get("operation"))
+        && entry.get("transition-magic", "").startsWith("0:0;");
+  }
+
   /** Marks the entries that precede the last failure of a history as {@link #UNCONFIRMED}. */
   public static void markEntriesBeforeFailure(Element history) {
     Element failure = history.child("lrm_rsc_op", "id", history.id() + "_last_failure_0");

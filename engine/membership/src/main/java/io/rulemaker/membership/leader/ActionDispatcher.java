@@ -155,6 +155,14 @@ final class ActionDispatcher {
     results.add(action.finished(OperationResult.undelivered(reason)));
   }
 
+  /** Returns a fencing that belongs to no transition. */
+  FenceNode unscheduledFencing(String node, String action) {
+    long watchdogMs = promises.waitMs(node);
+    long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
+    return new FenceNode(
+        null, term.number(), new FencingRequest(node, action, timeoutMs, 0, watchdogMs));
+  }
+
   /** Starts a fencing, unless the node is already down or repeated fencing has not helped. */
   void fence(FenceNode action) {
     String target = action.request().target();

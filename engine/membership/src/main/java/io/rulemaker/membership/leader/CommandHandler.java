@@ -1,6 +1,5 @@
 package io.rulemaker.membership.leader;
 
-import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.port.FencingRequest;
@@ -19,7 +18,6 @@ import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySelector;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
-import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
@@ -37,13 +35,14 @@ public final class CommandHandler {
   private final Replication replication;
   private final MemberChanges memberChanges;
   private final FencingCoordinator fencings;
-  private final WatchdogPromises promises;
+  private final ActionDispatcher dispatcher;
   private final ControlLoop loop;
   private final Partition partition;
   private final Dampening dampening;
 
   CommandHandler(
       LeaderContext leader,
+      ActionDispatcher dispatcher,
       Replication replication,
       MemberChanges memberChanges,
       ControlLoop loop,
@@ -57,7 +56,7 @@ public final class CommandHandler {
     this.replication = replication;
     this.memberChanges = memberChanges;
     this.fencings = leader.fencings();
-    this.promises = leader.promises();
+    this.dispatcher = dispatcher;
     this.loop = loop;
     this.partition = partition;
     this.dampening = new Dampening(leader, loop);
@@ -183,11 +182,8 @@ public final class CommandHandler {
 
   private void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
-    long watchdogMs = promises.waitMs(node);
-    long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
-    FencingRequest fencing = new FencingRequest(node, request.action(), timeoutMs, 0, watchdogMs);
     fencings.begin(
-        new FenceNode(null, term.number(), fencing),
+        dispatcher.unscheduledFencing(node, request.action()),
         request.tag() == null ? "a client" : "client '" + request.tag() + "'",
         term.instance(node),
         term.followers().names(),

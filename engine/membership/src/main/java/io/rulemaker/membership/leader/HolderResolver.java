@@ -4,14 +4,12 @@ import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.controller.Holder.Contact;
 import io.rulemaker.controller.TransitionPlan;
 import io.rulemaker.controller.TransitionPlan.ObservedNode;
-import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.membership.Hold;
 import io.rulemaker.membership.core.Outbox;
@@ -19,7 +17,6 @@ import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.registry.ExclusionGuard;
-import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.Term;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,7 +43,6 @@ final class HolderResolver {
   private final LeaderController control;
   private final ExclusionGuard guard;
   private final FencingCoordinator fencings;
-  private final WatchdogPromises promises;
   private final ActionDispatcher dispatcher;
   private final ReconnectPause pause;
 
@@ -55,6 +51,9 @@ final class HolderResolver {
 
   /** The holders that the last decision did not know of, and for which it has had no action. */
   private final Map<Holder, Hold> overlooked = new TreeMap<>();
+
+  /** The requests of this leader's live migrations, by target, which has no definition yet. */
+  private final Map<Holder, OperationRequest> migrations = new HashMap<>();
 
   private Set<Holder> reported;
   private boolean statusChanged;
@@ -66,7 +65,6 @@ final class HolderResolver {
     this.control = leader.control();
     this.guard = leader.registry().guard();
     this.fencings = leader.fencings();
-    this.promises = leader.promises();
     this.dispatcher = dispatcher;
     this.pause = pause;
     this.reported = Holder.read(control.cib(), Holder.REPORTED);
@@ -78,7 +76,7 @@ final class HolderResolver {
       dispatcher.refused().clear();
       findOverlooked(control.controller().decision());
     } else if (effect instanceof PerformOperation action) {
-      observe(action.request());
+      observeOperation(action);
     } else if (effect instanceof Effect.TransitionEnded) {
       // Until now, an action of the transition could have released the holder.
       dispatcher.refused().forEach(this::resolve);
@@ -86,14 +84,14 @@ final class HolderResolver {
     }
   }
 
-  private void observe(OperationRequest request) {
+  private void observeOperation(PerformOperation action) {
+    OperationRequest request = action.request();
+    ExclusionGuard.arrivalOf(request).ifPresent(target -> migrations.put(target, request));
     Holder holder = Holder.connected(request.node(), request.resource());
-    if (request.is(Task.DELETE)) {
-      // The scheduler deletes the history after a change of the agent, even if it cannot stop it.
-      guard.holds(request.node()).stream()
-          .filter(hold -> hold.resource().equals(request.resource()))
-          .forEach(hold -> overlooked.putIfAbsent(holder, hold));
-    } else if (!request.is(Task.NOTIFY)) {
+    // The result of the action shows the state of the instance, unless the action is refused.
+    if (overlooked.containsKey(holder)
+        && !request.is(Task.NOTIFY)
+        && dispatcher.obstacles(action).isEmpty()) {
       overlooked.remove(holder);
     }
   }
@@ -178,6 +176,7 @@ final class HolderResolver {
    */
   private void findOverlooked(TransitionPlan decision) {
     overlooked.clear();
+    migrations.keySet().removeIf(target -> !guard.isHeld(target));
     for (String node : guard.nodes(Contact.ADMITTED)) {
       ObservedNode seen = decision.node(node);
       for (Hold hold : seen != null && seen.online() ? guard.holds(node) : List.<Hold>of()) {
@@ -191,14 +190,32 @@ final class HolderResolver {
   private void probeOverlooked() {
     overlooked.forEach(
         (holder, hold) -> {
-          if (guard.isHeld(holder) && isProbeConclusive(hold) && mayAttempt(holder)) {
-            String node = holder.node();
-            OperationRequest request =
-                new OperationRequest(
-                    hold.resource(), hold.agent(), "monitor", 0, node, Map.of(), Map.of(), 0, 0);
-            probe(probeOf(node, hold.resource(), request).withoutDefinition());
+          if (canProbe(holder, hold) && mayAttempt(holder)) {
+            probe(probeOf(holder.node(), hold.resource(), definitionOf(holder, hold)));
           }
         });
+  }
+
+  /** The agent is unknown if an earlier leader began a live migration to the node. */
+  private boolean canProbe(Holder holder, Hold hold) {
+    return guard.isHeld(holder) && (hold.agent() != null || migrations.containsKey(holder));
+  }
+
+  /** A node remembers the parameters of everything that it holds, except for arrivals. */
+  private OperationRequest definitionOf(Holder holder, Hold hold) {
+    return hold.agent() == null
+        ? migrations.get(holder)
+        : new OperationRequest(
+                hold.resource(),
+                hold.agent(),
+                "monitor",
+                0,
+                holder.node(),
+                Map.of(),
+                Map.of(),
+                0,
+                0)
+            .withoutDefinition();
   }
 
   /**
@@ -208,13 +225,7 @@ final class HolderResolver {
   boolean awaitsProbe(String node) {
     return overlooked.entrySet().stream()
         .filter(each -> each.getKey().node().equals(node))
-        .anyMatch(each -> guard.isHeld(each.getKey()) && isProbeConclusive(each.getValue()));
-  }
-
-  /** Without parameters, a node can probe only what it has started or found running. */
-  private boolean isProbeConclusive(Hold hold) {
-    return hold.agent() != null
-        && (hold.confirmed() || !control.controller().isConfigured(hold.resource()));
+        .anyMatch(each -> canProbe(each.getKey(), each.getValue()));
   }
 
   /** Returns a probe that has the agent and parameters of another request. */
@@ -245,11 +256,6 @@ final class HolderResolver {
         || fencings.targets().contains(node)) {
       return;
     }
-    long watchdogMs = promises.waitMs(node);
-    long timeoutMs = control.controller().fencingTimeoutMs() + watchdogMs;
-    String action = control.controller().fencingAction();
-    dispatcher.fence(
-        new FenceNode(
-            null, term.number(), new FencingRequest(node, action, timeoutMs, 0, watchdogMs)));
+    dispatcher.fence(dispatcher.unscheduledFencing(node, control.controller().fencingAction()));
   }
 }

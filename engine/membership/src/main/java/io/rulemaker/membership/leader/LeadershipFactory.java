@@ -32,7 +32,7 @@ public record LeadershipFactory(MemberContext member, Reelection reelection) {
         new FollowerAdmission(
             leader, replication, memberChanges, loop, partition, reports, acknowledgements);
     CommandHandler commands =
-        new CommandHandler(leader, replication, memberChanges, loop, partition);
+        new CommandHandler(leader, dispatcher, replication, memberChanges, loop, partition);
     return new Leadership(
         leader,
         replication,
