@@ -11,6 +11,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.TraceFormatter;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ final class MembershipChanger {
   private final VirtualCluster cluster;
   private final RandomChoices random;
   private final List<String> pending = new ArrayList<>();
+
+  /** The services that have received a request and not answered it, once for each request. */
+  private final List<SimulatedService> unanswered = new ArrayList<>();
 
   /** The powered-off machine that is being replaced, or null if there is none. */
   private SimulatedMachine broken;
@@ -129,16 +133,19 @@ final class MembershipChanger {
   }
 
   /**
-   * Returns whether all other members have a configuration at least as recent as this machine's. In
-   * a two-node cluster, one member can commit changes while the other is off, and removing the
+   * In a two-node cluster, one member can commit changes while the other is off, and removing the
    * committing member would lose those changes (docs/reference/node.md).
    */
   private boolean isSafeToRemove(SimulatedMachine machine) {
+    return !cluster.quorum().twoNode() || isReplicated(cluster, machine);
+  }
+
+  /** Returns whether all members have a configuration at least as recent as this machine's. */
+  static boolean isReplicated(VirtualCluster cluster, SimulatedMachine machine) {
     MemberDocument own = machine.disk().durable();
-    return !cluster.quorum().twoNode()
-        || cluster.machines().stream()
-            .map(other -> other.disk().durable())
-            .allMatch(copy -> copy != null && own != null && isAtLeastAsRecent(copy, own));
+    return cluster.machines().stream()
+        .map(other -> other.disk().durable())
+        .allMatch(copy -> copy != null && own != null && isAtLeastAsRecent(copy, own));
   }
 
   private static boolean isAtLeastAsRecent(MemberDocument copy, MemberDocument other) {
@@ -171,6 +178,8 @@ final class MembershipChanger {
             throw new InvariantViolation(
                 machine.name() + " is no longer a member, but still runs " + running);
           }
+          // A started fence device is only an entry in the memory of the service.
+          cluster.actualState().powerOff(machine.name());
           cluster.retire(machine);
           then.run();
         });
@@ -197,17 +206,21 @@ final class MembershipChanger {
         asked.service().ask(new Command.ConfirmDown(broken.name()), reply -> {});
       }
       cluster.trace().log("operator", () -> "asks " + asked.name() + ": " + what);
-      asked
-          .service()
-          .ask(
-              command,
-              reply -> {
-                cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
-                if (isDone(command, reply) && pending.remove(what)) {
-                  changes++;
-                  then.run();
-                }
-              });
+      SimulatedService service = asked.service();
+      unanswered.add(service);
+      service.ask(
+          command,
+          reply -> {
+            cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
+            unanswered.remove(service);
+            unanswered.removeIf(each -> !each.alive());
+            // A delayed removal would also remove a member that has been added again.
+            boolean mayRepeat = command instanceof Command.RemoveMember && !unanswered.isEmpty();
+            if (isDone(command, reply) && !mayRepeat && pending.remove(what)) {
+              changes++;
+              then.run();
+            }
+          });
     }
     cluster.time().after(REQUEST_RETRY_INTERVAL_MS, () -> ask(what, command, then));
   }

@@ -1,10 +1,8 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -88,12 +86,11 @@ record Targets(
     return random.percent(50);
   }
 
-  /** Returns whether the contacted member of a two_node cluster lacks changes that the node has. */
+  /** Returns whether the other member of a two_node cluster lacks changes that the node has. */
   boolean isOutdatedPeer() {
-    MemberDocument stored = machine.disk().durable();
-    return Members.of(cib).filter(Members::twoNode).isPresent()
-        && stored != null
-        && stored.cib() != null
-        && CibVersion.of(stored.cib()).epoch() > CibVersion.of(cib).epoch();
+    // The CIB has no member list until the members change.
+    return Members.of(cib).map(Members::twoNode).orElse(cluster.quorum().twoNode())
+        && machine.votes()
+        && !MembershipChanger.isReplicated(cluster, machine);
   }
 }
