@@ -1,33 +1,31 @@
 package io.rulemaker.rules.check;
 
+import static java.util.stream.Collectors.toCollection;
+import static org.drools.mvel.parser.GeneratedMvelParserConstants.EOF;
+import static org.drools.mvel.parser.GeneratedMvelParserConstants.SEMICOLON;
+
 import com.github.javaparser.ParseResult;
 import com.github.javaparser.ParserConfiguration;
-import com.github.javaparser.TokenRange;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.expr.Expression;
 import io.rulemaker.rules.check.ParsedPolicy.Span;
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.drools.mvel.parser.DrlxParser;
-import org.drools.mvel.parser.GeneratedMvelParserConstants;
-import org.drools.mvel.parser.JavaToken;
+import org.drools.mvel.parser.GeneratedMvelParserTokenManager;
 import org.drools.mvel.parser.MvelParser;
 import org.drools.mvel.parser.ParseException;
 import org.drools.mvel.parser.ParseStart;
 import org.drools.mvel.parser.Providers;
+import org.drools.mvel.parser.SimpleCharStream;
 import org.drools.mvel.parser.Token;
+import org.drools.mvel.parser.TokenMgrException;
 import org.drools.mvel.parser.ast.expr.DrlxExpression;
 import org.drools.mvel.parser.ast.expr.FullyQualifiedInlineCastExpr;
 import org.drools.mvel.parser.ast.expr.HalfPointFreeExpr;
@@ -61,6 +59,9 @@ final class CodeParser {
   /** The maximum length of a fragment. Parsing time is quadratic in the length. */
   private static final int MAX_LENGTH = 20_000;
 
+  /** Replaces the text of a token that belongs to a node that has been found. */
+  private static final String USED = "";
+
   private final SourceText source;
   private final String text;
   private final int offset;
@@ -68,10 +69,8 @@ final class CodeParser {
   /** The offset in the text at which each line of the parser's input starts. */
   private final List<Integer> lineStarts = new ArrayList<>();
 
-  private final Map<String, Span> spans = new IdentityHashMap<>();
-
-  /** The offset in the text after the last token that was read. */
-  private int tokensEnd;
+  /** The tokens of the parser's input, without semicolons. */
+  private final List<Token> tokens = new ArrayList<>();
 
   /** Creates a parser for a fragment that starts at an offset in the file. */
   CodeParser(SourceText source, String text, int offset) {
@@ -90,7 +89,7 @@ final class CodeParser {
     return parse(ParseStart.BLOCK, "{" + text + "\n}", 1);
   }
 
-  private Node parse(ParseStart<?> start, String input, int prefixLength) {
+  private Node parse(ParseStart<? extends Node> start, String input, int prefixLength) {
     if (text.length() > MAX_LENGTH) {
       throw new Mistake(
           source.line(offset),
@@ -101,18 +100,20 @@ final class CodeParser {
     for (int at = input.indexOf('\n'); at >= 0; at = input.indexOf('\n', at + 1)) {
       lineStarts.add(at + 1 - prefixLength);
     }
+    scan(input, tokens);
     MvelParser parser = new MvelParser(new ParserConfiguration().setAttributeComments(false), true);
-    ParseResult<Node> result = parser.parse(withPositions(start), Providers.provider(input));
+    ParseResult<? extends Node> result = parser.parse(start, Providers.provider(input));
     if (!result.isSuccessful()) {
       int at =
           result.getProblem(0).getCause().orElse(null) instanceof ParseException e
                   && e.currentToken != null
               ? offset(e.currentToken.next.beginLine, e.currentToken.next.beginColumn)
-              : tokensEnd;
+              : tokens.isEmpty() ? 0 : end(tokens.get(tokens.size() - 1));
       throw SyntaxErrors.explain(source, offset + at);
     }
     Node tree = result.getResult().orElseThrow();
-    complete(tree, new Span(0, text.length(), source.line(offset)));
+    linkOperands(tree);
+    locate(tree, 0, tokens.size());
     return tree;
   }
 
@@ -121,63 +122,86 @@ final class CodeParser {
     return Math.max(0, Math.min(text.length(), lineStarts.get(Math.max(0, line - 1)) + column - 1));
   }
 
-  /** Wraps a parser entry point so that it calls {@link #labelTokens} before parsing. */
-  @SuppressWarnings("unchecked")
-  private ParseStart<Node> withPositions(ParseStart<?> start) {
-    // A lambda cannot implement the interface, because its parameter type is not public.
-    InvocationHandler handler =
-        (proxy, parse, arguments) -> {
-          try {
-            labelTokens(arguments[0]);
-            return parse.invoke(start, arguments);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        };
-    return (ParseStart<Node>)
-        Proxy.newProxyInstance(
-            ParseStart.class.getClassLoader(), new Class<?>[] {ParseStart.class}, handler);
+  private int end(Token token) {
+    return offset(token.endLine, token.endColumn + 1);
   }
 
-  /**
-   * Records the position of each token. Syntax nodes keep only a token's text, so each token gets
-   * its own {@code String} instance, whose identity is the key for the position.
-   */
-  private void labelTokens(Object parser) throws ReflectiveOperationException {
-    Method read = parser.getClass().getMethod("getToken", int.class);
-    Field visible = Token.class.getSuperclass().getDeclaredField("javaToken");
-    AccessibleObject.setAccessible(new AccessibleObject[] {read, visible}, true);
-    Token token = (Token) read.invoke(parser, 1);
-    for (int count = 2; token.kind != GeneratedMvelParserConstants.EOF; count++) {
-      String label = String.valueOf(token.image.toCharArray());
-      visible.set(token, new JavaToken(token.kind, label));
-      tokensEnd = offset(token.endLine, token.endColumn + 1);
-      int line = source.line(offset) + token.beginLine - 1;
-      spans.put(label, new Span(offset(token.beginLine, token.beginColumn), tokensEnd, line));
-      token = (Token) read.invoke(parser, count);
+  /** Adds the tokens of some code to a list, without semicolons, which are optional in a policy. */
+  private static void scan(String code, List<Token> into) {
+    var lexer = new GeneratedMvelParserTokenManager(new SimpleCharStream(Providers.provider(code)));
+    try {
+      for (Token token = lexer.getNextToken(); token.kind != EOF; token = lexer.getNextToken()) {
+        if (token.kind != SEMICOLON) {
+          into.add(token);
+        }
+      }
+    } catch (TokenMgrException e) {
+      // The parser fails at the same character, and reports it.
     }
   }
 
-  private void complete(Node node, Span enclosing) {
-    Span span = node.getTokenRange().map(this::span).orElse(enclosing);
+  private static void linkOperands(Node node) {
     operands(node).stream()
         .filter(Objects::nonNull)
         .forEach(operand -> operand.setParentNode(node));
-    for (Node child : List.copyOf(node.getChildNodes())) {
-      complete(child, span);
-      // The ranges of Drools' own node types do not always cover their operands.
-      Span inner = ParsedPolicy.span(child);
-      Span first = inner.start() < span.start() ? inner : span;
-      span = new Span(first.start(), Math.max(span.end(), inner.end()), first.line());
-    }
-    node.setData(ParsedPolicy.SPAN, span);
+    List.copyOf(node.getChildNodes()).forEach(CodeParser::linkOperands);
   }
 
-  /** Returns the position of a range; null if it includes the end of the input. */
-  private Span span(TokenRange range) {
-    Span first = spans.get(range.getBegin().getText());
-    Span last = spans.get(range.getEnd().getText());
-    return first == null || last == null ? null : new Span(first.start(), last.end(), first.line());
+  /**
+   * Records the positions of a node and its descendants, given the range of its tokens. A child is
+   * found by searching that range for its printed form. The longest children are found first,
+   * because they may contain the text of the others. A child that is printed differently than it
+   * was written begins at its first token, and extends to the next child.
+   */
+  private void locate(Node node, int from, int to) {
+    node.setData(ParsedPolicy.SPAN, span(from, to));
+    List<String> unused = images(tokens.subList(from, to));
+    List<Child> children = new ArrayList<>();
+    for (Node child : node.getChildNodes()) {
+      List<Token> printed = new ArrayList<>();
+      scan(Expressions.source(child), printed);
+      children.add(new Child(child, children.size(), images(printed)));
+    }
+    children.sort(Comparator.comparingInt(child -> -child.tokens().size()));
+    List<Child> reformatted = new ArrayList<>();
+    for (Child child : children) {
+      int at = Collections.indexOfSubList(unused, child.tokens());
+      if (at < 0) {
+        reformatted.add(child);
+      } else {
+        int end = at + child.tokens().size();
+        Collections.fill(unused.subList(at, end), USED);
+        locate(child.node(), from + at, from + end);
+      }
+    }
+    reformatted.sort(Comparator.comparingInt(Child::index));
+    for (Child child : reformatted) {
+      int at = unused.indexOf(child.tokens().get(0));
+      if (at < 0) {
+        locate(child.node(), from, to);
+      } else {
+        int length = unused.subList(at, unused.size()).indexOf(USED);
+        unused.set(at, USED);
+        locate(child.node(), from + at, length < 0 ? to : from + at + length);
+      }
+    }
+  }
+
+  private record Child(Node node, int index, List<String> tokens) {}
+
+  private static List<String> images(List<Token> tokens) {
+    return tokens.stream().map(token -> token.image).collect(toCollection(ArrayList::new));
+  }
+
+  private Span span(int from, int to) {
+    if (from == to) {
+      return new Span(0, text.length(), source.line(offset));
+    }
+    Token first = tokens.get(from);
+    return new Span(
+        offset(first.beginLine, first.beginColumn),
+        end(tokens.get(to - 1)),
+        source.line(offset) + first.beginLine - 1);
   }
 
   private static List<? extends Node> operands(Node node) {
