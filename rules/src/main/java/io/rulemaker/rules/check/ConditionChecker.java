@@ -273,8 +273,10 @@ record ConditionChecker(
   /** Checks a query call, binds its unbound arguments, and records the query's patterns. */
   private void checkQueryCall(PatternDescr call, QueryDescr query) {
     List<? extends BaseDescr> arguments = call.getDescrs();
+    Set<String> bound = Set.copyOf(scope.names());
     for (int i = 0; i < arguments.size(); i++) {
       DrlxExpression argument = (DrlxExpression) rule.names.tree(arguments.get(i));
+      argument.setData(ParsedPolicy.BOUND_VARIABLES, bound);
       boolean positional = argument.getBind() == null;
       if (positional && arguments.size() != query.getParameters().length) {
         throw mistake(

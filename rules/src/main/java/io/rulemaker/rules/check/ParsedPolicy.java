@@ -4,6 +4,7 @@ import com.github.javaparser.ast.DataKey;
 import com.github.javaparser.ast.Node;
 import com.github.javaparser.ast.expr.Expression;
 import java.util.List;
+import java.util.Set;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 
@@ -18,6 +19,7 @@ import org.drools.drl.ast.descr.PackageDescr;
 public record ParsedPolicy(String text, PackageDescr descriptor, List<Code> code) {
   static final DataKey<Span> SPAN = new DataKey<>() {};
   static final DataKey<Type> TYPE = new DataKey<>() {};
+  static final DataKey<Set<String>> BOUND_VARIABLES = new DataKey<>() {};
 
   /**
    * A constraint, expression or block in a policy.
@@ -45,6 +47,11 @@ public record ParsedPolicy(String text, PackageDescr descriptor, List<Code> code
   /** Returns the 1-based file line of a node in one of the {@link #code} trees. */
   public static int line(Node node) {
     return node.findData(SPAN).map(Span::line).orElse(1);
+  }
+
+  /** Returns the variables that are already bound at a query call, given one of its arguments. */
+  public static Set<String> boundVariables(Node argument) {
+    return argument.findData(BOUND_VARIABLES).orElse(Set.of());
   }
 
   /**

@@ -45,16 +45,34 @@ final class AccumulateArguments {
         Collections.replaceAll(
             arguments,
             argument.text(),
-            computed && several ? bind(accumulate, text, ParsedPolicy.line(value)) : expression);
+            computed && several ? bind(accumulate, text, value) : expression);
       }
     }
+  }
+
+  /** Returns whether a variable that a constraint binds is the argument of a function. */
+  static boolean isArgument(BaseDescr policy, BaseDescr constraint, String variable) {
+    return Conditions.enclosing(policy, constraint).stream()
+        .filter(AccumulateDescr.class::isInstance)
+        .flatMap(accumulate -> ((AccumulateDescr) accumulate).getFunctions().stream())
+        .anyMatch(function -> List.of(function.getParams()).contains(variable));
+  }
+
+  /**
+   * Returns a form of an expression that can be bound even if it uses variables. Drools passes only
+   * the variables of the left operand to a binding, so the expression becomes a left operand.
+   */
+  static String withVariables(String expression, Expression tree) {
+    Class<?> type = ParsedPolicy.type(tree);
+    String neutral = type == Number.class ? " + 0" : type == String.class ? " + \"\"" : null;
+    return neutral == null ? "(" + expression + ")" : "((" + expression + ")" + neutral + ")";
   }
 
   /**
    * Binds an expression to a new variable in the last pattern whose variables it uses. Returns the
    * name of the new variable.
    */
-  private static String bind(AccumulateDescr accumulate, String expression, int line)
+  private static String bind(AccumulateDescr accumulate, String expression, Expression tree)
       throws Rejection {
     List<PatternDescr> patterns = new ArrayList<>(Conditions.find(accumulate, PatternDescr.class));
     String variable = "$$argument" + Conditions.find(accumulate, BaseDescr.class).size();
@@ -68,13 +86,14 @@ final class AccumulateArguments {
                   name ->
                       Matcher.quoteReplacement(fields.getOrDefault(name.group(), name.group())));
       if (!inlined.equals(expression)) {
-        pattern.addConstraint(new ExprConstraintDescr(variable + " : (" + inlined + ")"));
+        pattern.addConstraint(
+            new ExprConstraintDescr(variable + " : " + withVariables(inlined, tree)));
         return variable;
       }
     }
     throw new Rejection(
         new Diagnostic(
-            line,
+            ParsedPolicy.line(tree),
             "an accumulate with several functions cannot compute this argument; bind the value in"
                 + " the pattern, as in $x : ( count * 2 )"));
   }

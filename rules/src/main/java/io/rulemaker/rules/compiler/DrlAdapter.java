@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.BaseDescr;
+import org.drools.drl.ast.descr.ConditionalBranchDescr;
 import org.drools.drl.ast.descr.EvalDescr;
 import org.drools.drl.ast.descr.ExprConstraintDescr;
 import org.drools.drl.ast.descr.ForallDescr;
@@ -55,6 +56,7 @@ final class DrlAdapter {
 
   private final PackageDescr policy;
   private final Set<String> parsedVariables = new HashSet<>();
+  private int unnamedResults;
 
   private DrlAdapter(PackageDescr policy) {
     this.policy = policy;
@@ -64,7 +66,6 @@ final class DrlAdapter {
   static void adapt(ParsedPolicy parsed, String packageName) throws Rejection {
     DrlAdapter adapter = new DrlAdapter(parsed.descriptor());
     adapter.checkWindows();
-    adapter.checkQueriesInForall();
     adapter.relocate(packageName);
     adapter.addImports();
     adapter.hideImpliedFacts();
@@ -74,11 +75,15 @@ final class DrlAdapter {
     }
     parsed.descriptor().getRules().forEach(adapter::replaceUnifications);
     Conditions.find(parsed.descriptor(), ForallDescr.class).forEach(DrlAdapter::holdIfEmpty);
+    for (RuleDescr rule : parsed.descriptor().getRules()) {
+      adapter.separateResultConstraints(rule);
+    }
+    QueryAdapter.adapt(parsed);
   }
 
-  /** Escapes a rule name, which Drools copies into a Java string literal as it is. */
+  /** Escapes a rule name, which Drools copies into a Java string literal and a comment as it is. */
   static String escape(String name) {
-    return name.replace("\\", "\\\\").replace("\"", "\\\"");
+    return name.replace("\\", "\\\\").replace("\"", "\\\"").replace("*/", "*\\057");
   }
 
   private void relocate(String packageName) {
@@ -106,21 +111,6 @@ final class DrlAdapter {
                 window.getLine(),
                 "Drools cannot compile 'declare window' in a file that declares types; write 'over"
                     + " window:time( … )' after the pattern instead"));
-      }
-    }
-  }
-
-  private void checkQueriesInForall() throws Rejection {
-    for (ForallDescr forall : Conditions.find(policy, ForallDescr.class)) {
-      for (PatternDescr pattern : Conditions.find(forall, PatternDescr.class)) {
-        if (isQueryCall(pattern)) {
-          throw new Rejection(
-              new Diagnostic(
-                  pattern.getLine(),
-                  "Drools cannot compile a query call in 'forall'; write not ( PATTERN and not "
-                      + pattern.getObjectType()
-                      + "( … ) ) instead"));
-        }
       }
     }
   }
@@ -167,6 +157,41 @@ final class DrlAdapter {
   }
 
   /**
+   * Moves the constraints on the result of an {@code accumulate} to a pattern of their own. Drools
+   * generates code with wrong types for some of them, and omits those that use no result.
+   */
+  private void separateResultConstraints(RuleDescr rule) throws Rejection {
+    for (PatternDescr result : Conditions.find(rule, PatternDescr.class)) {
+      if (!(result.getSource() instanceof AccumulateDescr accumulate)
+          || result.getDescrs().isEmpty()
+          || precedesBranch(rule, result)) {
+        continue;
+      }
+      String source = "true";
+      if (accumulate.getFunctions().stream().anyMatch(function -> function.getBind() == null)) {
+        // The constraints of 'Number( … ) from accumulate' apply to the fields of the result.
+        if (result.getIdentifier() == null) {
+          result.setIdentifier("$$result" + unnamedResults++);
+        }
+        source = "[" + result.getIdentifier() + "]";
+      }
+      PatternDescr test = Conditions.patternFrom(result.getObjectType(), source, result);
+      result.getDescrs().forEach(test::addConstraint);
+      result.removeAllConstraint();
+      Conditions.replace(rule, result, List.of(result, test));
+    }
+  }
+
+  /** Returns whether an {@code if} follows a pattern. Its condition can use only that pattern. */
+  private static boolean precedesBranch(RuleDescr rule, PatternDescr pattern) {
+    List<BaseDescr> conditions = rule.getLhs().getDescrs();
+    int next = conditions.indexOf(pattern) + 1;
+    return next > 0
+        && next < conditions.size()
+        && conditions.get(next) instanceof ConditionalBranchDescr;
+  }
+
+  /**
    * Replaces {@code $x := field} by a comparison. Drools can evaluate it only if the variable is a
    * parameter of a query, and otherwise fails when the first fact is matched.
    */
@@ -203,7 +228,7 @@ final class DrlAdapter {
     }
     Optional<String> rewritten = ComparisonRewriter.rewrite(tree.getExpr(), parsedVariables);
     if (code.owner() instanceof ExprConstraintDescr constraint) {
-      if (rewritten.isPresent() || isArithmetic(tree.getExpr())) {
+      if (rewritten.isPresent() || isArithmetic(tree.getExpr()) || bindsComputation(tree)) {
         replace(constraint, tree, rewritten.orElseGet(() -> printNode(tree.getExpr())));
       }
     } else if (code.owner() instanceof EvalDescr eval) {
@@ -217,6 +242,15 @@ final class DrlAdapter {
     return expression.isBinaryExpr() && ComparisonRewriter.boundOperand(expression) == expression;
   }
 
+  /** Returns whether a binding computes its value from variables, as in {@code $x : ( a * $b )}. */
+  private static boolean bindsComputation(DrlxExpression tree) {
+    Expression bound = ComparisonRewriter.boundOperand(tree.getExpr());
+    return tree.getBind() != null
+        && (isArithmetic(bound) || bound.isEnclosedExpr())
+        && bound.findAll(DrlNameExpr.class).stream()
+            .anyMatch(name -> name.getNameAsString().startsWith("$"));
+  }
+
   @SuppressWarnings("unchecked")
   private void replace(ExprConstraintDescr constraint, DrlxExpression tree, String text)
       throws Rejection {
@@ -225,20 +259,22 @@ final class DrlAdapter {
       return;
     }
     Expression bound = ComparisonRewriter.boundOperand(tree.getExpr());
-    if (isArithmetic(bound)
-        && bound.findAll(DrlNameExpr.class).stream()
-            .anyMatch(name -> name.getNameAsString().startsWith("$"))) {
-      throw new Rejection(
-          new Diagnostic(
-              constraint.getLine(),
-              "Drools cannot compute a binding from other variables; bind the field, and compute"
-                  + " the value where you use it"));
-    }
     String value =
         ComparisonRewriter.rewrite(bound, parsedVariables).orElseGet(() -> printNode(bound));
-    // Without parentheses, Drools binds only the first operand of an arithmetic expression.
-    constraint.setExpression(
-        tree.getBind() + " : " + (isArithmetic(bound) ? "(" + value + ")" : value));
+    if (bindsComputation(tree)) {
+      if (!AccumulateArguments.isArgument(policy, constraint, tree.getBind().asString())) {
+        throw new Rejection(
+            new Diagnostic(
+                constraint.getLine(),
+                "Drools cannot compute a binding from other variables; bind the field, and compute"
+                    + " the value where you use it"));
+      }
+      value = AccumulateArguments.withVariables(value, bound);
+    } else if (isArithmetic(bound)) {
+      // Without parentheses, Drools binds only the first operand of an arithmetic expression.
+      value = "(" + value + ")";
+    }
+    constraint.setExpression(tree.getBind() + " : " + value);
     if (bound != tree.getExpr()) {
       for (PatternDescr pattern : Conditions.find(policy, PatternDescr.class)) {
         List<BaseDescr> siblings = (List<BaseDescr>) pattern.getDescrs();

@@ -1,9 +1,7 @@
 package io.rulemaker.rules.compiler;
 
 import io.rulemaker.rules.check.PolicySummary;
-import io.rulemaker.rules.sandbox.JoinMeter;
 import io.rulemaker.rules.sandbox.RuleSite;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +31,6 @@ public final class KnowledgeBaseBuilder {
   private final ModelImpl combined = new ModelImpl(PACKAGE);
   private final Set<String> programs = new HashSet<>();
   private final Set<String> names = new HashSet<>();
-  private final Map<String, RuleSite> sites = new HashMap<>();
 
   /** Adds the built-in rules whose names match a filter. */
   public KnowledgeBaseBuilder add(Model model, Predicate<String> ruleNames) {
@@ -55,12 +52,15 @@ public final class KnowledgeBaseBuilder {
         || !programs.add(policy.artifact().program().packageName())) {
       return this;
     }
-    addDeclarations(policy.model());
-    for (Rule rule : policy.model().getRules()) {
+    Model model = policy.newModel();
+    addDeclarations(model);
+    JoinConstraints joins = new JoinConstraints(model.getQueries());
+    for (Rule rule : model.getRules()) {
       PolicySummary.Rule known = policy.rule(rule.getName()).filter(rules).orElse(null);
       if (known != null) {
         RuleSite site = new RuleSite(policy.file(), known.line(), known.name());
-        sites.put(addRule(rule, site), site);
+        joins.addTo(rule, site);
+        addRule(rule, site);
       }
     }
     return this;
@@ -71,21 +71,18 @@ public final class KnowledgeBaseBuilder {
     model.getQueries().forEach(query -> combined.addQuery(new MovedQuery(query)));
   }
 
-  /** Adds a rule, and returns its name in the knowledge base, which must be unique. */
-  private String addRule(Rule rule, RuleSite origin) {
+  /** Adds a rule under a name that is unique in the knowledge base. */
+  private void addRule(Rule rule, RuleSite origin) {
     String name = rule.getName();
     for (int copy = 2; !names.add(name); copy++) {
       name = rule.getName() + " (" + copy + ")";
     }
     combined.addRule(new MovedRule(rule, name, origin));
-    return name;
   }
 
   /** Builds the knowledge base. Joins in custom rules are charged to the evaluation budget. */
   public KieBase build() {
-    KieBase base = KieBaseBuilder.createKieBaseFromModel(combined, EventProcessingOption.STREAM);
-    JoinMeter.install(base, rule -> sites.get(rule.getName()));
-    return base;
+    return KieBaseBuilder.createKieBaseFromModel(combined, EventProcessingOption.STREAM);
   }
 
   /** Returns the file (or built-in package) and name of a rule in a base that this class built. */

@@ -16,7 +16,7 @@ public final class LoadedPolicy {
   private final String file;
   private final PolicyArtifact artifact;
   private final Map<String, PolicySummary.Rule> byName = new HashMap<>();
-  private Model model;
+  private ClassLoader loader;
 
   /** Wraps an artifact that has no problems. */
   public LoadedPolicy(String file, PolicyArtifact artifact) {
@@ -47,17 +47,17 @@ public final class LoadedPolicy {
     return Optional.ofNullable(byName.get(name));
   }
 
-  synchronized Model model() {
-    if (model == null) {
-      String name = artifact.program().packageName() + "." + ModelGenerator.MODEL_CLASS;
-      try {
-        ClassLoader loader = new SandboxClassLoader(file, artifact.program().classes());
-        model = (Model) loader.loadClass(name).getConstructor().newInstance();
-      } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException(
-            "Cannot load the compiled policy " + file, e.getCause() == null ? e : e.getCause());
-      }
+  /** Returns a new model. Building a knowledge base modifies it, so it can be used only once. */
+  synchronized Model newModel() {
+    if (loader == null) {
+      loader = new SandboxClassLoader(file, artifact.program().classes());
     }
-    return model;
+    String name = artifact.program().packageName() + "." + ModelGenerator.MODEL_CLASS;
+    try {
+      return (Model) loader.loadClass(name).getConstructor().newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(
+          "Cannot load the compiled policy " + file, e.getCause() == null ? e : e.getCause());
+    }
   }
 }

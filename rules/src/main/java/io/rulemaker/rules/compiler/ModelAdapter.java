@@ -13,7 +13,6 @@ import com.github.javaparser.ast.body.Parameter;
 import com.github.javaparser.ast.body.TypeDeclaration;
 import com.github.javaparser.ast.expr.LambdaExpr;
 import com.github.javaparser.ast.expr.MethodCallExpr;
-import com.github.javaparser.ast.expr.MethodReferenceExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.StringLiteralExpr;
 import com.github.javaparser.ast.stmt.BlockStmt;
@@ -23,12 +22,10 @@ import com.github.javaparser.ast.type.ClassOrInterfaceType;
 import io.rulemaker.rules.check.ParsedPolicy;
 import io.rulemaker.rules.compiler.ModelGenerator.Generated;
 import io.rulemaker.rules.runtime.RuleGuard;
-import io.rulemaker.rules.runtime.SkipMissingNumbers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.drools.drl.ast.descr.AbstractClassTypeDeclarationDescr;
 import org.drools.drl.ast.descr.BaseDescr;
 import org.drools.drl.ast.descr.EvalDescr;
@@ -52,13 +49,6 @@ final class ModelAdapter {
         }
       }
       """;
-
-  private static final Pattern NUMERIC_FUNCTION =
-      Pattern.compile("org\\.drools\\..*\\.(Sum|Average|NumericMin|NumericMax)Accumulate\\w+");
-
-  /** The comment in which Drools repeats a rule name without escaping it. */
-  private static final Pattern RULE_NAME_COMMENT =
-      Pattern.compile("/\\*\\*\\s+\\* Rule name: .*\\s+\\*/");
 
   private final JavaParser parser =
       new JavaParser(
@@ -92,7 +82,7 @@ final class ModelAdapter {
   JavaSources adapt() throws Rejection {
     Map<String, String> files = new TreeMap<>();
     for (Map.Entry<String, String> file : generated.sources().entrySet()) {
-      var result = parser.parse(RULE_NAME_COMMENT.matcher(file.getValue()).replaceAll(""));
+      var result = parser.parse(file.getValue());
       if (!result.isSuccessful()) {
         throw new Rejection(Rejection.quoting(1, result.getProblem(0).getMessage()));
       }
@@ -118,7 +108,6 @@ final class ModelAdapter {
     for (RuleDescr rule : policy.getRules()) {
       if (name.equals((rule.isQuery() ? "query_" : "rule_") + toId(rule.getName()))) {
         JavaSources.mark(method, rule.getLine());
-        ModelRepairs.apply(method);
         String guard = addGuard(method, rule);
         method.findAll(LambdaExpr.class).stream()
             .filter(lambda -> enclosing(lambda, LambdaExpr.class).isEmpty())
@@ -163,19 +152,11 @@ final class ModelAdapter {
       // text. In another file, the same text may call a different function.
       id.setValue(policy.getName() + "." + id.getValue());
     }
-    if (!call.getScope().map(scope -> scope.isNameExpr() && isModelDsl(scope)).orElse(false)) {
-      return;
-    }
-    if (call.getNameAsString().equals("query")) {
+    if (call.getNameAsString().equals("query")
+        && call.getScope().filter(ModelAdapter::isModelDsl).isPresent()) {
       // Qualify the name, because Drools would confuse same-named queries of different files.
       StringLiteralExpr name = call.getArgument(1).asStringLiteralExpr();
       name.setValue(policy.getName() + "." + name.getValue());
-    } else if (call.getNameAsString().equals("accFunction")
-        && call.getArgument(0) instanceof MethodReferenceExpr function
-        && NUMERIC_FUNCTION.matcher(function.getScope().toString()).matches()) {
-      MethodCallExpr skipping =
-          new MethodCallExpr(new NameExpr(SkipMissingNumbers.class.getName()), "in");
-      call.setArgument(0, skipping.addArgument(function.clone()));
     }
   }
 
@@ -187,7 +168,7 @@ final class ModelAdapter {
   }
 
   private static boolean isModelDsl(Node scope) {
-    return scope.toString().equals("D");
+    return scope instanceof NameExpr name && name.getNameAsString().equals("D");
   }
 
   private void guard(LambdaExpr lambda, RuleDescr rule, String guard) {

@@ -3,6 +3,7 @@ package io.rulemaker.rules.compiler;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.runtime.SkipMissingNumbers;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import org.drools.model.codegen.execmodel.PackageModel;
 import org.drools.model.codegen.execmodel.PackageSources;
 import org.kie.internal.builder.KnowledgeBuilderConfiguration;
 import org.kie.internal.builder.KnowledgeBuilderFactory;
+import org.kie.internal.builder.conf.AccumulateFunctionOption;
 import org.kie.internal.builder.conf.ExternaliseCanonicalModelLambdaOption;
 import org.kie.internal.builder.conf.ParallelRulesBuildThresholdOption;
 import org.kie.util.maven.support.ReleaseIdImpl;
@@ -130,6 +132,14 @@ final class ModelGenerator {
     // Keep each expression within the method of its rule, so that failures can be attributed.
     configuration.setOption(ExternaliseCanonicalModelLambdaOption.DISABLED);
     configuration.setOption(ParallelRulesBuildThresholdOption.get(-1));
+    Map.of(
+            "sum", new SkipMissingNumbers.Sum(),
+            "average", new SkipMissingNumbers.Average(),
+            "minN", new SkipMissingNumbers.Min(),
+            "maxN", new SkipMissingNumbers.Max())
+        .forEach(
+            (name, function) ->
+                configuration.setOption(AccumulateFunctionOption.get(name, function)));
     return configuration.as(KnowledgeBuilderConfigurationImpl.KEY);
   }
 

@@ -4,7 +4,10 @@ import java.io.NotSerializableException;
 import java.io.ObjectInput;
 import java.io.ObjectOutput;
 import java.io.Serializable;
-import java.util.function.Supplier;
+import org.drools.core.base.accumulators.AverageAccumulateFunction;
+import org.drools.core.base.accumulators.NumericMaxAccumulateFunction;
+import org.drools.core.base.accumulators.NumericMinAccumulateFunction;
+import org.drools.core.base.accumulators.SumAccumulateFunction;
 import org.kie.api.runtime.rule.AccumulateFunction;
 
 /**
@@ -12,16 +15,40 @@ import org.kie.api.runtime.rule.AccumulateFunction;
  * because a single NaN would make the result NaN.
  */
 @SuppressWarnings("serial")
-public final class SkipMissingNumbers<C extends Serializable> implements AccumulateFunction<C> {
-  private final AccumulateFunction<C> function;
+public abstract class SkipMissingNumbers implements AccumulateFunction<Serializable> {
+  private final AccumulateFunction<Serializable> function;
 
-  private SkipMissingNumbers(AccumulateFunction<C> function) {
-    this.function = function;
+  @SuppressWarnings("unchecked") // The function receives only the contexts that it has created.
+  private SkipMissingNumbers(AccumulateFunction<?> function) {
+    this.function = (AccumulateFunction<Serializable>) function;
   }
 
-  /** Returns a supplier of the given function that ignores missing numbers. */
-  public static Supplier<Object> in(Supplier<Object> function) {
-    return () -> new SkipMissingNumbers<>((AccumulateFunction<?>) function.get());
+  /** The function {@code sum} for decimal numbers. */
+  public static final class Sum extends SkipMissingNumbers {
+    public Sum() {
+      super(new SumAccumulateFunction());
+    }
+  }
+
+  /** The function {@code average} for decimal numbers. */
+  public static final class Average extends SkipMissingNumbers {
+    public Average() {
+      super(new AverageAccumulateFunction());
+    }
+  }
+
+  /** The function {@code min} for decimal numbers. */
+  public static final class Min extends SkipMissingNumbers {
+    public Min() {
+      super(new NumericMinAccumulateFunction());
+    }
+  }
+
+  /** The function {@code max} for decimal numbers. */
+  public static final class Max extends SkipMissingNumbers {
+    public Max() {
+      super(new NumericMaxAccumulateFunction());
+    }
   }
 
   private static Object numeric(Object value) {
@@ -29,37 +56,37 @@ public final class SkipMissingNumbers<C extends Serializable> implements Accumul
   }
 
   @Override
-  public C createContext() {
+  public Serializable createContext() {
     return function.createContext();
   }
 
   @Override
-  public void init(C context) throws Exception {
+  public void init(Serializable context) throws Exception {
     function.init(context);
   }
 
   @Override
-  public void accumulate(C context, Object value) {
+  public void accumulate(Serializable context, Object value) {
     if (!Comparisons.isMissingNumber(numeric(value))) {
       function.accumulate(context, numeric(value));
     }
   }
 
   @Override
-  public void reverse(C context, Object value) throws Exception {
+  public void reverse(Serializable context, Object value) throws Exception {
     if (!Comparisons.isMissingNumber(numeric(value))) {
       function.reverse(context, numeric(value));
     }
   }
 
   @Override
-  public boolean tryReverse(C context, Object value) {
+  public boolean tryReverse(Serializable context, Object value) {
     return Comparisons.isMissingNumber(numeric(value))
         || function.tryReverse(context, numeric(value));
   }
 
   @Override
-  public Object getResult(C context) throws Exception {
+  public Object getResult(Serializable context) throws Exception {
     return function.getResult(context);
   }
 

@@ -105,6 +105,23 @@ public final class EvaluationBudget {
   }
 
   /**
+   * Charges a combination of facts to a rule. Returns true, so that it can serve as a constraint.
+   *
+   * @param kept whether the engine keeps the combination in memory
+   */
+  public static boolean countCombination(RuleSite site, boolean kept) {
+    EvaluationBudget budget = Meter.budget();
+    if (budget != null) {
+      budget.switchTo(site);
+      budget.countSteps(1);
+      if (kept) {
+        budget.countMatch();
+      }
+    }
+    return true;
+  }
+
+  /**
    * Records a failure unless an earlier failure is already recorded. Returns the argument, for the
    * caller to throw.
    */
@@ -117,7 +134,7 @@ public final class EvaluationBudget {
   }
 
   @SuppressWarnings("ReferenceEquality") // Comparing references only skips the lookup.
-  void switchTo(RuleSite next) {
+  private void switchTo(RuleSite next) {
     if (site != next) {
       site = next;
       current = bySite.computeIfAbsent(next, unused -> new Usage());
@@ -141,7 +158,7 @@ public final class EvaluationBudget {
     }
   }
 
-  void countMatch() {
+  private void countMatch() {
     current.matches++;
     if (++total.matches > MAX_MATCHES) {
       throw exceeded(

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.kie.api.runtime.KieSession;
 
 /** Tests the ways in which compiled policies differ from stock Drools, and their error messages. */
 class DroolsCompilerTest {
@@ -58,6 +59,34 @@ class DroolsCompilerTest {
   @MethodSource("nestedQueries")
   void nestedQueryReceivesVariablesOfEnclosingConditions(Example example) throws PolicyException {
     examplePolicyDrawsExpectedConclusions(example);
+  }
+
+  @Test
+  void rejectsQueryThatDroolsWouldOmitFromAccumulate() {
+    String rules =
+        """
+        query busy( String $node ) Running( node == $node ) end
+        rule "r" when accumulate( ClusterNode( $n : name ) and busy( $n; ); $k : count() )
+        then ban( "n1", "" + $k ); end
+        """;
+    String problem = problem(rules);
+    assertTrue(
+        problem.matches("1\\.drl:3: .*; write the conditions of 'busy' in place.*"), problem);
+  }
+
+  @Test
+  void policyMeansTheSameInEachKnowledgeBase() throws PolicyException {
+    String drl = policy("ClusterNode( $n : name ) forall( Running( node == $n ) )");
+    LoadedPolicy loaded =
+        new LoadedPolicy("1.drl", new DroolsCompiler().compile(List.of(drl)).get(0));
+    for (int i = 0; i < 2; i++) {
+      KieSession session =
+          new KnowledgeBaseBuilder().add(loaded, rule -> true).build().newKieSession();
+      cluster().forEach(session::insert);
+      session.fireAllRules();
+      assertEquals("n1", Examples.format(session.getObjects()));
+      session.dispose();
+    }
   }
 
   @Test

@@ -78,7 +78,7 @@ class RunawayPoliciesTest {
     }
   }
 
-  /** A cross product runs no code of the policy, so only {@link JoinMeter} can notice it. */
+  /** A cross product runs no code of the policy, so only an added constraint can notice it. */
   @Test
   void cancellationAbortsRuleThatComputesCrossProduct() throws PolicyException {
     String small = "rule \"small\" when ClusterNode( $n : name ) HOLD";

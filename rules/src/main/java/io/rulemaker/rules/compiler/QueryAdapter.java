@@ -1,0 +1,221 @@
+package io.rulemaker.rules.compiler;
+
+import static org.drools.model.impl.VariableImpl.GENERATED_VARIABLE_PREFIX;
+
+import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.ParsedPolicy;
+import io.rulemaker.rules.runtime.QueryArgument;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.drools.drl.ast.descr.AccumulateDescr;
+import org.drools.drl.ast.descr.AndDescr;
+import org.drools.drl.ast.descr.BaseDescr;
+import org.drools.drl.ast.descr.ExistsDescr;
+import org.drools.drl.ast.descr.ExprConstraintDescr;
+import org.drools.drl.ast.descr.ForallDescr;
+import org.drools.drl.ast.descr.NotDescr;
+import org.drools.drl.ast.descr.OrDescr;
+import org.drools.drl.ast.descr.PatternDescr;
+import org.drools.drl.ast.descr.QueryDescr;
+import org.drools.drl.ast.descr.RuleDescr;
+
+/**
+ * Rewrites the forms of queries and query calls that Drools 10.2 evaluates wrongly.
+ *
+ * <p>Within {@code not}, {@code exists} and {@code accumulate}, Drools declares each argument as a
+ * new variable, even if an earlier condition has bound it, so that the query would match any value.
+ * It does not redeclare variables with generated names, so each bound argument is first copied to
+ * such a variable.
+ */
+final class QueryAdapter {
+  private static final String COPY_PREFIX = GENERATED_VARIABLE_PREFIX + "argument";
+
+  private final ParsedPolicy parsed;
+  private final Map<String, QueryDescr> queries = new TreeMap<>();
+  private int copies;
+
+  private QueryAdapter(ParsedPolicy parsed) {
+    this.parsed = parsed;
+    for (QueryDescr query : Conditions.find(parsed.descriptor(), QueryDescr.class)) {
+      queries.put(query.getName(), query);
+    }
+  }
+
+  /**
+   * Edits the descriptor of a policy in place.
+   *
+   * @throws Rejection if a query is called where Drools cannot evaluate it
+   */
+  static void adapt(ParsedPolicy parsed) throws Rejection {
+    QueryAdapter adapter = new QueryAdapter(parsed);
+    for (RuleDescr rule : parsed.descriptor().getRules()) {
+      for (PatternDescr pattern : Conditions.find(rule, PatternDescr.class)) {
+        if (adapter.queries.containsKey(pattern.getObjectType())) {
+          adapter.adapt(rule, pattern);
+        }
+      }
+    }
+    adapter.queries.values().forEach(adapter::ensureParameter);
+    for (QueryDescr query : adapter.queries.values()) {
+      separateBranches(query);
+    }
+  }
+
+  /**
+   * Repeats the conditions before an {@code or} in each of its branches. Drools loses results of a
+   * query whose branches begin with a common condition.
+   */
+  private static void separateBranches(QueryDescr query) throws Rejection {
+    List<List<BaseDescr>> branches = branches(query.getLhs());
+    if (branches.size() < 2
+        || branches.stream().map(branch -> branch.get(0)).distinct().count() == branches.size()) {
+      return;
+    }
+    List<BaseDescr> all = branches.stream().flatMap(List::stream).toList();
+    if (all.stream()
+        .filter(each -> Collections.frequency(all, each) > 1)
+        .flatMap(each -> Conditions.find(each, PatternDescr.class).stream())
+        .anyMatch(QueryAdapter::cannotBeRepeated)) {
+      throw new Rejection(
+          new Diagnostic(
+              query.getLine(),
+              "Drools cannot combine this 'or' with an accumulate or a nested query call in one"
+                  + " query; move the 'or' to a query of its own"));
+    }
+    OrDescr any = new OrDescr();
+    branches.forEach(branch -> any.addDescr(Conditions.allOf(branch)));
+    query.setLhs(Conditions.allOf(List.of(any)));
+  }
+
+  /** Returns whether Drools would confuse the variable of a pattern between two branches. */
+  private static boolean cannotBeRepeated(PatternDescr pattern) {
+    return pattern.getSource() instanceof AccumulateDescr
+        || String.valueOf(pattern.getIdentifier()).startsWith(COPY_PREFIX);
+  }
+
+  /** Returns the disjunctive normal form of a condition. */
+  private static List<List<BaseDescr>> branches(BaseDescr condition) {
+    if (condition instanceof OrDescr any) {
+      return any.getDescrs().stream().flatMap(each -> branches(each).stream()).toList();
+    } else if (!(condition instanceof AndDescr)) {
+      return List.of(List.of(condition));
+    }
+    List<List<BaseDescr>> branches = List.of(List.of());
+    for (BaseDescr each : ((AndDescr) condition).getDescrs()) {
+      List<List<BaseDescr>> longer = new ArrayList<>();
+      for (List<BaseDescr> tail : branches(each)) {
+        branches.forEach(head -> longer.add(Stream.concat(head.stream(), tail.stream()).toList()));
+      }
+      branches = longer;
+    }
+    return branches;
+  }
+
+  /** Gives a query without parameters an unused one, which {@link JoinConstraints} needs. */
+  private void ensureParameter(QueryDescr query) {
+    if (query.getParameters().length > 0) {
+      return;
+    }
+    query.addParameter("String", "$$unused");
+    for (PatternDescr call : Conditions.find(parsed.descriptor(), PatternDescr.class)) {
+      if (query.getName().equals(call.getObjectType())) {
+        ExprConstraintDescr argument = new ExprConstraintDescr("\"\"");
+        argument.setType(ExprConstraintDescr.Type.POSITIONAL);
+        call.addConstraint(argument);
+      }
+    }
+  }
+
+  private void adapt(RuleDescr rule, PatternDescr call) throws Rejection {
+    List<BaseDescr> enclosing = Conditions.enclosing(rule, call);
+    if (enclosing.stream().anyMatch(ForallDescr.class::isInstance)) {
+      throw rejection(
+          call,
+          "Drools cannot compile a query call in 'forall'; write not ( PATTERN and not %s( … ) )"
+              + " instead");
+    }
+    PatternDescr position = call;
+    for (BaseDescr each : enclosing) {
+      if (each instanceof PatternDescr result
+          && result.getSource() instanceof AccumulateDescr accumulate) {
+        // Drools silently omits a call that is only a part of the source.
+        if (!isWholeSource(accumulate, call) || position != call) {
+          throw rejection(
+              call,
+              "Drools cannot combine a query call with other conditions, or pass it an expression,"
+                  + " in 'accumulate'; write the conditions of '%s' in place of the call");
+        }
+        position = result;
+      }
+    }
+    if (position != call
+        || enclosing.stream()
+            .anyMatch(each -> each instanceof NotDescr || each instanceof ExistsDescr)) {
+      List<BaseDescr> conditions = copyArguments(rule, call);
+      conditions.add(position);
+      Conditions.replace(rule, position, conditions);
+    }
+  }
+
+  private static boolean isWholeSource(AccumulateDescr accumulate, PatternDescr call) {
+    return accumulate.getInputPattern() == call
+        && call.getDescrs().stream()
+            .allMatch(argument -> argument.getText().matches("\".*\"|-?\\d[\\w.]*|[\\w$:\\s]+"));
+  }
+
+  /** Replaces the bound variables among the arguments, and returns the patterns that copy them. */
+  private List<BaseDescr> copyArguments(RuleDescr rule, PatternDescr call) {
+    QueryDescr query = queries.get(call.getObjectType());
+    List<String> parameters = List.of(query.getParameters());
+    // Drools does not redeclare the parameters of the calling query.
+    List<String> ownParameters =
+        rule instanceof QueryDescr caller ? List.of(caller.getParameters()) : List.of();
+    List<BaseDescr> patterns = new ArrayList<>();
+    for (int i = 0; i < call.getDescrs().size(); i++) {
+      ExprConstraintDescr argument = (ExprConstraintDescr) call.getDescrs().get(i);
+      // A named argument is 'variable : parameter' or 'parameter : variable'.
+      String[] names = argument.getText().strip().split("\\s*:\\s*");
+      int side = names.length == 2 && !parameters.contains(names[1]) ? 1 : 0;
+      int index = names.length == 2 ? parameters.indexOf(names[1 - side]) : i;
+      String variable = names[side];
+      if (index >= 0 && boundAt(argument).contains(variable) && !ownParameters.contains(variable)) {
+        String type = className(query.getParameterTypes()[index]);
+        String source =
+            "new %s(%s, %s.class)".formatted(QueryArgument.class.getName(), variable, type);
+        PatternDescr copy = Conditions.patternFrom(type, source, call);
+        names[side] = COPY_PREFIX + copies++;
+        copy.setIdentifier(names[side]);
+        patterns.add(copy);
+        argument.setExpression(String.join(" : ", names));
+      }
+    }
+    return patterns;
+  }
+
+  private Set<String> boundAt(BaseDescr argument) {
+    return parsed.code().stream()
+        .filter(code -> code.owner() == argument)
+        .findFirst()
+        .map(code -> ParsedPolicy.boundVariables(code.tree()))
+        .orElseThrow();
+  }
+
+  private static String className(String type) {
+    return switch (type) {
+      case "int" -> "Integer";
+      case "char" -> "Character";
+      case "boolean", "byte", "short", "long", "float", "double" ->
+          Character.toUpperCase(type.charAt(0)) + type.substring(1);
+      default -> type.replaceFirst("<.*>", "");
+    };
+  }
+
+  private static Rejection rejection(PatternDescr call, String format) {
+    return new Rejection(new Diagnostic(call.getLine(), format.formatted(call.getObjectType())));
+  }
+}
