@@ -82,6 +82,35 @@ class ArchitectureTest {
           "ReportCommand",
           "WarmUpCommand");
 
+  /**
+   * The packages of Drools that define its API, its syntax trees and its executable model, as
+   * opposed to the implementation of its compiler and engine.
+   */
+  private static final String[] DROOLS_API = {
+    "org.kie.api..",
+    "org.kie.internal.builder..",
+    "org.kie.memorycompiler..",
+    "org.drools.drl..",
+    "org.drools.mvel.parser..",
+    "org.drools.model",
+    "org.drools.model.functions..",
+    "org.drools.model.operators.."
+  };
+
+  /** The classes that may use other packages of Drools. rules/README.md gives the reasons. */
+  private static final Set<String> DROOLS_ADAPTERS =
+      Set.of(
+          "BuiltInRules",
+          "JoinConstraints",
+          "KnowledgeBaseBuilder",
+          "ModelAdapter",
+          "ModelGenerator",
+          "PolicySession",
+          "QueryAdapter",
+          "SafeEngine",
+          "SkipMissingNumbers",
+          "ValueLimits");
+
   private static JavaClasses product;
 
   @BeforeAll
@@ -220,8 +249,11 @@ class ArchitectureTest {
   }
 
   private static boolean mustWriteDurably(JavaClass one) {
-    String topLevel = one.getName().replaceFirst("\\$.*", "").replaceFirst(".*\\.", "");
-    return !DIRECT_WRITERS.contains(topLevel);
+    return !DIRECT_WRITERS.contains(topLevelName(one));
+  }
+
+  private static String topLevelName(JavaClass one) {
+    return one.getName().replaceFirst("\\$.*", "").replaceFirst(".*\\.", "");
   }
 
   private static boolean writes(JavaCall<?> call) {
@@ -242,6 +274,49 @@ class ArchitectureTest {
         .dependOnClassesThat(
             resideInAnyPackage("javax.xml..", "java.net..", "org.apache.camel..")
                 .or(assignableTo(ProcessBuilder.class)))
+        .check(product);
+  }
+
+  @Test
+  void onlyAdaptersUseDroolsBeyondItsApi() {
+    noClasses()
+        .that(
+            DescribedPredicate.<JavaClass>describe(
+                "are not adapters", one -> !DROOLS_ADAPTERS.contains(topLevelName(one))))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("org.drools..", "org.kie..")
+                .and(DescribedPredicate.not(resideInAnyPackage(DROOLS_API))))
+        .check(product);
+  }
+
+  @Test
+  void nothingUsesTheReteNetwork() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                "org.drools..reteoo..",
+                "org.drools..phreak..",
+                "org.drools.base.common..",
+                "org.drools.core.common..",
+                "org.drools.core.impl.."))
+        .check(product);
+  }
+
+  /** Only the rules module uses Drools, so this keeps its private members out of reach. */
+  @Test
+  void rulesDoNotBypassAccessChecks() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rulemaker.rules..")
+        .should()
+        .callMethodWhere(
+            DescribedPredicate.<JavaMethodCall>describe(
+                "bypasses access checks",
+                call ->
+                    call.getName()
+                        .matches("(s|tryS)etAccessible|privateLookupIn|newProxyInstance")))
         .check(product);
   }
 
