@@ -30,9 +30,9 @@ import org.drools.model.patterns.QueryCallPattern;
  *
  * <p>A join without constraints runs no code of the policy, so instrumentation cannot see it. Each
  * pattern therefore gets a last constraint that is always true and charges the combination to the
- * {@link EvaluationBudget}. That constraint refers to the first pattern of the rule or the first
- * parameter of the query, the <i>anchor</i>, so that Drools evaluates it for each combination
- * instead of once for each fact.
+ * {@link EvaluationBudget}. That constraint refers to the first pattern of the rule or a parameter
+ * of the query, the <i>anchor</i>, so that Drools evaluates it for each combination instead of once
+ * for each fact.
  */
 final class JoinConstraints {
   /** Names no property, so that the added constraint does not react to {@code modify}. */
@@ -74,7 +74,12 @@ final class JoinConstraints {
                       : each);
     }
     all.addCondition(checkpoint());
-    count(all, Condition.Type.AND, query.getArguments()[0], site);
+    Variable<?> anchor =
+        Stream.of(query.getArguments())
+            .filter(each -> patterns(all).noneMatch(one -> one.getPatternVariable() == each))
+            .findFirst()
+            .orElseThrow();
+    count(all, Condition.Type.AND, anchor, site);
   }
 
   /** Returns whether the first condition is a pattern whose variable nothing else binds. */

@@ -116,9 +116,13 @@ final class QueryAdapter {
     return branches;
   }
 
-  /** Gives a query without parameters an unused one, which {@link JoinConstraints} needs. */
+  /** Ensures that a query has a parameter that is no pattern, as {@link JoinConstraints} needs. */
   private void ensureParameter(QueryDescr query) {
-    if (query.getParameters().length > 0) {
+    List<String> patterns =
+        Conditions.find(query, PatternDescr.class).stream()
+            .map(PatternDescr::getIdentifier)
+            .toList();
+    if (!patterns.containsAll(List.of(query.getParameters()))) {
       return;
     }
     query.addParameter("String", "$$unused");
