@@ -101,6 +101,7 @@ class ArchitectureTest {
   private static final Set<String> DROOLS_ADAPTERS =
       Set.of(
           "BuiltInRules",
+          "JavaSources",
           "JoinConstraints",
           "KnowledgeBaseBuilder",
           "ModelAdapter",
