@@ -98,17 +98,23 @@ public final class CrmshLoader {
   private void applyStatements(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);
     for (Statement statement : statements) {
-      if (!CONSTRAINTS.contains(statement.verb())) {
+      if (!isConstraint(statement)) {
         for (Statement next : definitions.withPendingDependencies(statement)) {
           execute(next);
         }
       }
     }
     for (Statement statement : statements) {
-      if (CONSTRAINTS.contains(statement.verb())) {
+      if (isConstraint(statement)) {
         execute(statement);
       }
     }
+  }
+
+  /** Includes constraints given as XML, because the order of constraints affects decisions. */
+  private static boolean isConstraint(Statement statement) {
+    return CONSTRAINTS.contains(statement.verb())
+        || (statement.verb().equals("xml") && XmlStatement.isConstraint(statement.raw()));
   }
 
   private void execute(Statement statement) throws EditException {

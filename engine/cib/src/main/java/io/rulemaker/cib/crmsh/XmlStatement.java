@@ -23,6 +23,12 @@ record XmlStatement(Sections sections, StatementCursor words) {
           "alerts",
           "acls");
 
+  /** Returns whether the text of an {@code xml} statement defines a constraint. */
+  static boolean isConstraint(String raw) {
+    Matcher root = ROOT.matcher(raw.substring("xml".length()));
+    return root.matches() && "constraints".equals(Sections.of(root.group(1)));
+  }
+
   void execute(String raw) throws EditException {
     Element element = read(raw.substring("xml".length()));
     if (REPLACEABLE_SECTIONS.contains(element.name())) {

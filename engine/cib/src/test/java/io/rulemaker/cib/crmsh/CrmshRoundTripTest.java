@@ -179,4 +179,18 @@ class CrmshRoundTripTest extends CrmshTest {
     Element found = configuration.child(section);
     return found == null ? List.of() : found.children();
   }
+
+  @Test
+  void keepsOrderOfConstraintsThatArePrintedAsXml() throws EditException {
+    Element configuration = new Element("configuration");
+    new CrmshLoader(configuration, false)
+        .load(
+            """
+            order earlier Mandatory: a b
+            xml <rsc_order id="later" first="a" then="b" kind="Optional"/>
+            """);
+    assertEquals(
+        List.of("earlier", "later"),
+        configuration.childrenOf("constraints").stream().map(Element::id).toList());
+  }
 }
