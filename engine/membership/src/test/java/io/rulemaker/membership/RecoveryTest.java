@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import java.util.List;
@@ -53,6 +54,22 @@ class RecoveryTest {
     assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(new Command.Recover()));
     cluster.settle();
     assertTrue(cluster.machine("a").state().quorate());
+  }
+
+  @Test
+  void clusterThatFormsFromEmptyDisksHasStickiness() {
+    List<String> nodes = List.of("a", "b", "c");
+    for (String node : nodes) {
+      cluster.machine(node).powerOff();
+      cluster.machine(node).disk(null);
+    }
+    nodes.forEach(node -> cluster.machine(node).start());
+    cluster.run(30_000);
+
+    assertTrue(cluster.machine("a").state().quorate());
+    Element defaults =
+        cluster.machine("a").disk().cib().child("configuration").child("rsc_defaults");
+    assertEquals("1", defaults.pair("meta_attributes", "resource-stickiness").get("value"));
   }
 
   @Test

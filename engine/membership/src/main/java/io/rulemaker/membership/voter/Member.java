@@ -119,6 +119,11 @@ public final class Member implements Participant {
     Element configuration = cib.add(new Element("configuration"));
     List.of("crm_config", "nodes", "resources", "constraints")
         .forEach(section -> configuration.add(new Element(section)));
+    // If all disks are empty, this becomes the configuration of a new cluster.
+    configuration
+        .add(new Element("rsc_defaults"))
+        .add("meta_attributes", "rsc-options")
+        .addPair("rsc-options-resource-stickiness", "resource-stickiness", "1");
     return cib;
   }
 

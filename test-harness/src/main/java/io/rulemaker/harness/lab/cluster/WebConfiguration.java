@@ -60,7 +60,7 @@ public final class WebConfiguration {
         """
         <constraints/>
         <rsc_defaults>
-          <meta_attributes id="defaults">
+          <meta_attributes id="rsc-options">
             <nvpair id="stickiness" name="resource-stickiness" value="%d"/>
           </meta_attributes>
         </rsc_defaults>
