@@ -53,8 +53,8 @@ final class TryCommand extends HarnessCommand {
   @Command(
       name = "peer",
       description = {
-        "Compare decisions on random clusters with those of crm_simulate. For each new"
-            + " difference, saves a minimal cluster that reproduces it."
+        "Compare decisions on random clusters with those of crm_simulate, and across input"
+            + " paths. For each new difference, saves a minimal cluster that reproduces it."
       },
       exitCodeList = {
         "0:the decisions match, apart from known differences",
@@ -115,9 +115,9 @@ final class TryCommand extends HarnessCommand {
     print(
         "%s clusters scheduled by both, %s identical, %s rejected by crm_simulate, "
                 .formatted(result.decided(), result.equal(), result.rejected())
-            + "known differences %s, unexplained %s"
-                .formatted(result.known(), result.unexplained()));
-    return exitCode(result.unexplained() == 0);
+            + "known differences %s, unexplained %s, dependent on the input path %s"
+                .formatted(result.known(), result.unexplained(), result.pathDependent()));
+    return exitCode(result.unexplained() == 0 && result.pathDependent() == 0);
   }
 
   @Command(

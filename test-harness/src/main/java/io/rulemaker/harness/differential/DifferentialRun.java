@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.harness.corpus.Difference;
+import io.rulemaker.harness.corpus.InputPaths;
 import io.rulemaker.harness.generate.RandomClusters;
 import io.rulemaker.harness.generate.RandomEdits;
 import java.io.IOException;
@@ -19,7 +20,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Runs Rulemaker and {@code crm_simulate} (the peer) on the same clusters and compares them. */
+/**
+ * Runs Rulemaker and {@code crm_simulate} (the peer) on the same clusters and compares them. It
+ * also checks that Rulemaker's decision is the same on all {@link InputPaths}.
+ */
 public final class DifferentialRun {
   private static final int MAX_SHOWN_LINES = 12;
   private static final String MATCHES_RECORDING =
@@ -35,6 +39,7 @@ public final class DifferentialRun {
   private int equal;
   private int rejected;
   private int unexplained;
+  private int pathDependent;
 
   /**
    * The result of a run.
@@ -45,9 +50,15 @@ public final class DifferentialRun {
    * @param known the number of clusters with a known difference, by reason; a cluster may count
    *     under several reasons
    * @param unexplained the number of clusters with any other difference
+   * @param pathDependent the number of clusters whose decision depends on the input path
    */
   public record Result(
-      int decided, int equal, int rejected, TreeMap<String, Integer> known, int unexplained) {}
+      int decided,
+      int equal,
+      int rejected,
+      TreeMap<String, Integer> known,
+      int unexplained,
+      int pathDependent) {}
 
   /**
    * Creates a run that writes minimized clusters to a directory.
@@ -136,11 +147,16 @@ public final class DifferentialRun {
   }
 
   private Result result() {
-    return new Result(decided, equal, rejected, known, unexplained);
+    return new Result(decided, equal, rejected, known, unexplained, pathDependent);
   }
 
   private void compare(String name, Element cib, BooleanSupplier matchesRecording)
       throws IOException {
+    List<String> pathDifferences = new InputPaths(comparison.now()).differences(cib);
+    if (!pathDifferences.isEmpty()) {
+      pathDependent++;
+      show(name + ": the decision depends on the input path", pathDifferences);
+    }
     List<String> differences = comparison.of(cib).orElse(null);
     if (differences == null) {
       rejected++;

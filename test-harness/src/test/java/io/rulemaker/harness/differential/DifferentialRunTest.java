@@ -25,6 +25,7 @@ class DifferentialRunTest {
     DifferentialRun run = new DifferentialRun(directory, shown::add, false, NOW);
     DifferentialRun.Result result = run.run(1, 31);
     assertEquals(0, result.unexplained(), shown.toString());
+    assertEquals(0, result.pathDependent(), shown.toString());
     assertTrue(result.equal() > result.decided() / 3, "too few identical decisions: " + result);
     assertTrue(result.rejected() <= 1, "too many rejected clusters: " + shown);
   }
