@@ -4,11 +4,11 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.status.HistoryEffects;
 import io.rulemaker.controller.status.LockedHistories;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.ExecutorNodes;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -100,12 +100,7 @@ final class WorkingCib {
       }
     }
     // A preview on a recorded Pacemaker cluster must keep its remote nodes.
-    if ("rulemaker"
-        .equals(
-            NameValueBlocks.get(
-                cib.child("configuration").getOrCreateChild("crm_config"),
-                "cluster_property_set",
-                "cluster-infrastructure"))) {
+    if (ClusterProperties.of(cib, time.getEpochSecond()).options().isRulemakerCluster()) {
       syncExecutors();
     }
   }

@@ -52,8 +52,13 @@ public final class ClusterProperties {
     return texts.get(name);
   }
 
+  /** Returns the parsed options, in which defaults replace the invalid values. */
+  public Options options() {
+    return new Options(texts, (problem, remedy) -> {});
+  }
+
   public boolean fencingEnabled() {
-    return new Options(texts, (problem, remedy) -> {}).fencingEnabled;
+    return options().fencingEnabled;
   }
 
   /** Returns whether a node that stays without quorum is reset, by its watchdog or by a device. */
