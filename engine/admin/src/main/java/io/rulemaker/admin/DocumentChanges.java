@@ -278,10 +278,11 @@ public final class DocumentChanges {
         });
   }
 
-  /** Wraps a change so that it first warns about each source whose console section is ignored. */
+  /** Wraps a change so that it first warns about the parts of each source that are ignored. */
   private static Change fromSources(List<ConfigurationSource> sources, Change change) {
     return context -> {
       for (ConfigurationSource source : sources) {
+        source.upgradeWarnings().forEach(context::warn);
         if (source.hasConsoleSection()) {
           context.warn("Ignored the console section in " + source.name() + ". " + CONSOLE_HINT);
         }

@@ -30,7 +30,7 @@ final class LegacyDefaultsUpgrade {
 
   /**
    * Adds the default that replaces a legacy option. Returns false if the name is not a legacy
-   * option.
+   * option, or if its value has no equivalent.
    */
   private boolean convert(String name, String value) {
     if (name.equals("default-action-timeout")) {
@@ -41,6 +41,8 @@ final class LegacyDefaultsUpgrade {
       return false;
     } else if ("-INFINITY".equals(value)) {
       addDefault("rsc_defaults", "migration-threshold", "1");
+    } else {
+      return "0".equals(value); // Only the default can be removed without a loss.
     }
     return true;
   }

@@ -41,13 +41,8 @@ public final class SchemaUpgrade {
       translate(cib.child("configuration"));
       return;
     }
-    int series = series(schema);
-    Element configuration = cib.child("configuration");
-    upgradeToSeries3(cib);
-    if (series < 4) {
-      new UpgradeToSeries4(configuration).removeObsoleteSyntax();
-    }
-    translate(configuration);
+    upgradeToSeries3(cib, notices);
+    translate(cib.child("configuration"));
     cib.set("validate-with", LATEST_SCHEMA);
   }
 
@@ -61,14 +56,18 @@ public final class SchemaUpgrade {
     new LegacyDefaultsUpgrade(configuration).apply();
   }
 
-  /** Rewrites the syntax that the 3.x schemas no longer allow. Does not change the schema name. */
-  public static void upgradeToSeries3(Element cib) throws CibException {
+  /**
+   * Rewrites the syntax that the 3.x schemas no longer allow. Does not change the schema name.
+   *
+   * @param notices receives a line for each setting that is removed because it has no equivalent
+   */
+  public static void upgradeToSeries3(Element cib, Consumer<String> notices) throws CibException {
     int series = series(cib.get("validate-with"));
     if (series < 2) {
       AclUpgrade.apply(cib.child("configuration"));
     }
     if (series < 3) {
-      new UpgradeToSeries3(cib.child("configuration")).apply();
+      new UpgradeToSeries3(cib.child("configuration"), notices).apply();
     }
   }
 

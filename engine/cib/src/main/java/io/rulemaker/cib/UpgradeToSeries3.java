@@ -1,8 +1,8 @@
 package io.rulemaker.cib;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Upgrades a configuration from schema 2.10 to 3.0 (CF-15). */
 final class UpgradeToSeries3 {
@@ -38,9 +38,6 @@ final class UpgradeToSeries3 {
           "pe-warn-series-max",
           "pe-input-series-max");
 
-  private static final Set<String> DROPPED_PROPERTIES =
-      Set.of("default-migration-threshold", "expected-quorum-votes");
-
   private static final Set<String> OPERATION_META =
       Set.of(
           "interval-origin",
@@ -53,8 +50,10 @@ final class UpgradeToSeries3 {
 
   private final Element configuration;
   private final UpgradeIdGenerator ids;
+  private final Consumer<String> notices;
 
-  UpgradeToSeries3(Element configuration) {
+  UpgradeToSeries3(Element configuration, Consumer<String> notices) {
+    this.notices = notices;
     this.configuration = configuration;
     this.ids = new UpgradeIdGenerator(configuration);
   }
@@ -70,19 +69,31 @@ final class UpgradeToSeries3 {
         .childrenOf("resources")
         .forEach(resource -> resource.walk(this::upgradeResourcePart));
     for (Element constraint : configuration.childrenOf("constraints", "rsc_colocation")) {
+      if (constraint.has("score-attribute")) {
+        reportRemoval("score-attribute", constraint);
+      }
       constraint.set("score-attribute", null).set("score-attribute-mangle", null);
     }
+  }
+
+  private void reportRemoval(String name, Element owner) {
+    notices.accept("Ignored the obsolete setting '%s' of %s.".formatted(name, owner));
+  }
+
+  private void remove(Element pair) {
+    reportRemoval(pair.get("name"), pair.parent());
+    pair.detach();
   }
 
   private void upgradeProperties(Element block) {
     for (Element pair : block.children("nvpair")) {
       pair.set("name", currentName(pair.get("name", "")));
+      if (pair.get("name").matches("default-migration-threshold|notification-.*")) {
+        remove(pair);
+      }
     }
-    block.removeChildren(pair -> isDroppedProperty(pair.get("name", "")));
-  }
-
-  private static boolean isDroppedProperty(String name) {
-    return DROPPED_PROPERTIES.contains(name) || name.startsWith("notification-");
+    // Old releases recorded this value themselves, so its removal is not reported.
+    block.removeChildren(pair -> "expected-quorum-votes".equals(pair.get("name")));
   }
 
   private static String currentName(String name) {
@@ -109,7 +120,6 @@ final class UpgradeToSeries3 {
   }
 
   private void upgradeResourceMeta(Element block) {
-    Set<Element> obsolete = new HashSet<>();
     boolean isolated = false;
     for (Element pair : block.children("nvpair")) {
       String name = pair.get("name", "");
@@ -117,22 +127,19 @@ final class UpgradeToSeries3 {
         if ("-INFINITY".equals(pair.get("value"))) {
           pair.set("name", "migration-threshold").set("value", "1");
         } else {
-          obsolete.add(pair);
+          remove(pair);
         }
       } else if (name.startsWith("isolation")) {
         isolated = true;
-        obsolete.add(pair);
+        remove(pair);
       }
     }
     if (isolated) {
       // Isolation wrappers are no longer supported. Stop the resource rather than run it without
       // one.
-      block.children().stream()
-          .filter(pair -> "target-role".equals(pair.get("name")))
-          .forEach(obsolete::add);
+      block.removeChildren(pair -> "target-role".equals(pair.get("name")));
       block.addPair(ids.of(block.id() + "-target-role"), "target-role", "Stopped");
     }
-    block.removeChildren(obsolete::contains);
   }
 
   private void upgradeOperation(Element op) {
@@ -141,6 +148,8 @@ final class UpgradeToSeries3 {
     if (requires != null) {
       if (name.equals("start") || name.equals("promote")) {
         moveRequiresToResource(op, requires);
+      } else {
+        reportRemoval("requires", op);
       }
       op.set("requires", null);
     }

@@ -157,32 +157,6 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void normalizesNvpairsFromSchema3() throws CibException {
-    assertUpgrade(
-        "pacemaker-3.5",
-        "<resources><primitive id='p'><instance_attributes id='i'>"
-            + "<nvpair id='a' name='x' value='1'/><nvpair id='b' name='x' value='2'/>"
-            + "<nvpair id='c' name='y'/><nvpair id-ref='a' name='z'/></instance_attributes>"
-            + "<meta_attributes id='m'>"
-            + property("restart-type", "restart")
-            + property("priority", "1")
-            + "</meta_attributes></primitive></resources>",
-        "<resources><primitive id='p'><instance_attributes id='i'>"
-            + "<nvpair id='a' name='x' value='1'/><nvpair id='a-z' name='z' value='1'/>"
-            + "</instance_attributes><meta_attributes id='m'>"
-            + property("priority", "1")
-            + "</meta_attributes></primitive></resources>");
-  }
-
-  @Test
-  void keepsDuplicatePairWhoseValueResetsToDefault() throws CibException {
-    String block =
-        "<rsc_defaults><meta_attributes id='m'><nvpair id='a' name='x' value='1'/>"
-            + "<nvpair id='b' name='x' value='#default'/></meta_attributes></rsc_defaults>";
-    assertUpgrade("pacemaker-3.5", block, block);
-  }
-
-  @Test
   void convertsPingNodeToMemberWithBan() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
@@ -238,37 +212,33 @@ class SchemaUpgradeTest {
             + " boolean-op='and'><rule id='l-rule'><expression id='l-node' attribute='#uname'"
             + " operation='eq' value='n1'/></rule><rule id='t-limit'>"
             + "<date_expression id='d-limit' operation='lt' end='2030-01-01'/></rule></rule>"
-            + "</rsc_location><rsc_order id='o' first='a' then='b'/></constraints>");
+            + "</rsc_location><rsc_order id='o' first='a' then='b'><lifetime><rule id='u'/>"
+            + "</lifetime></rsc_order></constraints>");
   }
 
   @Test
-  void removesObsoleteAgentsAndTheirReferences() throws CibException {
-    assertUpgrade(
-        "pacemaker-3.0",
-        "<resources><group id='g'><primitive id='n' class='nagios'/></group>"
-            + "<primitive id='k' class='ocf'/><bundle id='b'><rkt image='i'/></bundle></resources>"
-            + "<constraints><rsc_location id='l1' rsc='g'/><rsc_location id='l2' rsc='k'/>"
-            + "<rsc_order id='o'><resource_set id='s'><resource_ref id='n'/><resource_ref id='k'/>"
-            + "</resource_set></rsc_order><rsc_ticket id='t' rsc='only'/></constraints>"
-            + "<tags><tag id='only'><obj_ref id='n'/></tag></tags>",
-        "<resources><primitive id='k' class='ocf'/></resources>"
-            + "<constraints><rsc_location id='l2' rsc='k'/><rsc_order id='o'><resource_set id='s'>"
-            + "<resource_ref id='k'/></resource_set></rsc_order></constraints><tags/>");
+  void keepsObsoleteSettingsOfSchema3ForValidationToReport() throws CibException {
+    String configuration =
+        options(property("remove-after-stop", "true"))
+            + "<resources><primitive id='n' class='nagios'/></resources>"
+            + "<fencing-topology><fencing-level id='f' index='10'/></fencing-topology>";
+    Element cib = upgraded("pacemaker-3.10", configuration);
+    for (String tag : List.of("nvpair", "primitive", "fencing-level")) {
+      assertEquals(1, cib.descendants(tag).size(), tag);
+    }
   }
 
   @Test
-  void convertsOrDropsObsoleteSettingsFromSchema3() throws CibException {
-    assertUpgrade(
-        "pacemaker-3.10",
-        options(property("stonith-action", "poweroff"), property("remove-after-stop", "true"))
-            + "<resources><primitive id='p'><operations><op id='o' name='monitor'><meta_attributes id='m'>"
-            + property("can_fail", "true")
-            + "</meta_attributes></op></operations></primitive></resources>"
-            + "<fencing-topology><fencing-level id='f1' index='1'/><fencing-level id='f2' index='10'/>"
-            + "</fencing-topology>",
-        options("<nvpair id='stonith-action' name='stonith-action' value='off'/>")
-            + "<resources><primitive id='p'><operations><op id='o' name='monitor'><meta_attributes id='m'/>"
-            + "</op></operations></primitive></resources>"
-            + "<fencing-topology><fencing-level id='f1' index='1'/></fencing-topology>");
+  void reportsEachSettingOfSchema2ThatItRemoves() throws CibException {
+    upgraded(
+        "pacemaker-2.10",
+        options(property("notification-agent", "x"), property("expected-quorum-votes", "2"))
+            + "<resources><primitive id='r'><operations><op id='m' name='monitor'"
+            + " requires='quorum'/></operations></primitive></resources>");
+    assertEquals(
+        List.of(
+            "Ignored the obsolete setting 'notification-agent' of <cluster_property_set id=\"o\">.",
+            "Ignored the obsolete setting 'requires' of <op id=\"m\">."),
+        notices);
   }
 }

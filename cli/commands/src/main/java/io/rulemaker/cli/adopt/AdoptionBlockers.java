@@ -20,29 +20,12 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds the resources of a configuration that cannot work under Rulemaker on this host. */
 final class AdoptionBlockers {
-  private static final Set<String> SUPPORTED_CLASSES =
-      Set.of("ocf", "lsb", "systemd", "service", "stonith");
-
-  /** The reason why each unsupported agent type cannot work. */
-  private static final Map<String, String> UNSUPPORTED_TYPES =
-      Map.of(
-          "remote",
-          "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)",
-          "fence_watchdog",
-          "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
-              + " 'watchdog' in node.yaml");
-
-  private final Findings findings;
-
-  private AdoptionBlockers(Findings findings) {
-    this.findings = findings;
-  }
+  private AdoptionBlockers() {}
 
   /**
    * Reports each agent and resource setting that blocks adoption.
@@ -50,14 +33,20 @@ final class AdoptionBlockers {
    * @param isMissing tests whether an agent is not installed on this host
    */
   static void find(Element configuration, Predicate<AgentId> isMissing, Findings findings) {
-    AdoptionBlockers blockers = new AdoptionBlockers(findings);
     for (AgentUse use : AgentUse.of(configuration)) {
-      if (!use.template() && !UnsupportedResources.needsDlm(use.agent())) {
-        blockers.checkAgent(use.resource() + " (" + use.agent() + ") ", use.agent(), isMissing);
+      if (use.template() || UnsupportedResources.obstacle(use.agent()).isPresent()) {
+        continue;
+      }
+      String subject = use.resource() + " (" + use.agent() + ") ";
+      if (use.agent().type().equals("remote")) {
+        findings.block(
+            subject
+                + "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)");
+      } else if (isMissing.test(use.agent())) {
+        findings.block(subject + "needs an agent that is not installed on this host: install it");
       }
     }
     UnsupportedResources.find(configuration).forEach(findings::block);
-    configuration.walk(blockers::checkSecret);
   }
 
   /**
@@ -117,24 +106,5 @@ final class AdoptionBlockers {
       }
     }
     return paths;
-  }
-
-  private void checkAgent(String subject, AgentId agent, Predicate<AgentId> isMissing) {
-    String reason = UNSUPPORTED_TYPES.get(agent.type());
-    if (reason != null) {
-      findings.block(subject + reason);
-    } else if (!SUPPORTED_CLASSES.contains(agent.standard())) {
-      findings.block(subject + "has an unsupported class: use an OCF agent or a systemd unit");
-    } else if (isMissing.test(agent)) {
-      findings.block(subject + "needs an agent that is not installed on this host: install it");
-    }
-  }
-
-  private void checkSecret(Element element) {
-    if (element.is("nvpair") && element.get("value", "").startsWith("lrm://")) {
-      findings.block(
-          UnsupportedResources.describe(element)
-              + " is stored in Pacemaker's secret files: write its value into the configuration");
-    }
   }
 }

@@ -33,6 +33,24 @@ class OneValidationTest extends LiveConnectionTest {
     assertTrue(refused(78, "configure", "load", file).contains("cannot recur"));
   }
 
+  @Test
+  void rejectsAResourceThatCannotRunOnEveryPath() throws IOException {
+    String file = write("a.crm", NODES + "primitive a nagios:check_http");
+    assertEquals(1, run("verify", "-x", file));
+    assertTrue(refused(78, "configure", "load", file).contains("has an unsupported class"));
+  }
+
+  @Test
+  void warnsAboutWhatTheUpgradeOfAnOldCibRemoves() {
+    ok(
+        "configure",
+        "load",
+        "<cib validate-with='pacemaker-2.5'><configuration><crm_config><cluster_property_set id='s'>"
+            + "<nvpair id='p' name='notification-agent' value='/bin/true'/>"
+            + "</cluster_property_set></crm_config></configuration></cib>");
+    assertTrue(errors.contains("Ignored the obsolete setting 'notification-agent'"), errors);
+  }
+
   /** Needs the schemas of the distribution. */
   @Test
   @Tag("system")

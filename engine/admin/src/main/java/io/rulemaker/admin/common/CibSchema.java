@@ -8,6 +8,7 @@ import com.thaiopensource.validate.ValidateProperty;
 import com.thaiopensource.validate.ValidationDriver;
 import com.thaiopensource.validate.rng.SAXSchemaReader;
 import com.thaiopensource.xml.sax.DraconianErrorHandler;
+import io.rulemaker.analysis.verify.KnownSettings;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Problem;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.xml.sax.ContentHandler;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
@@ -46,22 +48,14 @@ public final class CibSchema {
   public static final String DISABLED =
       "Schema validation of configuration is disabled (enabling is encouraged and prevents common misconfigurations)";
 
-  /** The sections of a configuration in Pacemaker's schema. */
-  public static final Set<String> SECTIONS =
-      Set.of(
-          "crm_config",
-          "nodes",
-          "resources",
-          "constraints",
-          "rsc_defaults",
-          "op_defaults",
-          "acls",
-          "fencing-topology",
-          "tags",
-          "alerts");
-
   /** The sections that only Rulemaker has. */
   private static final Set<String> EXTENSIONS = Set.of("policies", "integrations", "console");
+
+  /** The sections of a configuration in Pacemaker's schema. */
+  public static final Set<String> SECTIONS =
+      KnownSettings.children("configuration").stream()
+          .filter(section -> !EXTENSIONS.contains(section))
+          .collect(Collectors.toUnmodifiableSet());
 
   /** The attributes of the root element in Pacemaker's schema. */
   private static final Set<String> ROOT_ATTRIBUTES =

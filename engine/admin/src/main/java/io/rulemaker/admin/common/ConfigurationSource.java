@@ -8,6 +8,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.integration.ConsoleSettings;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -80,6 +83,19 @@ public record ConfigurationSource(String name, String text) {
     Element root = xml();
     Element configuration = root != null && root.is("cib") ? root.child("configuration") : root;
     return configuration != null && configuration.child(ConsoleSettings.SECTION) != null;
+  }
+
+  /** Returns a warning for each obsolete setting that {@link #configuration} omits. */
+  public List<String> upgradeWarnings() {
+    List<String> warnings = new ArrayList<>();
+    if (root().equals("cib")) {
+      try {
+        SchemaUpgrade.upgrade(xml(), warnings::add);
+      } catch (CibException e) {
+        throw AdminException.Kind.INVALID_CONFIGURATION.exception(e);
+      }
+    }
+    return warnings;
   }
 
   private Element completeConfiguration() {

@@ -4,6 +4,7 @@ import io.rulemaker.analysis.simulate.ConnectivityAgent;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -45,6 +47,7 @@ final class AttributeCheck {
         checkAttribute(location, expression.get("attribute", ""));
       }
     }
+    ConnectivityAgent.of(cluster).forEach(agent -> checkThresholds(constraints, agent));
     for (UnsetAttribute unset : UnsetAttribute.of(cluster)) {
       if (hasDefaultName(unset)) {
         String agent =
@@ -57,6 +60,39 @@ final class AttributeCheck {
             remedy(unreadAttributes(), "add a cloned resource " + agent));
       }
     }
+  }
+
+  /** Warns about a rule that bans a node even if its agent reports full connectivity. */
+  private void checkThresholds(Element constraints, ConnectivityAgent agent) {
+    long healthy = (long) agent.targets() * agent.multiplier();
+    for (Element location : constraints.children("rsc_location")) {
+      for (Element rule : location.children("rule")) {
+        boolean anySuffices = rule.children().size() == 1 || "or".equals(rule.get("boolean-op"));
+        if (anySuffices
+            && rule.children("expression").stream()
+                .filter(expression -> agent.attribute().equals(expression.get("attribute")))
+                .anyMatch(
+                    expression -> bansWhileUnset(expression) && matches(expression, healthy))) {
+          cluster.warn(
+              location,
+              "the rule bans even a healthy node, on which '%s' sets '%s' to %s"
+                  .formatted(agent.resource(), agent.attribute(), healthy),
+              "correct the value in the rule, or the multiplier of the resource");
+        }
+      }
+    }
+  }
+
+  /** Returns whether an expression that excludes low or unexpected numbers matches a value. */
+  private static boolean matches(Element expression, long value) {
+    OptionalLong limit = Integers.parse(expression.get("value"));
+    return limit.isPresent()
+        && switch (expression.get("operation", "")) {
+          case "lt" -> value < limit.getAsLong();
+          case "lte" -> value <= limit.getAsLong();
+          case "ne" -> value != limit.getAsLong();
+          default -> false;
+        };
   }
 
   private void checkAttribute(Element location, String attribute) {

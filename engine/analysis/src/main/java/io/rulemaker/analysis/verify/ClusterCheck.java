@@ -2,7 +2,6 @@ package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.OptionAliases;
-import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
@@ -14,10 +13,6 @@ import java.util.List;
 /** Checks the CIB version, and the cluster properties for unsafe settings. */
 record ClusterCheck(Cluster cluster) {
 
-  /** The durations that only a running cluster reads, so that the scheduler does not check them. */
-  private static final List<String> RUNTIME_DURATIONS =
-      List.of("cluster-recheck-interval", "dc-deadtime", "shutdown-escalation", "transition-delay");
-
   void check() {
     checkVersion();
     Element section = cluster.document.section("crm_config");
@@ -26,7 +21,6 @@ record ClusterCheck(Cluster cluster) {
         .forEach(conflict -> cluster.error(section, conflict, "set only the first"));
     checkFencing(section);
     checkUnsupportedOptions(section);
-    RUNTIME_DURATIONS.forEach(name -> checkDuration(section, name));
     TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
   }
 
@@ -84,15 +78,9 @@ record ClusterCheck(Cluster cluster) {
           "probes are disabled: a resource can be started twice after a leader change (split brain)",
           "remove enable-startup-probes, and set resource-discovery=never only on bans");
     }
-  }
-
-  private void checkDuration(Element section, String name) {
-    String value = cluster.options().texts.get(name);
-    if (value != null && Durations.interval(value).isEmpty()) {
+    if (options.nodePendingTimeoutMs > 0) {
       cluster.warn(
-          section,
-          "option " + name + " '" + value + "' is invalid; the default applies",
-          "use a duration such as 60s");
+          section, "option 'node-pending-timeout' has no effect in a running cluster", "remove it");
     }
   }
 }

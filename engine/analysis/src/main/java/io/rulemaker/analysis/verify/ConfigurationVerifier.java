@@ -34,6 +34,9 @@ public final class ConfigurationVerifier {
       "Note: resource-stickiness is not set, so healthy resources can move, with downtime, whenever"
           + " a node joins or leaves (to prevent that, set 'rsc_defaults resource-stickiness=1')";
 
+  private static final String UNSUPPORTED =
+      "Rulemaker cannot run it; see docs/reference/support.md";
+
   private ConfigurationVerifier() {}
 
   /**
@@ -53,9 +56,13 @@ public final class ConfigurationVerifier {
     Element configuration = cib.child("configuration");
     if (configuration != null) {
       new IdCheck(cluster).check(configuration);
+      new SettingCheck(cluster).check(configuration);
       new DateSpecCheck(cluster).check(configuration);
       checkRules(cluster, configuration);
       checkIntegrations(cluster, configuration);
+      UnsupportedResources.find(configuration).stream()
+          .map(text -> new Problem(Problem.Severity.ERROR, null, text, UNSUPPORTED))
+          .forEach(cluster.problems::add);
     }
     OptionCheck options = new OptionCheck(cluster, guessOptions);
     options.checkSections();
@@ -80,9 +87,9 @@ public final class ConfigurationVerifier {
   }
 
   /**
-   * Returns the problems found by {@link #verify}, plus errors for {@link UnsupportedResources},
-   * and advisory warnings about ignored options and monitors, node attributes, fence races,
-   * watchdog fencing, and leftover constraints from commands such as move or ban.
+   * Returns the problems found by {@link #verify}, plus advisory warnings about ignored options and
+   * monitors, node attributes, fence races, watchdog fencing, and leftover constraints from
+   * commands such as move or ban. It adds no errors, so that every input path has the same ones.
    */
   public static List<Problem> review(Element cib) {
     Cluster cluster = check(cib, true);
@@ -95,14 +102,6 @@ public final class ConfigurationVerifier {
     Element configuration = cib.child("configuration");
     if (configuration == null) {
       return problems;
-    }
-    for (String message : UnsupportedResources.find(configuration)) {
-      problems.add(
-          new Problem(
-              Problem.Severity.ERROR,
-              null,
-              message,
-              "Rulemaker cannot run it; see docs/reference/support.md"));
     }
     if (new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
       problems.add(PAUSED_WATCHDOG);

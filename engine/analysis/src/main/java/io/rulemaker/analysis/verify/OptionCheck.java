@@ -49,7 +49,7 @@ record OptionCheck(Cluster cluster, boolean guesses) {
   /** A configured option, with the word that messages use for its kind. */
   private record Option(Element owner, String kind, String name, String value) {}
 
-  /** Checks the cluster properties, the node attributes and the defaults. */
+  /** Checks the cluster properties, the node attributes, the defaults and the alerts. */
   void checkSections() {
     if (guesses) {
       Stream.ofNullable(cluster.document.configuration("nodes"))
@@ -63,6 +63,13 @@ record OptionCheck(Cluster cluster, boolean guesses) {
         .forEach(option -> checkDefault(option, Place.META, Place.OPERATION, "op_defaults"));
     options(cluster.document.configuration("op_defaults"), "meta_attributes", "default")
         .forEach(option -> checkDefault(option, Place.OPERATION, Place.META, "rsc_defaults"));
+    Stream.ofNullable(cluster.document.configuration("alerts"))
+        .flatMap(alerts -> alerts.findAll(any -> true).stream())
+        .flatMap(owner -> options(owner, "meta_attributes", "alert option").stream())
+        .forEach(
+            option ->
+                SpellingSuggester.suggest(option.name, OptionNames.ALERT)
+                    .ifPresent(remedy -> warn(option, UNKNOWN, remedy)));
   }
 
   /** Checks a resource and its operations, but not its children. */

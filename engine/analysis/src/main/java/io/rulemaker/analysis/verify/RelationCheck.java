@@ -77,9 +77,14 @@ final class RelationCheck {
   private void checkCloneFollowsSingleResource(Pair colocation) {
     Element constraint = colocation.constraint();
     Resource primary = colocation.right().rootIncludingBundle();
+    boolean onOneNode =
+        primary instanceof Clone other
+            ? other.settings.promotedMax() == 1
+                && Role.parse(colocation.rightRole()).orElse(Role.UNKNOWN) == Role.PROMOTED
+            : !(primary instanceof Bundle);
     if (colocation.left() instanceof Clone clone
         && clone.settings.max() > clone.settings.nodeMax()
-        && !(primary instanceof Clone || primary instanceof Bundle)
+        && onOneNode
         && Role.parse(colocation.leftRole()).orElse(Role.UNKNOWN) != Role.PROMOTED
         && constraint.get("node-attribute", "#uname").equals("#uname")
         && cluster.options().score(constraint.get("score")).orElse(0) >= Score.INFINITY) {
@@ -92,7 +97,9 @@ final class RelationCheck {
                       ? "one instance"
                       : clone.settings.nodeMax() + " instances",
                   colocation.right().id),
-          "reverse it: " + colocation.right().id + " with " + clone.id);
+          primary instanceof Clone
+              ? "remove the role, or do not clone the dependent resource"
+              : "reverse it: " + colocation.right().id + " with " + clone.id);
     }
   }
 

@@ -5,11 +5,13 @@ import io.rulemaker.cib.edit.AgentUse;
 import io.rulemaker.cib.value.AgentId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the resources that cannot run under Rulemaker because they need the distributed lock
- * manager (DLM), a pacemaker_remote guest or crm_mon as a daemon. The scheduler can still simulate
+ * Finds the resources that cannot run under Rulemaker, for example because they need the
+ * distributed lock manager (DLM) or a pacemaker_remote guest. The scheduler can still simulate
  * them.
  */
 public final class UnsupportedResources {
@@ -17,6 +19,17 @@ public final class UnsupportedResources {
 
   private static final Set<String> DLM_AGENTS =
       Set.of("controld", "dlm", "dlm.service", "o2cb", "clvm", "lvmlockd", "lvmlockd.service");
+
+  private static final Set<String> CLASSES = Set.of("ocf", "lsb", "systemd", "service", "stonith");
+
+  /** The reason why each of the other unsupported agent types cannot work. */
+  private static final Map<String, String> OTHER_AGENTS =
+      Map.of(
+          "ClusterMon",
+          "runs crm_mon as a daemon",
+          "fence_watchdog",
+          "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
+              + " 'watchdog' in node.yaml");
 
   /** The parameter settings, as {@code NAME=VALUE}, that require the DLM. */
   private static final Set<String> DLM_PARAMETERS =
@@ -28,19 +41,23 @@ public final class UnsupportedResources {
   public static List<String> find(Element configuration) {
     List<String> found = new ArrayList<>();
     for (AgentUse use : AgentUse.of(configuration)) {
-      if (!use.template() && needsDlm(use.agent())) {
-        found.add(use.resource() + " (" + use.agent() + ") " + DLM);
-      } else if (!use.template() && use.agent().type().equals("ClusterMon")) {
-        found.add(use.resource() + " (" + use.agent() + ") runs crm_mon as a daemon");
+      if (!use.template()) {
+        obstacle(use.agent())
+            .ifPresent(text -> found.add(use.resource() + " (" + use.agent() + ") " + text));
       }
     }
     configuration.walk(element -> check(element, found));
     return found;
   }
 
-  /** Returns whether the agent runs the DLM or a service that depends on it. */
-  public static boolean needsDlm(AgentId agent) {
-    return DLM_AGENTS.contains(agent.type());
+  /** Returns why an agent cannot work, as the predicate of a sentence; empty if it can. */
+  public static Optional<String> obstacle(AgentId agent) {
+    if (!CLASSES.contains(agent.standard())) {
+      return Optional.of("has an unsupported class: use an OCF agent or a systemd unit");
+    }
+    return DLM_AGENTS.contains(agent.type())
+        ? Optional.of(DLM)
+        : Optional.ofNullable(OTHER_AGENTS.get(agent.type()));
   }
 
   private static void check(Element element, List<String> found) {
@@ -52,12 +69,16 @@ public final class UnsupportedResources {
         found.add(describe(element) + " defines a guest node, which requires pacemaker_remote");
       } else if (DLM_PARAMETERS.contains(name + "=" + element.get("value", ""))) {
         found.add(describe(element) + " " + DLM);
+      } else if (element.get("value", "").startsWith("lrm://")) {
+        found.add(
+            describe(element)
+                + " is stored in Pacemaker's secret files: write its value into the configuration");
       }
     }
   }
 
   /** Names an {@code <nvpair>} and the object that it belongs to. */
-  public static String describe(Element pair) {
+  private static String describe(Element pair) {
     Element owner = pair.parent().parent();
     return "'" + pair.get("name") + "' of " + (owner.id() == null ? owner.name() : owner.id());
   }

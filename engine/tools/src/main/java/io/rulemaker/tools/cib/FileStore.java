@@ -83,7 +83,7 @@ record FileStore(CibFile file) implements CibStore {
             return cib;
           }
           try {
-            SchemaUpgrade.upgradeToSeries3(cib);
+            SchemaUpgrade.upgradeToSeries3(cib, notice -> {});
           } catch (CibException e) {
             throw ExitStatus.CONFIG.exception(e.getMessage());
           }
