@@ -32,6 +32,13 @@ public final class ChangeContext {
    */
   private static final int MAX_ATTEMPTS = 10;
 
+  /** How an edit is validated, in addition to the {@link IntegrityCheck}. */
+  private enum Validation {
+    FULL,
+    STEP,
+    NONE
+  }
+
   private final LiveConnection connection;
   private final Caller caller;
   private final Analyzer analyzer;
@@ -133,24 +140,33 @@ public final class ChangeContext {
    * options request it.
    */
   public void edit(Change.Edit edit) throws EditException {
-    update(edit, true, options.await());
+    update(edit, Validation.FULL, options.await());
   }
 
   /** Like {@link #edit}, but always waits for the cluster to converge. */
   public void editAndAwait(Change.Edit edit) throws EditException {
-    update(edit, true, true);
+    update(edit, Validation.FULL, true);
+  }
+
+  /**
+   * Like {@link #edit}, for one call in a sequence that a client of the low-level tools makes. It
+   * accepts the errors that a later call can resolve, and does not inspect agents or policies.
+   */
+  public void editAsStep(Change.Edit edit) throws EditException {
+    update(edit, Validation.STEP, options.await());
   }
 
   /** Like {@link #edit}, but skips the slow validation. */
   public void editUnvalidated(Change.Edit edit) throws EditException {
-    update(edit, false, options.await());
+    update(edit, Validation.NONE, options.await());
   }
 
   /**
    * Applies and commits an edit. After a version conflict, retries on the new version so that
    * neither change is lost.
    */
-  private void update(Change.Edit change, boolean validate, boolean await) throws EditException {
+  private void update(Change.Edit change, Validation validation, boolean await)
+      throws EditException {
     for (int attempt = 1; ; attempt++) {
       Reply.State state = state();
       ConfigurationEdit edit = new ConfigurationEdit(state.cib());
@@ -169,15 +185,17 @@ public final class ChangeContext {
       }
       if (!connection.isDraft()) {
         IntegrityCheck.require(state::cib, edit.result());
-        if (validate) {
+        if (validation == Validation.FULL) {
           validate(state, edit.result(), attempt == 1);
+        } else if (validation == Validation.STEP) {
+          new ChangeValidator(state, analyzer, false, this::warn).validateStep(edit.result());
         }
       }
       String origin = "rulemaker on " + state.node() + " by " + caller.name();
       Command command =
           Command.ChangeConfiguration.of(
                   state.cib(), edit.result(), description, origin, options.undoAfterMs())
-              .withForced(options.force() || !validate)
+              .withForced(options.force() || validation != Validation.FULL)
               .withAdminEpoch(requestedAdminEpoch == null ? 0 : requestedAdminEpoch);
       if (showsPlan && !options.dryRun()) {
         reportPlan(state, command);

@@ -10,6 +10,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.analysis.verify.IntermediateStates;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Validates a new configuration before it is sent. Only new errors block a change, so that an
@@ -49,7 +51,10 @@ record ChangeValidator(
           "warning: watchdog fencing works only on members that have a watchdog in node.yaml;"
               + " verify it with 'rulemaker fence check'");
     }
-    verify(changed);
+    List<Problem> errors = newErrors(changed, error -> force);
+    if (!errors.isEmpty()) {
+      throw rejected(summary(errors));
+    }
     if (thorough && local) {
       try (InstalledAgents agents = InstalledAgents.standard()) {
         AgentCheck.problems(agents, state.cib().child("configuration"), configuration)
@@ -61,6 +66,30 @@ record ChangeValidator(
       if (problem != null) {
         throw rejected(problem);
       }
+    }
+  }
+
+  /**
+   * Throws {@link AdminException} if the configuration introduces errors other than those of {@link
+   * IntermediateStates}.
+   */
+  void validateStep(Element configuration) {
+    List<Problem> errors;
+    try {
+      errors =
+          newErrors(
+              Cibs.upgraded(Cibs.with(state.cib(), configuration)), IntermediateStates::includes);
+    } catch (AdminException e) {
+      if (e.kind() != AdminException.Kind.TRY_AGAIN) {
+        throw e;
+      }
+      // A busy worker must not block the constraint with which DRBD's handler fences its peer.
+      warnings.accept("warning: the change was not validated: " + e.getMessage());
+      return;
+    }
+    if (!errors.isEmpty()) {
+      throw INVALID_CONFIGURATION.exception(
+          "Validation failed, nothing was changed: %s", summary(errors));
     }
   }
 
@@ -85,7 +114,8 @@ record ChangeValidator(
         && !new WatchdogOptions(before::value).isEnabled();
   }
 
-  private void verify(Element changed) {
+  /** Returns the new errors that are not tolerated, and warns about all other new problems. */
+  private List<Problem> newErrors(Element changed, Predicate<Problem> tolerated) {
     Set<Problem> known = new HashSet<>(analyzer.run(new Verification(Cibs.upgraded(state.cib()))));
     Element before = state.cib().getOrCreateChild("configuration").child("crm_config");
     Element after = changed.getOrCreateChild("configuration").child("crm_config");
@@ -98,16 +128,17 @@ record ChangeValidator(
       // Adding the first resource can expose an error in unchanged cluster properties, such as
       // fencing without a device. Report that error as a warning.
       boolean exposed = sameProperties && String.valueOf(problem.where()).startsWith("<crm_config");
-      if (problem.severity() == Severity.ERROR && !force && !exposed) {
+      if (problem.severity() == Severity.ERROR && !tolerated.test(problem) && !exposed) {
         errors.add(problem);
       } else {
         warnings.accept(problem.toString());
       }
     }
-    if (!errors.isEmpty()) {
-      String suffix = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
-      throw rejected(errors.get(0) + suffix);
-    }
+    return errors;
+  }
+
+  private static String summary(List<Problem> errors) {
+    return errors.get(0) + (errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "");
   }
 
   private record Verification(Element cib) implements Analysis<List<Problem>> {

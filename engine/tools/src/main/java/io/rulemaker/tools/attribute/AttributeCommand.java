@@ -1,6 +1,7 @@
 package io.rulemaker.tools.attribute;
 
 import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
@@ -186,23 +187,35 @@ final class AttributeCommand {
                 selector.node().name(), selector.name(), value, selector.setId(), false, 0));
   }
 
-  /** Skips validation, because agents cannot fix errors and must finish within their timeout. */
   private void edit(String verb, Consumer<Element> editor) {
     if (call.isOnFile()) {
       call.file().orElseThrow().edit(editor);
       return;
     }
-    Retry.apply(
-        call.admin(),
-        context ->
-            context.editUnvalidated(
-                (edit, state) -> {
-                  Element document = new Element("cib");
-                  document.add(edit.result());
-                  editor.accept(document);
-                  edit.result().detach();
-                  return verb + selector.name() + " in " + place();
-                }));
+    Change.Edit change =
+        (edit, state) -> {
+          Element document = new Element("cib");
+          document.add(edit.result());
+          editor.accept(document);
+          edit.result().detach();
+          return verb + selector.name() + " in " + place();
+        };
+    if (isAgentData()) {
+      Retry.apply(call.admin(), context -> context.editUnvalidated(change));
+    } else {
+      Retry.apply(call.admin(), context -> context.editAsStep(change), call.warningPrinter());
+    }
+  }
+
+  /**
+   * Returns whether the pair is in a place where agents store data. It is not validated, because an
+   * agent cannot fix errors and must finish within its timeout.
+   */
+  private boolean isAgentData() {
+    return selector.section() == Section.NODES
+        || (selector.section() == Section.CRM_CONFIG
+            && selector.setId() != null
+            && !selector.setId().equals("cib-bootstrap-options"));
   }
 
   private String place() {

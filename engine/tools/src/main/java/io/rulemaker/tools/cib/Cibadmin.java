@@ -114,7 +114,7 @@ public final class Cibadmin extends Tool {
       String user = options.accessStyle != null ? "root" : user();
       return CibFile.selectedBy(call.process())
           .<CibStore>map(path -> new FileStore(new CibFile(path, call.process(), user)))
-          .orElseGet(() -> new LiveStore(liveAdmin(), call.tool()));
+          .orElseGet(() -> new LiveStore(liveAdmin(), call));
     } catch (ToolException e) {
       throw e.status()
           .exception(e.getMessage() + "\nInit failed, could not perform requested operations");

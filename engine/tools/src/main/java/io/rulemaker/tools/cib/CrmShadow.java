@@ -231,7 +231,7 @@ public final class CrmShadow extends Tool {
     return call.process()
         .variable("CIB_file")
         .<CibStore>map(file -> new FileStore(new CibFile(file, call.process()).inMemory()))
-        .orElseGet(() -> new LiveStore(call.live().admin(), call.tool()));
+        .orElseGet(() -> new LiveStore(call.live().admin(), call));
   }
 
   private void create(Path file) {

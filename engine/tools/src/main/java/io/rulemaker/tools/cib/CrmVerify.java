@@ -101,8 +101,9 @@ public final class CrmVerify extends Tool {
   private ExitStatus check(Element cib, boolean hasStatus) {
     Cluster cluster = Cibs.observe(cib);
     List<Finding> findings = new ArrayList<>(FindingSearch.inOptions(cib, cluster));
+    boolean draft = live && call.isOnFile();
     for (Problem problem : ConfigurationVerifier.verify(Cibs.upgraded(cib))) {
-      findings.addAll(ProblemWording.of(problem, cluster.options().fencingEnabled));
+      findings.addAll(ProblemWording.of(problem, cluster.options().fencingEnabled, draft));
     }
     findings.addAll(FindingSearch.inObjects(cib, cluster, hasStatus));
     // crmsh passes -VV and displays every unrecognized line as an error.
@@ -129,7 +130,7 @@ public final class CrmVerify extends Tool {
       try {
         return call.file()
             .map(CibFile::read)
-            .orElseGet(() -> new LiveStore(call.admin(), call.tool()).read());
+            .orElseGet(() -> new LiveStore(call.admin(), call).read());
       } catch (ToolException e) {
         throw ExitStatus.NOINPUT.exception("CIB query failed: Input file not available");
       }

@@ -58,12 +58,6 @@ final class FindingSearch {
                     "Support for stonith-action of 'poweroff'"
                         + DEPRECATED
                         + " (use 'off' instead)"));
-    pairs(set, "remove-after-stop", Booleans::isTrue)
-        .forEach(
-            pair ->
-                warn(
-                    "unpack_config",
-                    "Support for the remove-after-stop cluster property" + DEPRECATED));
     if (!isFencingEnabled() || !pairs(set, "startup-fencing", Booleans::isFalse).isEmpty()) {
       findings.add(
           Finding.logged(Level.REMARK, "unpack_config", "Blind faith: not fencing unseen nodes"));
@@ -86,8 +80,6 @@ final class FindingSearch {
 
   private void checkResources() {
     String set = "meta_attributes";
-    pairs(set, "restart-type", "restart"::equals)
-        .forEach(pair -> warn("pe__unpack_resource", "Support for restart-type" + DEPRECATED));
     for (String name : List.of("ordered", "collocated")) {
       if (pairs(set, name, Booleans::isFalse).stream().anyMatch(pair -> owner(pair).is("group"))) {
         warn(

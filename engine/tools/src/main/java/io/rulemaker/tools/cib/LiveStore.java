@@ -15,6 +15,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
+import io.rulemaker.tools.common.Invocation;
 import io.rulemaker.tools.common.ToolException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  * configuration, its version and transient node attributes. The leader maintains the rest of the
  * status and the other attributes of the root element.
  */
-record LiveStore(Admin admin, String tool) implements CibStore {
+record LiveStore(Admin admin, Invocation call) implements CibStore {
 
   /** Ignores status updates, which a change to the configuration cannot overwrite. */
   static final Comparator<CibVersion> BY_CONFIGURATION =
@@ -106,7 +107,7 @@ record LiveStore(Admin admin, String tool) implements CibStore {
     admin.apply(
         context -> {
           List<AttributeChanged> removals = new ArrayList<>();
-          context.editUnvalidated(
+          context.editAsStep(
               (draft, state) -> {
                 Element cib = CibSchema.presented(state.cib());
                 Element changed = CibXml.withoutComments(edit.apply(cib));
@@ -129,11 +130,12 @@ record LiveStore(Admin admin, String tool) implements CibStore {
                         submit(context, each);
                       }
                     });
-                return "Changed the configuration with " + tool;
+                return "Changed the configuration with " + call.tool();
               });
           removals.forEach(each -> submit(context, each));
         },
-        ChangeOptions.DEFAULT);
+        ChangeOptions.DEFAULT,
+        call.warningPrinter());
   }
 
   private static void submit(ChangeContext context, AttributeChanged change) {

@@ -19,11 +19,19 @@ final class ProblemWording {
                   new Entry(Pattern.compile(fields[0]), List.of(fields).subList(1, fields.length)))
           .toList();
 
+  private static final Pattern ACCEPTED_IN_DRAFT =
+      Pattern.compile(String.join("|", Tables.read("draft-errors.txt")));
+
   private record Entry(Pattern pattern, List<String> messages) {}
 
   private ProblemWording() {}
 
-  static List<Finding> of(Problem problem, boolean fencingEnabled) {
+  /**
+   * Returns the findings for a problem.
+   *
+   * @param draft whether the errors in {@code draft-errors.txt} are only advice
+   */
+  static List<Finding> of(Problem problem, boolean fencingEnabled, boolean draft) {
     String text = problem.toString();
     List<Finding> advice = List.of(new Finding(Level.ADVICE, text));
     for (Entry entry : ENTRIES) {
@@ -34,7 +42,8 @@ final class ProblemWording {
             : entry.messages.stream().map(message -> fill(message, match, fencingEnabled)).toList();
       }
     }
-    return problem.severity() == Problem.Severity.ERROR
+    boolean accepted = draft && ACCEPTED_IN_DRAFT.matcher(text).find();
+    return problem.severity() == Problem.Severity.ERROR && !accepted
         ? List.of(new Finding(Level.ERROR, text))
         : advice;
   }

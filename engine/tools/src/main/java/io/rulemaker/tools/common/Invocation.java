@@ -2,6 +2,7 @@ package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeListener;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +37,11 @@ public final class Invocation {
 
   public CallingProcess process() {
     return process;
+  }
+
+  /** Returns a listener that prints the warnings of a change to standard error. */
+  public ChangeListener warningPrinter() {
+    return ChangeListener.warnings(warning -> process.printError(tool + ": " + warning + "\n"));
   }
 
   /** Returns the running cluster, even if the environment selects a CIB file. */

@@ -2,6 +2,7 @@ package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
@@ -22,9 +23,14 @@ public final class Retry {
 
   /** Applies a change, and retries it for ten seconds while there is no leader or no quorum. */
   public static void apply(Admin admin, Change change) {
+    apply(admin, change, ChangeListener.NONE);
+  }
+
+  /** Like {@link #apply(Admin, Change)}, and passes the warnings to a listener. */
+  public static void apply(Admin admin, Change change, ChangeListener listener) {
     for (int attempt = 1; ; attempt++) {
       try {
-        admin.apply(change, ChangeOptions.DEFAULT);
+        admin.apply(change, ChangeOptions.DEFAULT, listener);
         return;
       } catch (AdminException e) {
         if (!isDue(e, attempt)) {

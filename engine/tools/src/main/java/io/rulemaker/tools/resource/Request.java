@@ -190,7 +190,8 @@ final class Request {
           return "crm_resource changed "
               + Objects.requireNonNullElse(options.resource, "constraints");
         };
-    call.admin().apply(context -> context.editUnvalidated(change), ChangeOptions.DEFAULT);
+    call.admin()
+        .apply(context -> context.editAsStep(change), ChangeOptions.DEFAULT, call.warningPrinter());
   }
 
   private static void editFile(CibFile file, Consumer<Element> step) {

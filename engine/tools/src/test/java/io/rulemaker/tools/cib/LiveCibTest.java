@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -32,6 +35,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code cibadmin} and {@code crm_shadow} do to a running cluster. */
 class LiveCibTest implements LiveCluster {
@@ -40,6 +46,7 @@ class LiveCibTest implements LiveCluster {
   private final FakeCluster cluster = new FakeCluster();
   private final Map<String, String> environment = new HashMap<>(Map.of("CIB_shadow_dir", "."));
 
+  private Analyzer analyzer = Analyzer.IN_PROCESS;
   private String errors;
 
   @TempDir Path directory;
@@ -215,6 +222,81 @@ class LiveCibTest implements LiveCluster {
   }
 
   @Test
+  void rejectsWhatVerifyReportsAsAnError() {
+    String before = cluster.text();
+    String recurringStart =
+        "<primitive id='x' class='lsb' type='x'><operations>"
+            + "<op id='x-start' name='start' interval='60s'/></operations></primitive>";
+
+    run(78, "cibadmin", "-C", "-o", "resources", "-X", recurringStart);
+    assertTrue(errors.contains("operation 'start' cannot recur"), errors);
+    run(78, "crm_resource", "-r", "db", "-m", "-p", "restart-type", "-v", "restart");
+    assertTrue(errors.contains("'restart-type' has no effect"), errors);
+    run(78, "crm_attribute", "-n", "no-quorum-policy", "-v", "never");
+    assertTrue(errors.contains("no-quorum-policy 'never' is invalid"), errors);
+
+    assertEquals(before, cluster.text());
+  }
+
+  @Test
+  void warnsAboutAMisspelledOption() {
+    run(0, "crm_resource", "-r", "db", "-m", "-p", "target_role", "-v", "Stopped");
+
+    assertTrue(errors.contains("did you mean target-role?"), errors);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "crm_attribute -n stonith-enabled -v true",
+        "crm_attribute -n no-quorum-policy -v suicide",
+        "crm_resource -r db -m -p target-role -v Promoted",
+        "cibadmin -C -o constraints -X <rsc_order id='o' first='apache' then='vip'/>",
+        "cibadmin -C -o constraints -X <rsc_order id='o' first='db' first-action='promote'"
+            + " then='web' then-action='start'/>",
+        "cibadmin -C -o configuration -X <fencing-topology><fencing-level id='f' target='n1'"
+            + " index='1' devices='ipmi'/></fencing-topology>"
+      })
+  void acceptsAnErrorThatALaterCallCanResolveAndReportsIt(String line) {
+    List<String> words = List.of(line.split(" (?![^<]*>)"));
+
+    run(0, words.get(0), words.subList(1, words.size()).toArray(String[]::new));
+
+    assertTrue(errors.contains(": error: "), errors);
+    run(78, "crm_verify", "-L");
+  }
+
+  @Test
+  void appliesAChangeIfNoWorkerCanValidateIt() {
+    analyzer =
+        new Analyzer() {
+          @Override
+          public <R> R run(Analysis<R> analysis) {
+            throw AdminException.Kind.TRY_AGAIN.exception("busy");
+          }
+        };
+
+    run(0, "cibadmin", "-C", "-o", "constraints", "-X", BAN);
+
+    assertTrue(contains("id=\"ban\""));
+    assertTrue(errors.contains("the change was not validated: busy"), errors);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"is-managed, x", "resource-stickiness, much", "remote-node, guest", "ordered, x"})
+  void onlyADraftMayHaveAnErrorThatPacemakerAccepts(String name, String value) {
+    run(0, "crm_shadow", "--batch", "--create", "next");
+    environment.put("CIB_shadow", "next");
+    run(0, "crm_resource", "-r", "db", "-m", "-p", name, "-v", value);
+
+    run(0, "crm_verify", "-LV");
+    run(78, "crm_verify", "-V", "-x", "shadow.next");
+    assertTrue(errors.contains(name), errors);
+    run(78, "crm_shadow", "--commit", "next", "--force");
+    assertFalse(contains(name));
+  }
+
+  @Test
   void reportsWhyAShadowCopyCannotBeWritten() {
     environment.put("CIB_shadow_dir", "missing");
 
@@ -272,7 +354,7 @@ class LiveCibTest implements LiveCluster {
 
   @Override
   public Admin admin() {
-    return new Admin(cluster, Caller.local());
+    return new Admin(cluster, Caller.local(), analyzer);
   }
 
   @Override
