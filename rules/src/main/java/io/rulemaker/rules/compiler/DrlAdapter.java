@@ -163,8 +163,11 @@ final class DrlAdapter {
   private void separateResultConstraints(RuleDescr rule) throws Rejection {
     for (PatternDescr result : Conditions.find(rule, PatternDescr.class)) {
       if (!(result.getSource() instanceof AccumulateDescr accumulate)
-          || result.getDescrs().isEmpty()
-          || precedesBranch(rule, result)) {
+          || result.getDescrs().isEmpty()) {
+        continue;
+      }
+      if (precedesBranch(rule, result)) {
+        requireUseOfResults(accumulate, result);
         continue;
       }
       String source = "true";
@@ -179,6 +182,23 @@ final class DrlAdapter {
       result.getDescrs().forEach(test::addConstraint);
       result.removeAllConstraint();
       Conditions.replace(rule, result, List.of(result, test));
+    }
+  }
+
+  private static void requireUseOfResults(AccumulateDescr accumulate, PatternDescr result)
+      throws Rejection {
+    List<String> results =
+        accumulate.getFunctions().stream().map(function -> function.getBind()).toList();
+    for (BaseDescr constraint : result.getDescrs()) {
+      List<String> words = List.of(constraint.getText().split("[^\\w$]+", -1));
+      if (results.stream().noneMatch(name -> name == null || words.contains(name))) {
+        throw new Rejection(
+            new Diagnostic(
+                result.getLine(),
+                "Drools ignores '%1$s' before an 'if', because it uses no result of the accumulate;"
+                        .formatted(constraint.getText())
+                    + " move it to an eval( … ) before the accumulate"));
+      }
     }
   }
 

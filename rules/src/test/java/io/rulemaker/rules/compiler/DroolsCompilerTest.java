@@ -75,6 +75,18 @@ class DroolsCompilerTest {
   }
 
   @Test
+  void rejectsAccumulateConstraintThatDroolsWouldOmitBeforeBranch() {
+    String rules =
+        """
+        rule "r" when ClusterNode( $n : name )
+          accumulate( Running( node == $n ); $k : count(); $n == "n1" ) if ( $k > 0 ) do[busy]
+        then ban( $n, "" ); then[busy] ban( $n, "busy" ); end
+        """;
+    String problem = problem(rules);
+    assertTrue(problem.matches("1\\.drl:3: Drools ignores '\\$n == \"n1\"'.* eval.*"), problem);
+  }
+
+  @Test
   void policyMeansTheSameInEachKnowledgeBase() throws PolicyException {
     String drl = policy("ClusterNode( $n : name ) forall( Running( node == $n ) )");
     LoadedPolicy loaded =
