@@ -25,14 +25,20 @@ import java.util.TreeSet;
 final class MembershipChanger {
   private static final long REQUEST_RETRY_INTERVAL_MS = 3_000;
   private static final long TIMEOUT_MS = 300_000;
+
+  /** The time after which an unanswered request counts as lost by the network. */
+  private static final long REQUEST_TIMEOUT_MS = 100_000;
+
   private static final int MAX_MEMBERS = 6;
 
   private final VirtualCluster cluster;
   private final RandomChoices random;
   private final List<String> pending = new ArrayList<>();
 
-  /** The services that have received a request and not answered it, once for each request. */
-  private final List<SimulatedService> unanswered = new ArrayList<>();
+  /** The requests that have not been answered, and may still take effect. */
+  private final List<Request> unanswered = new ArrayList<>();
+
+  private record Request(SimulatedService service, long sentMs) {}
 
   /** The powered-off machine that is being replaced, or null if there is none. */
   private SimulatedMachine broken;
@@ -207,13 +213,15 @@ final class MembershipChanger {
       }
       cluster.trace().log("operator", () -> "asks " + asked.name() + ": " + what);
       SimulatedService service = asked.service();
-      unanswered.add(service);
+      Request request = new Request(service, cluster.time().nowMs());
+      unanswered.add(request);
       service.ask(
           command,
           reply -> {
             cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
-            unanswered.remove(service);
-            unanswered.removeIf(each -> !each.alive());
+            unanswered.remove(request);
+            long oldestMs = cluster.time().nowMs() - REQUEST_TIMEOUT_MS;
+            unanswered.removeIf(each -> !each.service().alive() || each.sentMs() < oldestMs);
             // A delayed removal would also remove a member that has been added again.
             boolean mayRepeat = command instanceof Command.RemoveMember && !unanswered.isEmpty();
             if (isDone(command, reply) && !mayRepeat && pending.remove(what)) {
