@@ -129,9 +129,11 @@ final class KafkaViewTracker {
     if (cutOff && !view.cutOff()) {
       LOG.warn(
           "Disconnected from brokers '{}': resources keep running, but no decisions are made;"
-              + " no-quorum-policy applies in {} ms. Reconnecting",
+              + " no-quorum-policy applies {}. Reconnecting",
           settings.get().brokers(),
-          2L * settings.get().lossDetectionMs());
+          settings.get().executor()
+              ? "when without-leader expires"
+              : "in " + 2L * settings.get().lossDetectionMs() + " ms");
     } else if (!cutOff && view.cutOff()) {
       LOG.info("Connection to brokers '{}' restored", settings.get().brokers());
     }
