@@ -25,8 +25,8 @@ record ActionMatcher(Element cib) {
   }
 
   /**
-   * Returns whether the actions match the patterns in order. If a pattern names a group, the
-   * matching action of every member must follow those of the previous pattern.
+   * Returns whether the actions match the patterns in order, without overlapping. If a pattern
+   * names a group, the matching action of every member must follow those of the previous pattern.
    */
   boolean occurInOrder(List<ActionPattern> patterns, List<CompletedAction> actions) {
     int from = 0;
@@ -50,6 +50,7 @@ record ActionMatcher(Element cib) {
 
   private int indexOf(ActionPattern pattern, List<CompletedAction> actions, int from) {
     return IntStream.range(from, actions.size())
+        .filter(index -> actions.get(index).completedBefore() >= from)
         .filter(index -> matches(pattern, actions.get(index)))
         .findFirst()
         .orElse(-1);

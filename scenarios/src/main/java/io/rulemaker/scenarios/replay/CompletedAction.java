@@ -8,9 +8,16 @@ package io.rulemaker.scenarios.replay;
  * @param node the node on which the action ran, or the fencing target
  * @param intervalMs the interval of a recurring operation, in ms; otherwise 0
  * @param ok whether the result is the one that the cluster expected
+ * @param completedBefore how many actions of the same step had completed when this one began
  */
 public record CompletedAction(
-    String task, String resource, String node, long intervalMs, boolean ok, String result) {
+    String task,
+    String resource,
+    String node,
+    long intervalMs,
+    boolean ok,
+    String result,
+    int completedBefore) {
 
   /** Returns whether the action changes a resource; probes and monitors do not. */
   public boolean changes() {

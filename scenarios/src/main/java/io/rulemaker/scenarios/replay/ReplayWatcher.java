@@ -180,7 +180,7 @@ final class ReplayWatcher implements Watcher {
   }
 
   private void began(String task, String resource, String node) {
-    log.began(task);
+    log.began(task, resource, node);
     interruptions.began(task, resource, node);
   }
 

@@ -10,8 +10,11 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
@@ -20,6 +23,9 @@ final class StepLog {
   private final List<CompletedAction> actions = new ArrayList<>();
   private final List<ExplainedEffect> reasons = new ArrayList<>();
   private final List<String> causes = new ArrayList<>();
+
+  /** For each running action, by task, resource and node: the size of the log when it began. */
+  private final Map<List<String>, Integer> running = new HashMap<>();
 
   private final LongSupplier clockMs;
   private long beganMs;
@@ -36,6 +42,7 @@ final class StepLog {
     firstChangeBeganMs = Long.MAX_VALUE;
     lastChangeEndedMs = 0;
     actions.clear();
+    running.replaceAll((action, size) -> 0);
     reasons.clear();
     causes.clear();
   }
@@ -50,7 +57,8 @@ final class StepLog {
     return lastChangeEndedMs;
   }
 
-  void began(String task) {
+  void began(String task, String resource, String node) {
+    running.put(List.of(task, resource, node), actions.size());
     if (CompletedAction.changes(task)) {
       firstChangeBeganMs = Math.min(firstChangeBeganMs, clockMs.getAsLong() - beganMs);
     }
@@ -79,9 +87,7 @@ final class StepLog {
     String task = task(request);
     boolean ok = request.probes() ? isValidProbeResult(event.result()) : isExpected(event);
     String result = describe(event.result());
-    return add(
-        new CompletedAction(
-            task, request.resource(), request.node(), request.intervalMs(), ok, result));
+    return add(task, request.resource(), request.node(), request.intervalMs(), ok, result);
   }
 
   /** Returns the name of an operation in scenarios. */
@@ -119,10 +125,16 @@ final class StepLog {
     String task = task(event.request());
     boolean ok = event.result().succeeded();
     String result = ok ? "OK" : event.result().reason();
-    return add(new CompletedAction(task, "", event.request().target(), 0, ok, result));
+    return add(task, "", event.request().target(), 0, ok, result);
   }
 
-  private CompletedAction add(CompletedAction action) {
+  private CompletedAction add(
+      String task, String resource, String node, long intervalMs, boolean ok, String result) {
+    // Some results need no agent call, and are therefore immediate.
+    int completedBefore =
+        Objects.requireNonNullElse(running.remove(List.of(task, resource, node)), actions.size());
+    CompletedAction action =
+        new CompletedAction(task, resource, node, intervalMs, ok, result, completedBefore);
     actions.add(action);
     if (action.changes()) {
       lastChangeEndedMs = clockMs.getAsLong() - beganMs;

@@ -133,6 +133,18 @@ class ExpectationsTest {
   }
 
   @Test
+  void orderIsNotMetByActionsThatOverlap() throws Exception {
+    String rest =
+        """
+          primitive db ocf:heartbeat:Dummy
+          clone dbs db meta ordered=%s
+        steps: [{stop: dbs, expect: {order: [stop db, stop db, stop db]}}]
+        """;
+    assertEquals(List.of(), run(rest.formatted(true)).failures());
+    assertEquals(1, run(rest.formatted(false)).failures().size());
+  }
+
+  @Test
   void acceptsInstanceNumbersOnlyForUniqueClones() throws Exception {
     String rest =
         """
