@@ -74,8 +74,21 @@ final class ComparisonRewriter extends ConstraintPrintVisitor {
   public void visit(BinaryExpr expression, Void unused) {
     if (isComparison(expression)) {
       comparison(expression.getLeft(), expression.getOperator(), expression.getRight(), expression);
+    } else if (isLogical(expression)) {
+      logicalOperand(expression.getLeft());
+      printer.print(" " + expression.getOperator().asString() + " ");
+      logicalOperand(expression.getRight());
     } else {
       super.visit(expression, unused);
+    }
+  }
+
+  /** Prints an operand of {@code &&} or {@code ||}. Drools cannot compile a bare variable there. */
+  private void logicalOperand(Expression operand) {
+    operand.accept(this, null);
+    if (operand instanceof DrlNameExpr name && name.getNameAsString().startsWith("$")) {
+      printer.print(" == true");
+      changed = true;
     }
   }
 

@@ -323,7 +323,7 @@ final class DrlAdapter {
     }
   }
 
-  private static ExprConstraintDescr constraint(String text, BaseDescr location) {
+  static ExprConstraintDescr constraint(String text, BaseDescr location) {
     ExprConstraintDescr constraint = new ExprConstraintDescr(text);
     constraint.copyLocation(location);
     return constraint;

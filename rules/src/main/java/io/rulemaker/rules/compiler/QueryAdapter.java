@@ -3,14 +3,18 @@ package io.rulemaker.rules.compiler;
 import static org.drools.model.impl.VariableImpl.GENERATED_VARIABLE_PREFIX;
 
 import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.ImpliedFacts;
 import io.rulemaker.rules.check.ParsedPolicy;
+import io.rulemaker.rules.check.Vocabulary;
 import io.rulemaker.rules.runtime.QueryArgument;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.drools.drl.ast.descr.AccumulateDescr;
 import org.drools.drl.ast.descr.AndDescr;
@@ -53,6 +57,11 @@ final class QueryAdapter {
    */
   static void adapt(ParsedPolicy parsed) throws Rejection {
     QueryAdapter adapter = new QueryAdapter(parsed);
+    for (QueryDescr query : adapter.queries.values()) {
+      for (String parameter : query.getParameters()) {
+        adapter.hideImpliedFacts(query, parameter);
+      }
+    }
     for (RuleDescr rule : parsed.descriptor().getRules()) {
       for (PatternDescr pattern : Conditions.find(rule, PatternDescr.class)) {
         if (adapter.queries.containsKey(pattern.getObjectType())) {
@@ -63,6 +72,99 @@ final class QueryAdapter {
     adapter.queries.values().forEach(adapter::ensureParameter);
     for (QueryDescr query : adapter.queries.values()) {
       separateBranches(query);
+    }
+  }
+
+  /**
+   * Hides the {@linkplain ImpliedFacts implied facts} from the patterns that bind a parameter which
+   * the callers leave unbound. Such a pattern lists resources instead of selecting one by name.
+   */
+  private void hideImpliedFacts(QueryDescr query, String parameter) throws Rejection {
+    List<PatternDescr> listing =
+        branches(query.getLhs()).stream()
+            .flatMap(branch -> firstUnifying(branch, parameter).stream())
+            .distinct()
+            .filter(pattern -> selectsOnlyBy(pattern, parameter))
+            .toList();
+    List<PatternDescr> calls =
+        Conditions.find(parsed.descriptor(), PatternDescr.class).stream()
+            .filter(call -> query.getName().equals(call.getObjectType()))
+            .toList();
+    List<PatternDescr> unbound =
+        calls.stream().filter(call -> leavesUnbound(call, parameter)).toList();
+    if (listing.isEmpty() || unbound.isEmpty()) {
+      return;
+    }
+    if (unbound.size() < calls.size()) {
+      throw rejection(
+          unbound.get(0),
+          "query '%s' both lists resources and selects one by name, which match different facts"
+              + " for groups and clones; write two queries");
+    }
+    listing.forEach(pattern -> pattern.addConstraint(DrlAdapter.constraint("!implied", pattern)));
+  }
+
+  private static Optional<PatternDescr> firstUnifying(List<BaseDescr> branch, String parameter) {
+    return branch.stream()
+        .filter(PatternDescr.class::isInstance)
+        .map(PatternDescr.class::cast)
+        .filter(pattern -> pattern.getDescrs().stream().anyMatch(each -> unifies(each, parameter)))
+        .findFirst();
+  }
+
+  private static boolean unifies(BaseDescr constraint, String parameter) {
+    return constraint.getText().strip().matches(Pattern.quote(parameter) + "\\s*:=.*");
+  }
+
+  /** Returns whether a pattern would skip the implied facts if it did not unify a parameter. */
+  private static boolean selectsOnlyBy(PatternDescr pattern, String parameter) {
+    List<String> others =
+        pattern.getDescrs().stream()
+            .filter(each -> !unifies(each, parameter))
+            .map(BaseDescr::getText)
+            .toList();
+    return pattern.getSource() == null
+        && ImpliedFacts.restrictions(Vocabulary.simpleName(pattern.getObjectType()), others)
+            .contains("!implied");
+  }
+
+  private boolean leavesUnbound(PatternDescr call, String parameter) {
+    List<String> parameters = List.of(queries.get(call.getObjectType()).getParameters());
+    for (int i = 0; i < call.getDescrs().size(); i++) {
+      BaseDescr argument = call.getDescrs().get(i);
+      Argument parts = Argument.of(argument, i, parameters);
+      if (parts.index() == parameters.indexOf(parameter)) {
+        return parts.variable().matches("(?!true$|false$|null$)[\\p{Alpha}_$][\\w$]*")
+            && !boundAt(argument).contains(parts.variable());
+      }
+    }
+    return true;
+  }
+
+  /**
+   * An argument of a call.
+   *
+   * @param names the variable or value, with the name of the parameter if the argument is named
+   * @param side the position of the variable or value in {@code names}
+   * @param index the position of the parameter; negative if there is no such parameter
+   */
+  private record Argument(List<String> names, int side, int index) {
+    /** Parses a positional argument, 'variable : parameter' or 'parameter : variable'. */
+    static Argument of(BaseDescr argument, int position, List<String> parameters) {
+      List<String> names = List.of(argument.getText().strip().split("\\s*:\\s*"));
+      int side = names.size() == 2 && !parameters.contains(names.get(1)) ? 1 : 0;
+      return new Argument(
+          names, side, names.size() == 2 ? parameters.indexOf(names.get(1 - side)) : position);
+    }
+
+    String variable() {
+      return names.get(side);
+    }
+
+    String textWith(String variable) {
+      List<String> changed = new ArrayList<>(names);
+      changed.set(side, variable);
+      return String.join(" : ", changed);
     }
   }
 
@@ -182,20 +284,17 @@ final class QueryAdapter {
     List<BaseDescr> patterns = new ArrayList<>();
     for (int i = 0; i < call.getDescrs().size(); i++) {
       ExprConstraintDescr argument = (ExprConstraintDescr) call.getDescrs().get(i);
-      // A named argument is 'variable : parameter' or 'parameter : variable'.
-      String[] names = argument.getText().strip().split("\\s*:\\s*");
-      int side = names.length == 2 && !parameters.contains(names[1]) ? 1 : 0;
-      int index = names.length == 2 ? parameters.indexOf(names[1 - side]) : i;
-      String variable = names[side];
+      Argument parts = Argument.of(argument, i, parameters);
+      int index = parts.index();
+      String variable = parts.variable();
       if (index >= 0 && boundAt(argument).contains(variable) && !ownParameters.contains(variable)) {
         String type = className(query.getParameterTypes()[index]);
         String source =
             "new %s(%s, %s.class)".formatted(QueryArgument.class.getName(), variable, type);
         PatternDescr copy = Conditions.patternFrom(type, source, call);
-        names[side] = COPY_PREFIX + copies++;
-        copy.setIdentifier(names[side]);
+        copy.setIdentifier(COPY_PREFIX + copies++);
         patterns.add(copy);
-        argument.setExpression(String.join(" : ", names));
+        argument.setExpression(parts.textWith(copy.getIdentifier()));
       }
     }
     return patterns;

@@ -15,6 +15,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.rules.compiler.Examples.Example;
+import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.Stickiness;
@@ -84,6 +85,24 @@ class DroolsCompilerTest {
         """;
     String problem = problem(rules);
     assertTrue(problem.matches("1\\.drl:3: Drools ignores '\\$n == \"n1\"'.* eval.*"), problem);
+  }
+
+  @Test
+  void queryMatchesImpliedFactsOnlyIfItsCallerNamesTheResource() throws PolicyException {
+    String query = "query runs( String r, String n ) Running( r := resource, n := node ) end\n";
+    String listing = "rule \"list\" when runs( $r, $n; ) then ban( $n, $r ); end\n";
+    String selecting = "rule \"select\" when runs( \"g\", $n; ) then ban( $n, \"g\" ); end\n";
+    List<Object> facts = cluster();
+    facts.add(new Running("g", "n1", ResourceRole.STARTED, false, false, false, List.of(), true));
+
+    assertEquals("n1=a", bans(query + listing, facts));
+    assertEquals("n1=g", bans(query + selecting, facts));
+    String problem = problem(query + listing + selecting);
+    assertTrue(problem.matches("1\\.drl:3: query 'runs' both lists .*"), problem);
+  }
+
+  private static String bans(String example, List<Object> facts) throws PolicyException {
+    return Examples.format(compile(policy(example)).deriveUser(facts).of(NodeBan.class));
   }
 
   @Test
