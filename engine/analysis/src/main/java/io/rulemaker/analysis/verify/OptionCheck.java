@@ -133,6 +133,12 @@ record OptionCheck(Cluster cluster, boolean guesses) {
       warn(option, NO_EFFECT, Place.CLUSTER.remedy);
     } else if (OptionNames.CLONE.contains(option.name) && !(resource instanceof Clone)) {
       checkCloneOption(option, resource.rootIncludingBundle());
+    } else if (option.name.matches("(promoted|master)(-node)?-max")
+        && !resource.config.promotable()) {
+      warn(
+          option,
+          NO_EFFECT + ", because the clone is not promotable",
+          "set promotable=true, or remove it");
     } else {
       checkSpelling(option, Place.META);
     }

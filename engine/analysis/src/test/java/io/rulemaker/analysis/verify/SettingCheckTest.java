@@ -42,7 +42,8 @@ class SettingCheckTest {
           op_defaults can_fail=true | ERROR | on-fail=ignore
           op_defaults enabled=false | WARNING | 'enabled' has no effect
           clone k a meta interleave=ture | ERROR | interleave 'ture' is invalid
-          clone k a meta master-max=1 promoted-max=2 | WARNING | 'promoted-max' has several values
+          rsc_defaults master-max=1 promoted-max=2 | WARNING | 'promoted-max' has several values
+          clone k a meta promoted-max=2 | WARNING | because the clone is not promotable
           group g a meta priority=1 priority=2 | WARNING | 'priority' has several values
           group g a meta priority=1 meta priority=2 | WARNING | 'priority' has several values
           primitive x Dummy op monitor interval=9 can_fail=yes | ERROR | 'can_fail' has no effect
