@@ -328,7 +328,10 @@ final class ConvergenceChecker {
       }
     }
     for (Element colocation : section("constraints").children("rsc_colocation")) {
-      if ("INFINITY".equals(colocation.get("score"))) {
+      // A forced change can leave a reference to a deleted resource, which is reported as an error.
+      String primary = colocation.get("with-rsc");
+      if ("INFINITY".equals(colocation.get("score"))
+          && !Elements.find(resources, element -> primary.equals(element.id())).isEmpty()) {
         checkColocation(resources, colocation);
       }
     }
