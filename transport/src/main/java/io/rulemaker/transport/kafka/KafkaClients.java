@@ -83,15 +83,19 @@ final class KafkaClients {
     consumer = consumer(settings);
     messagePartitions = partitions(settings);
     records.setPartitions(messagePartitions);
+    TopicPartition executors = new TopicPartition(settings.executorsTopic(), 0);
     polling =
-        new PresencePolling(consumer, presence, () -> 2 * currentSettings.get().heartbeatMs());
+        settings.executor()
+            ? new PresencePolling(consumer, presence, () -> 2 * currentSettings.get().heartbeatMs())
+            : new PresencePolling(
+                consumer, executors, () -> currentSettings.get().heartbeatMs() / 4);
     List<TopicPartition> read = new ArrayList<>();
     read.add(presence);
     int own = records.partition(settings.node());
     read.add(new TopicPartition(settings.messagesTopic(), own));
     read.add(new TopicPartition(settings.actionsTopic(), own));
     if (!settings.executor()) {
-      read.add(new TopicPartition(settings.executorsTopic(), 0));
+      read.add(executors);
     }
     consumer.assign(read);
     consumer.seekToEnd(read);
@@ -154,11 +158,9 @@ final class KafkaClients {
     }
   }
 
-  /** Lets an executor limit how often it fetches presence records. */
+  /** Limits how often this node fetches the heartbeats of the other kind of node. */
   void afterPoll(ConsumerRecords<byte[], byte[]> arrived) {
-    if (currentSettings.get().executor()) {
-      polling.afterPoll(arrived, System.nanoTime());
-    }
+    polling.afterPoll(arrived, System.nanoTime());
   }
 
   /** Closes all clients, and makes the next connection validate the topics. */
@@ -227,6 +229,10 @@ final class KafkaClients {
     // Auto-created topics would get the brokers' default settings.
     properties.put("allow.auto.create.topics", "false");
     properties.put("default.api.timeout.ms", String.valueOf(BROKER_CONNECT_TIMEOUT_MS));
+    if (settings.executor()) {
+      // The leader's heartbeats end a fetch sooner, so hundreds of executors send no empty ones.
+      properties.putIfAbsent("fetch.max.wait.ms", String.valueOf(2 * settings.heartbeatMs()));
+    }
     return new KafkaConsumer<>(
         properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
