@@ -137,7 +137,7 @@ record OptionCheck(Cluster cluster, boolean guesses) {
         && !resource.config.promotable()) {
       warn(
           option,
-          NO_EFFECT + ", because the clone is not promotable",
+          "is not used, because the clone is not promotable",
           "set promotable=true, or remove it");
     } else {
       checkSpelling(option, Place.META);
