@@ -1,6 +1,7 @@
 package io.rulemaker.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -94,7 +95,9 @@ class ExecutorServiceTest {
       String yaml = Files.readString(node.config());
       Files.writeString(node.config(), yaml.replace(first.data() + "", node.data() + ""));
       Path socket = node.config().getParent().resolveSibling("node.sock");
-      Files.writeString(node.config(), "socket: " + socket + "\n", StandardOpenOption.APPEND);
+      // Concurrent tests can starve these services for longer than the default failure timeout.
+      String settings = "socket: " + socket + "\nloss-detection: 4s\n";
+      Files.writeString(node.config(), settings, StandardOpenOption.APPEND);
     }
     for (TestNode node : nodes.values()) {
       node.start();
@@ -164,7 +167,9 @@ class ExecutorServiceTest {
    * member.
    */
   private TestNode killLeader(TestNode host) throws Exception {
-    TestNode leader = nodes.get(host.state().leader());
+    Reply.State state = host.state();
+    assertNotNull(state, () -> nodes.values().stream().map(TestNode::logged).toList().toString());
+    TestNode leader = nodes.get(state.leader());
     TestNode other = nodes.get(leader.name.equals("v1") ? "v2" : "v1");
     String startedBefore = starts(host);
     leader.kill();
