@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
  * @param withOperations whether to list every resource with its recorded operations
  */
 public record HistorySection(View view, Page page, boolean withOperations) {
-  private static final int NOT_RUNNING = 7;
 
   public void write() {
     Cluster cluster = view.cluster();
@@ -124,7 +124,7 @@ public record HistorySection(View view, Page page, boolean withOperations) {
   private static List<Element> operations(Element history) {
     return history.children("lrm_rsc_op").stream()
         .filter(entry -> !task(entry).equals("notify"))
-        .filter(entry -> !task(entry).equals("probe") || exitCode(entry) != NOT_RUNNING)
+        .filter(entry -> !task(entry).equals("probe") || exitCode(entry) != ExitCode.NOT_RUNNING)
         .sorted(Comparator.comparing(HistorySection::position))
         .toList();
   }
