@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -17,14 +18,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
  * Writes the SBOM and the third-party notices of the packages. Fails if Maven's SBOM does not list
- * exactly the packaged jars, or if a license text is missing.
+ * exactly the packaged jars, or if the text of a library's license, or of a license that the {@code
+ * notices} directory names, is missing.
  *
  * <p>Arguments: Maven's SBOM, the {@code notices} directory, the output directory, the version of
  * the Java runtime, and the packaged jars.
@@ -33,6 +37,17 @@ class ThirdParty {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern LEGAL_FILE =
       Pattern.compile("(?i)(.*[/-])?((license|notice|copying)(\\.txt|\\.md)?|about\\.html)");
+
+  /** Matches the terms of the MIT and BSD licenses, as opposed to a notice that refers to them. */
+  private static final Pattern LICENSE_TERMS =
+      Pattern.compile("Permission is hereby granted|Redistribution and use in source");
+
+  /** Matches the name of a license that a notice refers to without quoting it. */
+  private static final Pattern LICENSE_NAME =
+      Pattern.compile("\\b(Apache|(GNU |Lesser |Affero )?\\w+ Public) License\\b");
+
+  /** The length of the part of a license text that contains its title, in characters. */
+  private static final int TITLE_LENGTH = 60;
 
   /** The group of the libraries that are unpacked into our own jars. */
   private static final String WEB_JARS = "org.webjars.npm";
@@ -43,8 +58,18 @@ class ThirdParty {
   /** The jars that each distinct license or notice text applies to. */
   private final Map<String, Set<String>> texts = new LinkedHashMap<>();
 
-  private ThirdParty(Path notices) {
+  /** The licenses that name no copyright holder, so that one copy is sufficient, by SPDX ID. */
+  private final Map<String, String> commonLicenses = new TreeMap<>();
+
+  private ThirdParty(Path notices) throws IOException {
     this.notices = notices;
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(notices.resolve("licenses"), "*.txt")) {
+      for (Path file : files) {
+        String id = file.getFileName().toString().replaceFirst("\\.txt$", "");
+        commonLicenses.put(id, Files.readString(file).stripTrailing());
+      }
+    }
   }
 
   public static void main(String[] args) throws Exception {
@@ -128,12 +153,15 @@ class ThirdParty {
     }
     Path supplement = notices.resolve(component.get("group").asText() + ".txt");
     if (Files.exists(supplement)) {
-      found.add(Files.readString(supplement));
+      found.add(readNotice(supplement));
     }
-    // The Apache License names no copyright holder, so the copy in another jar is sufficient.
     require(
-        !found.isEmpty() || isOurs(component) || licenses(component).contains("Apache-2.0"),
-        jar.getFileName() + " contains no license text: add it to " + supplement);
+        isOurs(component)
+            || licenses(component).stream().anyMatch(commonLicenses::containsKey)
+            || found.stream().anyMatch(text -> LICENSE_TERMS.matcher(oneLine(text)).find()),
+        "%s has no license text for %s: add it to %s or to %s"
+            .formatted(
+                jar.getFileName(), licenses(component), supplement, notices.resolve("licenses")));
     for (String text : found) {
       texts
           .computeIfAbsent(text.replace("\r", "").strip(), any -> new TreeSet<>())
@@ -141,15 +169,35 @@ class ThirdParty {
     }
   }
 
+  /** Reads a file of the notices directory, and fails if it names a license that has no text. */
+  private String readNotice(Path file) throws IOException {
+    String notice = Files.readString(file);
+    for (MatchResult name : LICENSE_NAME.matcher(oneLine(notice)).results().toList()) {
+      require(
+          commonLicenses.values().stream()
+              .anyMatch(text -> oneLine(text).substring(0, TITLE_LENGTH).contains(name.group())),
+          "%s names the %s, which has no text: add it to %s"
+              .formatted(file, name.group(), notices.resolve("licenses")));
+    }
+    return notice;
+  }
+
+  private static String oneLine(String text) {
+    return text.replaceAll("\\s+", " ");
+  }
+
   private String text(String runtimeVersion) throws IOException {
     StringBuilder all =
-        new StringBuilder(Files.readString(notices.resolve("header.txt")).formatted(runtimeVersion));
+        new StringBuilder(readNotice(notices.resolve("header.txt")).formatted(runtimeVersion));
     libraries.forEach(library -> all.append("\n  ").append(library));
-    String rule = "=".repeat(100);
-    texts.forEach(
-        (text, jars) ->
-            all.append("\n\n%s\n%s\n%s\n\n%s".formatted(rule, String.join("\n", jars), rule, text)));
+    texts.forEach((text, jars) -> all.append(section(String.join("\n", jars), text)));
+    commonLicenses.forEach((id, text) -> all.append(section(id, text)));
     return all + "\n";
+  }
+
+  private static String section(String title, String text) {
+    String rule = "=".repeat(100);
+    return "\n\n%s\n%s\n%s\n\n%s".formatted(rule, title, rule, text);
   }
 
   private static boolean isOurs(JsonNode component) {
