@@ -116,7 +116,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
   private Stack stackName;
 
   @Option(
-      names = "--failure-timeout",
+      names = "--loss-detection",
       paramLabel = "MS",
       description =
           "Set loss-detection, or Corosync's token timeout, in milliseconds (default: that of the"
@@ -171,10 +171,10 @@ final class LabBenchCommand extends TemporaryLabCommand {
     checks.onlyIf(safety || tools, "to the safety and tools benchmarks", "--runs");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
     checks.atLeast(1, "--runs", "--seconds", "--busy", "--brokers");
-    checks.between(FailureTimeout.MIN_MS, FailureTimeout.MAX_MS, "--failure-timeout");
+    checks.between(FailureTimeout.MIN_MS, FailureTimeout.MAX_MS, "--loss-detection");
     checkEvidence(evidence);
     List<SafetyFault> faults = faults();
-    checks.onlyIf(!tools, "to benchmarks other than tools", "--stack", "--failure-timeout");
+    checks.onlyIf(!tools, "to benchmarks other than tools", "--stack", "--loss-detection");
     requireLab(tools || stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
@@ -231,7 +231,7 @@ final class LabBenchCommand extends TemporaryLabCommand {
                 cluster.stack().name(),
                 failureTimeoutMs == null
                     ? "default timeouts"
-                    : "failure timeout " + failureTimeoutMs + " ms",
+                    : "loss detection time " + failureTimeoutMs + " ms",
                 plan.members().size(),
                 executors == 0 ? "" : " and " + executors + " executors"));
     return cluster;

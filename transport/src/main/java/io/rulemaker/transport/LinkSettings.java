@@ -24,7 +24,9 @@ public record LinkSettings(
 
   public static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
-  /** The minimum failure timeout. With a lower value, a busy host would appear to have failed. */
+  /**
+   * The minimum loss detection time. With a lower value, a busy host would appear to have failed.
+   */
   public static final int MIN_FAILURE_TIMEOUT_MS = 300;
 
   public LinkSettings {

@@ -31,12 +31,12 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KafkaLinkTests {
   /**
-   * The failure timeout while a test waits for a failure to be detected. It is shorter than the
+   * The loss detection time while a test waits for a failure to be detected. It is shorter than the
    * default to save time.
    */
   private static final int LOSS_DETECTION_MS = 2_000;
 
-  /** The failure timeout at all other times, so that a busy host causes no failure. */
+  /** The loss detection time at all other times, so that a busy host causes no failure. */
   private static final int LONG_TIMEOUT_MS = 15_000;
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ abstract class KafkaLinkTests {
     return peers.get(name);
   }
 
-  /** Sets the failure timeout of all members, including those that start later. */
+  /** Sets the loss detection time of all members, including those that start later. */
   private void setTimeout(int ms) throws Exception {
     timeoutMs = ms;
     setTimeout(ms, peers.values());
@@ -85,7 +85,7 @@ abstract class KafkaLinkTests {
     for (Peer node : nodes) {
       int mark = node.mark();
       node.sendCommand("timeout " + ms);
-      node.await(mark, ("TIMEOUT " + ms)::equals, "the new failure timeout");
+      node.await(mark, ("TIMEOUT " + ms)::equals, "the new loss detection time");
     }
   }
 

@@ -26,7 +26,7 @@ final class PeerGroup implements AutoCloseable {
    * Creates a group whose members have several addresses each, as in {@code host:port,host:port}.
    *
    * @param processes the members that run in their own processes
-   * @param timeoutMs the failure timeout
+   * @param timeoutMs the loss detection time
    */
   PeerGroup(TestKeys keys, int links, Set<String> processes, int timeoutMs) {
     this.timeoutMs = timeoutMs;

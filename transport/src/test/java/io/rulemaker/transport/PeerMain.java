@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /**
- * Runs a member, for tests. Arguments: its name, the key file, the failure timeout in ms, then
+ * Runs a member, for tests. Arguments: its name, the key file, the loss detection time in ms, then
  * {@code name=host:port,…} for each member. It prints each event with a timestamp in ms, and reads
  * commands from standard input: {@code send MEMBER TEXT}, {@code burst COUNT} (alternates
  * broadcasts and direct messages), {@code big MEMBER BYTES}, {@code lead true|false}, {@code

@@ -39,7 +39,7 @@ record Settings(Options options) {
   /** Returns how long to wait for a node's watchdog, in ms; 0 if watchdog fencing is inactive. */
   long watchdogWaitMs(WatchdogPromise promise, boolean witnessPair) {
     WatchdogOptions watchdog = watchdog();
-    // The node may already use a longer failure timeout than the one in its recorded promise.
+    // The node may already use a longer loss detection time than the one in its recorded promise.
     long leaseMs = FailureTimeout.configured(options.texts::get).map(FailureTimeout::ms).orElse(0L);
     long waitMs =
         Math.max(promise.extendedToLease(leaseMs).waitMs(witnessPair), watchdog.minWaitMs());

@@ -14,8 +14,9 @@ import java.util.stream.Collectors;
  * sufficient: a node is assumed to be reset only if it has reported an armed watchdog.
  *
  * @param deviceMs the timeout that the member's watchdog device confirmed
- * @param leaseMs the longest failure timeout that the member may still be using. If the configured
- *     timeout is reduced, the old value applies until the member acknowledges the change.
+ * @param leaseMs the longest loss detection time that the member may still be using. If the
+ *     configured timeout is reduced, the old value applies until the member acknowledges the
+ *     change.
  */
 public record WatchdogPromise(long deviceMs, long leaseMs) {
   /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
@@ -61,7 +62,7 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
     return Optional.of(new WatchdogPromise(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
   }
 
-  /** Returns a copy whose failure timeout is at least the given value, in ms. */
+  /** Returns a copy whose loss detection time is at least the given value, in ms. */
   public WatchdogPromise extendedToLease(long otherLeaseMs) {
     return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
   }

@@ -139,7 +139,7 @@ public sealed interface MemberMessage extends Message {
    * @param statusNumber the number of the last {@link StatusUpdate} in this term; 0 if none has
    *     been sent
    * @param fencingTargets the nodes being fenced, which must stop feeding their watchdogs
-   * @param leaseMs the cluster-wide failure timeout, which the receivers adopt
+   * @param leaseMs the cluster-wide loss detection time, which the receivers adopt
    * @param watchdogsReleased whether a committed configuration disables watchdog fencing
    */
   record Heartbeat(
@@ -156,7 +156,7 @@ public sealed interface MemberMessage extends Message {
       implements MemberMessage {
     public Heartbeat {
       if (!FailureTimeout.isValid(leaseMs)) {
-        throw new Require.InvalidFieldException("invalid failure timeout '" + leaseMs + "'");
+        throw new Require.InvalidFieldException("invalid loss detection time '" + leaseMs + "'");
       }
       Require.term(term, "term");
       followers = Require.all(followers, "followers");

@@ -173,6 +173,6 @@ public sealed interface MemberOutput {
    */
   record SaveMembers(Members members) implements MemberOutput {}
 
-  /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */
+  /** Applies a new cluster-wide loss detection time to the failure detector of the bus. */
   record SetFailureTimeout(FailureTimeout timeout) implements MemberOutput {}
 }

@@ -14,9 +14,9 @@ import java.util.Map;
  * @param cluster the cluster name
  * @param quorum how votes are counted, and the initial members until a configuration defines them
  * @param addresses the addresses of these members, by name; empty if the bus needs none
- * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
- *     It applies only while the cluster configuration sets no failure timeout.
- * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
+ * @param leaseMs the loss detection time from this node's own file, in ms; see {@link
+ *     FailureTimeout}. It applies only while the cluster configuration sets no loss detection time.
+ * @param minLeaseMs the shortest loss detection time that the bus supports, in ms
  * @param zone the time zone that this node records as leader if the configuration has none
  * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
  */

@@ -33,7 +33,7 @@ public interface Participant {
    */
   default void setWallOffsetMs(long offsetMs) {}
 
-  /** Returns the failure timeout that this node currently uses. */
+  /** Returns the loss detection time that this node currently uses. */
   default FailureTimeout failureTimeout() {
     return FailureTimeout.DEFAULT;
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that all nodes use the same failure timeout and that changing it online is safe. */
+/** Tests that all nodes use the same loss detection time and that changing it online is safe. */
 class FailureTimeoutTest {
   /** Three members with watchdogs; a is the leader, and db runs on c. */
   private final ScriptedCluster cluster = WatchdogClusters.three("c");

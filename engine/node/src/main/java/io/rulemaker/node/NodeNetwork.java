@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 /** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
 final class NodeNetwork implements ClusterLink.Listener {
   /**
-   * How long the witness may be silent before its connection is reopened, as a multiple of the
-   * failure timeout.
+   * How long the witness may be silent before its connection is reopened, as a multiple of the loss
+   * detection time.
    */
   private static final int WITNESS_RECONNECT_TIMEOUTS = 2;
 

@@ -329,7 +329,7 @@ public final class NodeService {
 
   private void sendStepHeartbeat() {
     // Cap the interval at the default, so that the timer does not fire too late after a long
-    // failure timeout is lowered.
+    // loss detection time is lowered.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
     timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();
@@ -337,7 +337,9 @@ public final class NodeService {
 
   private void useFailureTimeout(FailureTimeout timeout) {
     LOG.info(
-        "Using a failure timeout of {} (cluster property '{}')", timeout, FailureTimeout.PROPERTY);
+        "Using a loss detection time of {} (cluster property '{}')",
+        timeout,
+        FailureTimeout.PROPERTY);
     int configuredMs = config.lossDetectionMs();
     if (configuredMs != timeout.ms() && configuredMs != config.bus().lossDetectionMs()) {
       LOG.warn(

@@ -187,7 +187,9 @@ public final class Endpoint {
     return topology.usesBrokers() && (brokersDisconnected || topology.isIsolated(machine));
   }
 
-  /** Detects the loss of the brokers after the failure timeout, and no other change until then. */
+  /**
+   * Detects the loss of the brokers after the loss detection time, and no other change until then.
+   */
   void loseBrokers() {
     cancelPendingChanges();
     time.after(receiver.failureTimeoutMs(), this::checkBrokers);

@@ -81,8 +81,8 @@ public class RandomChoices {
   }
 
   /**
-   * Returns how long a member with the given failure timeout takes to detect an unresponsive peer,
-   * in ms.
+   * Returns how long a member with the given loss detection time takes to detect an unresponsive
+   * peer, in ms.
    */
   public long lossMs(long timeoutMs) {
     return timeoutMs * between(40, 95) / 100;

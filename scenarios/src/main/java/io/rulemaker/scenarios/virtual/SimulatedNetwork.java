@@ -47,7 +47,7 @@ public final class SimulatedNetwork {
     /** Returns whether the service is responsive. A paused process is not. */
     boolean responds();
 
-    /** Returns this service's failure timeout, in ms. */
+    /** Returns this service's loss detection time, in ms. */
     long failureTimeoutMs();
   }
 

@@ -199,7 +199,7 @@ public final class VirtualCluster {
     return watchdogs;
   }
 
-  /** Returns the longest failure timeout that a running service uses, in ms. */
+  /** Returns the longest loss detection time that a running service uses, in ms. */
   public long failureTimeoutMs() {
     return all().stream()
         .filter(SimulatedMachine::serves)

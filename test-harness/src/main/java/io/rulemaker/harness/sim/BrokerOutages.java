@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 /**
  * Injects outages of the Kafka brokers, and checks that they get no healthy node fenced.
  *
- * <p>A node cannot tell an outage from its own isolation. If the outage outlasts the failure
- * timeout, its watchdog or {@code no-quorum-policy=suicide} may therefore reset it. Only then may a
+ * <p>A node cannot tell an outage from its own isolation. If the outage outlasts the loss detection
+ * time, its watchdog or {@code no-quorum-policy=suicide} may therefore reset it. Only then may a
  * quorum fence it.
  */
 final class BrokerOutages implements Watcher {
@@ -81,7 +81,7 @@ final class BrokerOutages implements Watcher {
   /** Begins an outage of a random length, after which the machines reconnect one by one. */
   void inject() {
     FailureTimeout timeout = new FailureTimeout(cluster.failureTimeoutMs());
-    // Most of a member's timers expire within the first few failure timeouts.
+    // Most of a member's timers expire within the first few multiples of the loss detection time.
     int outageMs = random.between(100, random.percent(60) ? 5 * (int) timeout.ms() : MAX_OUTAGE_MS);
     boolean brief = outageMs <= timeout.ms() / 2;
     boolean losesData = !brief && random.percent(30);

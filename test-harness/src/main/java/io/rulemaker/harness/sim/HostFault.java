@@ -143,8 +143,8 @@ final class HostFault {
   }
 
   /**
-   * Isolates the host repeatedly. Each outage lasts up to five times the failure timeout, and the
-   * link then works for up to twenty times that timeout.
+   * Isolates the host repeatedly. Each outage lasts up to five times the loss detection time, and
+   * the link then works for up to twenty times that timeout.
    */
   private void flap() {
     int timeoutMs = (int) cluster.failureTimeoutMs();

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>In a <i>stability</i> run the core is healthy from the start, so no core member may be fenced
  * or stop a resource. In a <i>recovery</i> run all members suffer faults first, and only the core
  * members are repaired. In some runs, disk writes on the core members take about as long as the
- * failure timeout; the core must still provide service, but its members may be disrupted. The
+ * loss detection time; the core must still provide service, but its members may be disrupted. The
  * safety checkers are always active.
  */
 public final class LivenessRun {
@@ -195,8 +195,8 @@ public final class LivenessRun {
 
   /**
    * Returns the longest acceptable outage, in ms. It is the sum of 60 s for rebooting, startup and
-   * agents, 20 failure timeouts for elections, and twice the watchdog fencing delay, because a new
-   * leader restarts that delay.
+   * agents, 20 times the loss detection time for elections, and twice the watchdog fencing delay,
+   * because a new leader restarts that delay.
    */
   private long maxOutageMs() {
     long deviceMs =
@@ -209,7 +209,7 @@ public final class LivenessRun {
   }
 
   private String summary() {
-    return "%s run, %d members%s%s, fencing %s, failure timeout %s, core %s, %s"
+    return "%s run, %d members%s%s, fencing %s, loss detection time %s, core %s, %s"
         .formatted(
             recovery ? "recovery" : "stability",
             cluster.machines().size(),

@@ -247,7 +247,7 @@ final class RandomFaults {
     }
   }
 
-  /** Temporarily makes each decision take up to three times the failure timeout. */
+  /** Temporarily makes each decision take up to three times the loss detection time. */
   private void slowDownDecisions() {
     long ms = random.between(500, 3 * (int) cluster.failureTimeoutMs());
     log("world", "decisions take " + ms + " ms");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Generates random quorum settings and failure timeouts for simulated clusters. */
+/** Generates random quorum settings and loss detection times for simulated clusters. */
 final class RandomSettings {
   private RandomSettings() {}
 
@@ -28,12 +28,12 @@ final class RandomSettings {
         votes, twoNode, waitForAll, tieBreaker, null, windowMs, downscale);
   }
 
-  /** Returns a random initial failure timeout, which is the default 55% of the time. */
+  /** Returns a random initial loss detection time, which is the default 55% of the time. */
   static FailureTimeout initialTimeout(RandomChoices random) {
     return random.percent(55) ? FailureTimeout.DEFAULT : anyTimeout(random);
   }
 
-  /** Returns a random failure timeout between 0.5 and 10 seconds. */
+  /** Returns a random loss detection time between 0.5 and 10 seconds. */
   static FailureTimeout anyTimeout(RandomChoices random) {
     return new FailureTimeout(
         random.percent(15) ? random.between(5, 9) * 100L : random.between(1, 10) * 1_000L);

@@ -166,7 +166,7 @@ final class SimulatedOperator {
         state ->
             change(
                 state,
-                "failure timeout " + value,
+                "loss detection time " + value,
                 edit -> edit.property(FailureTimeout.PROPERTY, value)));
   }
 

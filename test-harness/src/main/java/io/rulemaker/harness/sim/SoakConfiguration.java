@@ -10,7 +10,7 @@ import java.util.List;
 
 /** The configurations between which a {@link SoakRun} alternates. */
 final class SoakConfiguration {
-  /** How long the executor waits for a leader: longer than the failure timeout when idle. */
+  /** How long the executor waits for a leader: longer than the loss detection time when idle. */
   static final long EXECUTOR_TIMEOUT_MS = 2 * FailureTimeout.MAX_MS;
 
   private static final String PERMANENT =
@@ -51,7 +51,7 @@ final class SoakConfiguration {
     return reset(current, FailureTimeout.DEFAULT, TEMPORARY.formatted(round));
   }
 
-  /** Returns the permanent resources, with a failure timeout that makes heartbeats rare. */
+  /** Returns the permanent resources, with a loss detection time that makes heartbeats rare. */
   static Element idle(Element current) {
     return reset(current, new FailureTimeout(FailureTimeout.MAX_MS), "");
   }

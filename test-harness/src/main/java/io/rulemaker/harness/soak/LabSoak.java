@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * alternates between leading and following.
  */
 public final class LabSoak {
-  /** The failure timeout. It is raised so that the test can share a small machine. */
+  /** The loss detection time. It is raised so that the test can share a small machine. */
   public static final long FAILURE_TIMEOUT_MS = 3_000;
 
   private static final long CONVERGENCE_LIMIT_MS = 120_000;

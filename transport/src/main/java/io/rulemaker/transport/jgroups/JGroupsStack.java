@@ -21,9 +21,9 @@ import org.jgroups.util.SocketFactory;
  * Builds the JGroups protocol stack, bottom to top, and sets its timeouts.
  *
  * <p>A process that dies closes its connections, and the transport suspects it immediately. A
- * silent member (frozen, powered off or isolated) is suspected after 70% of the failure timeout. A
- * suspected member is pinged once more, and is considered failed if it does not respond within 10%
- * of that timeout.
+ * silent member (frozen, powered off or isolated) is suspected after 70% of the loss detection
+ * time. A suspected member is pinged once more, and is considered failed if it does not respond
+ * within 10% of that timeout.
  */
 final class JGroupsStack {
   /**
@@ -107,7 +107,7 @@ final class JGroupsStack {
     return channel;
   }
 
-  /** Sets all timeouts that derive from the failure timeout, even on a connected channel. */
+  /** Sets all timeouts that derive from the loss detection time, even on a connected channel. */
   static void setFailureTimeout(JChannel channel, int lossDetectionMs) {
     ProtocolStack stack = channel.getProtocolStack();
     AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);

@@ -8,8 +8,8 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 
 /**
  * Reports a suspected member as soon as its verification has timed out. JGroups polls for that at
- * an interval that is fixed at startup, which delays every failover, and by far more than the
- * failure timeout once that has been lowered.
+ * an interval that is fixed at startup, which delays every failover, and by far more than the loss
+ * detection time once that has been lowered.
  */
 final class SuspectVerifier extends VERIFY_SUSPECT2 {
   SuspectVerifier() {

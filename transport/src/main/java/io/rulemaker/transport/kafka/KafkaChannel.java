@@ -165,7 +165,7 @@ public final class KafkaChannel implements MemberChannel {
     settings = settings.withFailureTimeoutMs(Math.max(ms, KafkaSettings.MIN_FAILURE_TIMEOUT_MS));
   }
 
-  /** Passes a changed failure timeout to the presence trackers and the heartbeat publisher. */
+  /** Passes a changed loss detection time to the presence trackers and the heartbeat publisher. */
   private void applySettings() {
     KafkaSettings current = settings;
     views.setFailureTimeoutMs(current.lossDetectionMs());
@@ -290,8 +290,9 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Sleeps with exponential backoff. The delay is capped at the failure timeout, because the other
-   * nodes wait only briefly for this one after an outage, or at 30 s if access was never granted.
+   * Sleeps with exponential backoff. The delay is capped at the loss detection time, because the
+   * other nodes wait only briefly for this one after an outage, or at 30 s if access was never
+   * granted.
    */
   private void backOff() {
     long longestMs = deniedAtStartup ? MAX_BACKOFF_MS : settings.lossDetectionMs();

@@ -35,7 +35,7 @@ public record KafkaSettings(
   public static final int DEFAULT_FAILURE_TIMEOUT_MS = 3_000;
 
   /**
-   * The minimum failure timeout. With a lower value, a broker pause would look like a member
+   * The minimum loss detection time. With a lower value, a broker pause would look like a member
    * failure.
    */
   public static final int MIN_FAILURE_TIMEOUT_MS = 1_000;
@@ -105,14 +105,14 @@ public record KafkaSettings(
 
   /**
    * Returns the heartbeat interval in ms, which is longer for executors because they are numerous.
-   * Raising the failure timeout above its default does not lengthen the interval, because other
+   * Raising the loss detection time above its default does not lengthen the interval, because other
    * nodes may still use the old timeout.
    */
   int heartbeatMs() {
     return Math.min(lossDetectionMs, DEFAULT_FAILURE_TIMEOUT_MS) / (executor ? 4 : 8);
   }
 
-  /** Returns these settings with another failure timeout, in ms. */
+  /** Returns these settings with another loss detection time, in ms. */
   KafkaSettings withFailureTimeoutMs(int ms) {
     return new KafkaSettings(node, cluster, brokers, client, replication, key, ms, executor);
   }

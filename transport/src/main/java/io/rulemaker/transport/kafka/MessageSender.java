@@ -82,7 +82,7 @@ final class MessageSender implements AutoCloseable {
     thread.start();
   }
 
-  /** Creates a producer that delivers records once and in order, within the failure timeout. */
+  /** Creates a producer that delivers records once and in order, within the loss detection time. */
   static Producer<byte[], byte[]> producer(KafkaSettings settings, Map<String, String> overrides) {
     Map<String, Object> properties = settings.common();
     properties.put("acks", "all");

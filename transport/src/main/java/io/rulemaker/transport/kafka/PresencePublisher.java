@@ -211,7 +211,7 @@ final class PresencePublisher implements AutoCloseable {
     producer.close(Duration.ZERO);
   }
 
-  /** Applies a new failure timeout. The producer keeps its request timeouts. */
+  /** Applies a new loss detection time. The producer keeps its request timeouts. */
   void setSettings(KafkaSettings changed) {
     settings = changed;
   }

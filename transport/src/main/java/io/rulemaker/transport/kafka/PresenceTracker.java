@@ -9,8 +9,8 @@ import java.util.Map;
 /**
  * Determines which nodes are present from their heartbeats. Time is measured by broker timestamps,
  * so a member that was paused and reads the heartbeats late reaches the same result as the other
- * members. A broker outage does not count toward a node's failure timeout, and neither does a grace
- * period for reconnecting afterwards.
+ * members. A broker outage does not count toward a node's loss detection time, and neither does a
+ * grace period for reconnecting afterwards.
  */
 final class PresenceTracker {
 
@@ -45,7 +45,7 @@ final class PresenceTracker {
     this.lossDetectionMs = lossDetectionMs;
   }
 
-  /** Changes the failure timeout. Raising it does not revive nodes that have already failed. */
+  /** Changes the loss detection time. Raising it does not revive nodes that have already failed. */
   void setFailureTimeoutMs(int ms) {
     if (ms > lossDetectionMs) {
       long lostAtMs = newestMs - lossDetectionMs;

@@ -74,7 +74,7 @@ final class RecordCipher {
 
   /**
    * Loads the algorithms and derives the members' secrets. Otherwise this slow work would count
-   * toward the failure timeout of the first messages.
+   * toward the loss detection time of the first messages.
    */
   void warmUp() {
     authenticator.deriveMemberSecrets();

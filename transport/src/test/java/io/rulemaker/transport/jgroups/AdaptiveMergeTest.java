@@ -92,7 +92,7 @@ class AdaptiveMergeTest {
 
   @AfterEach
   void tearDown() {
-    // A leaving member waits up to the failure timeout for the coordinator.
+    // A leaving member waits up to the loss detection time for the coordinator.
     nodes.forEach(node -> JGroupsStack.setFailureTimeout(node, LOSS_DETECTION_MS));
     nodes.forEach(JChannel::close);
   }

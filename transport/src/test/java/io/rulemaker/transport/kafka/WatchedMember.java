@@ -19,7 +19,9 @@ import org.slf4j.LoggerFactory;
  * An in-process member that records its log lines and the events that it reports to its service.
  */
 final class WatchedMember implements AutoCloseable {
-  /** The failure timeout. It is short because the tests spend most of their time waiting for it. */
+  /**
+   * The loss detection time. It is short because the tests spend most of their time waiting for it.
+   */
   static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
   private static final long TIMEOUT_MS = 60_000;
@@ -98,15 +100,16 @@ final class WatchedMember implements AutoCloseable {
   }
 
   /**
-   * Takes the leadership with a long failure timeout. The leader's producer must connect, log in
-   * and find its coordinator within that timeout, which a busy host cannot do in the default one.
+   * Takes the leadership with a long loss detection time. The leader's producer must connect, log
+   * in and find its coordinator within that timeout, which a busy host cannot do in the default
+   * one.
    */
   void lead() {
     channel.setFailureTimeout((int) TIMEOUT_MS);
     channel.lead(true);
   }
 
-  /** Gives up the leadership and restores the short failure timeout. */
+  /** Gives up the leadership and restores the short loss detection time. */
   void follow() {
     channel.lead(false);
     channel.setFailureTimeout(DEFAULT_FAILURE_TIMEOUT_MS);

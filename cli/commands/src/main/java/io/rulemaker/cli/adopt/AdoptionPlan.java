@@ -67,7 +67,7 @@ public final class AdoptionPlan {
     long nearestMs = Math.max(FailureTimeout.MIN_MS, Math.min(FailureTimeout.MAX_MS, ms));
     if (nearestMs != ms) {
       findings.block(
-          "the failure timeout of %dms is out of range: specify %dms to %dms"
+          "the loss detection time of %dms is out of range: specify %dms to %dms"
               .formatted(ms, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
     }
     return new FailureTimeout(nearestMs);

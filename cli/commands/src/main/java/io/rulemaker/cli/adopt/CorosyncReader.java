@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Reads members, failure timeout and quorum from {@code corosync.conf}; see corosync.conf(5). */
+/**
+ * Reads members, loss detection time and quorum from {@code corosync.conf}; see corosync.conf(5).
+ */
 final class CorosyncReader {
   private static final long DEFAULT_TOKEN_MS = 3_000;
   private static final long DEFAULT_TOKEN_COEFFICIENT_MS = 650;

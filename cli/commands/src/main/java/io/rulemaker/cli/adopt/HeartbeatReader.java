@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads members, failure timeout and watchdog from Heartbeat's {@code ha.cf}. */
+/** Reads members, loss detection time and watchdog from Heartbeat's {@code ha.cf}. */
 final class HeartbeatReader {
   private static final long DEFAULT_DEADTIME_MS = 30_000;
 

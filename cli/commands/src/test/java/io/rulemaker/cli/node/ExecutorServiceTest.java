@@ -95,7 +95,7 @@ class ExecutorServiceTest {
       String yaml = Files.readString(node.config());
       Files.writeString(node.config(), yaml.replace(first.data() + "", node.data() + ""));
       Path socket = node.config().getParent().resolveSibling("node.sock");
-      // Concurrent tests can starve these services for longer than the default failure timeout.
+      // Concurrent tests can starve these services for longer than the default loss detection time.
       String settings = "socket: " + socket + "\nloss-detection: 4s\n";
       Files.writeString(node.config(), settings, StandardOpenOption.APPEND);
     }

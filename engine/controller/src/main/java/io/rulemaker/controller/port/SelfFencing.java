@@ -7,7 +7,7 @@ import io.rulemaker.scheduler.config.FailureTimeout;
  *
  * @param mode whether other nodes may rely on a watchdog reset
  * @param standing whether a leader with quorum considers this node active
- * @param timeout the failure timeout that this node uses
+ * @param timeout the loss detection time that this node uses
  */
 public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) {
   /** The value for a node that never promises to self-fence. */

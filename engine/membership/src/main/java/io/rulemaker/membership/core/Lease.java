@@ -4,9 +4,9 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scheduler.config.FailureTimeout;
 
 /**
- * The failure timeout that this node uses. A leader takes it from the committed configuration, and
- * every other node takes it from its leader's heartbeats, so that a partition always uses a single
- * value.
+ * The loss detection time that this node uses. A leader takes it from the committed configuration,
+ * and every other node takes it from its leader's heartbeats, so that a partition always uses a
+ * single value.
  */
 public final class Lease {
   private final Outbox out;
@@ -14,7 +14,7 @@ public final class Lease {
   private FailureTimeout previous;
   private long changedMs = Long.MIN_VALUE / 2;
 
-  /** Creates a lease with the failure timeout that applies until this node has a leader. */
+  /** Creates a lease with the loss detection time that applies until this node has a leader. */
   public Lease(Outbox out, FailureTimeout initial) {
     this.out = out;
     this.current = initial;
@@ -25,7 +25,9 @@ public final class Lease {
     return current;
   }
 
-  /** Sets the failure timeout. If the value has changed, requests that the bus be reconfigured. */
+  /**
+   * Sets the loss detection time. If the value has changed, requests that the bus be reconfigured.
+   */
   public void use(FailureTimeout timeout, long nowMs) {
     if (!timeout.equals(current)) {
       previous = current;
@@ -41,7 +43,7 @@ public final class Lease {
   }
 
   /**
-   * Returns the interval between heartbeats, in ms. After the failure timeout is raised, the
+   * Returns the interval between heartbeats, in ms. After the loss detection time is raised, the
    * shorter interval stays in use for twice the old timeout. Otherwise a follower that missed the
    * heartbeat with the new value would time out.
    */

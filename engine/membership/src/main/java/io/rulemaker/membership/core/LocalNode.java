@@ -5,7 +5,7 @@ import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.FailureTimeout;
 
-/** This node's identity, the time of the current step, and the failure timeout. */
+/** This node's identity, the time of the current step, and the loss detection time. */
 public final class LocalNode {
   private static final long DEFAULT_DEADTIME_MS = 20_000;
 
@@ -18,7 +18,7 @@ public final class LocalNode {
   /** The monotonic time of the first step, in ms; negative before that step. */
   private long startedMs = -1;
 
-  /** Creates the local node, taking the initial failure timeout from the stored CIB. */
+  /** Creates the local node, taking the initial loss detection time from the stored CIB. */
   public LocalNode(MemberSettings settings, Outbox out, Element cib) {
     this.settings = settings;
     this.lease = new Lease(out, failureTimeout(cib));
@@ -70,7 +70,7 @@ public final class LocalNode {
     return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
 
-  /** Returns the failure timeout set in a CIB, or that of node.yaml if the CIB sets none. */
+  /** Returns the loss detection time set in a CIB, or that of node.yaml if the CIB sets none. */
   public FailureTimeout failureTimeout(Element cib) {
     return FailureTimeout.configured(options(cib)::value)
         .orElse(new FailureTimeout(settings.leaseMs()));

@@ -48,8 +48,8 @@ public final class WitnessVote {
   private long grantedAtMs;
 
   /**
-   * The lease duration that the witness granted, in ms. The failure timeout may have changed since
-   * then.
+   * The lease duration that the witness granted, in ms. The loss detection time may have changed
+   * since then.
    */
   private long grantedLeaseMs;
 

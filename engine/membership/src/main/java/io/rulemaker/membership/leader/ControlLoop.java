@@ -236,8 +236,8 @@ public final class ControlLoop {
   }
 
   /**
-   * Switches to the configured failure timeout. The controller must receive the new configuration
-   * first, because it derives watchdog wait times from the failure timeout.
+   * Switches to the configured loss detection time. The controller must receive the new
+   * configuration first, because it derives watchdog wait times from the loss detection time.
    */
   private void applyFailureTimeout() {
     FailureTimeout timeout = self.failureTimeout(control.cib());

@@ -147,7 +147,7 @@ final class Role {
       case Timers.RECOVERY -> recovery.announce();
       case Timers.CONFIRM_LEASE -> {
         if (leader != null && leader.handleLeaseTimeout()) {
-          stepDown.resign("no quorum of members responded within the failure timeout");
+          stepDown.resign("no quorum of members responded within the loss detection time");
         }
       }
       case Timers.LEAVE_REQUEST -> {

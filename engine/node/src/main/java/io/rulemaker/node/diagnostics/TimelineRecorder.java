@@ -90,7 +90,7 @@ public final class TimelineRecorder implements AutoCloseable {
     void onIncident(Incident incident);
   }
 
-  /** Creates a recorder that stores incidents in a directory; the failure timeout is in ms. */
+  /** Creates a recorder that stores incidents in a directory; the loss detection time is in ms. */
   public TimelineRecorder(
       Path directory,
       long detectionMs,

@@ -3,8 +3,8 @@ package io.rulemaker.node.safety;
 import io.rulemaker.scheduler.config.FailureTimeout;
 
 /**
- * Detects a disk whose writes take longer than the failure timeout. Elections cannot distinguish a
- * member with such a disk from one that has failed.
+ * Detects a disk whose writes take longer than the loss detection time. Elections cannot
+ * distinguish a member with such a disk from one that has failed.
  */
 final class SlowDiskDetector {
   /** How many successive writes must be slow, so that a single spike raises no warning. */

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The cluster-wide failure timeout: how long a node may be silent before the other nodes consider
- * it lost. Heartbeat, witness and watchdog timings are derived from it.
+ * The cluster-wide loss detection time: how long a node may be silent before the other nodes
+ * consider it lost. Heartbeat, witness and watchdog timings are derived from it.
  *
  * @param ms the timeout in ms, which is also the duration of the leader's lease
  */
@@ -39,8 +39,8 @@ public record FailureTimeout(long ms) {
 
   /**
    * How long the slowest election lasts after a follower's lease has expired, as a multiple of the
-   * failure timeout. Counted from the last heartbeat, one timeout earlier, it takes three witness
-   * leases: one for the previous leader's vote to expire, and two for voting.
+   * loss detection time. Counted from the last heartbeat, one timeout earlier, it takes three
+   * witness leases: one for the previous leader's vote to expire, and two for voting.
    */
   private static final int ELECTION_LEASES = 5;
 
@@ -70,8 +70,8 @@ public record FailureTimeout(long ms) {
   }
 
   /**
-   * Returns how long a witness's vote remains valid, in ms. The period is twice the failure timeout
-   * to allow for a distant witness.
+   * Returns how long a witness's vote remains valid, in ms. The period is twice the loss detection
+   * time to allow for a distant witness.
    */
   public long witnessLeaseMs() {
     return 2 * ms;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds invalid or unsafe settings of the failure timeout, watchdog fencing and {@code
+ * Finds invalid or unsafe settings of the loss detection time, watchdog fencing and {@code
  * no-quorum-policy}. {@code verify} reports them; the leader and {@code replay} reject a
  * configuration with errors.
  */
@@ -36,7 +36,7 @@ public final class TimeoutCheck {
   /**
    * Returns the errors and warnings of a CIB.
    *
-   * @param minMs the shortest failure timeout that the cluster's transport supports, in ms
+   * @param minMs the shortest loss detection time that the cluster's transport supports, in ms
    */
   public static List<Problem> problems(Element cib, long minMs) {
     Element configuration = cib.child("configuration");

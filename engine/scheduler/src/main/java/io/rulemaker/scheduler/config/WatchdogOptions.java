@@ -10,7 +10,9 @@ import java.util.function.UnaryOperator;
  * @param properties returns the value of a cluster property, or null if it is not set
  */
 public record WatchdogOptions(UnaryOperator<String> properties) {
-  /** The transient node attribute that holds a member's watchdog timeout and failure timeout. */
+  /**
+   * The transient node attribute that holds a member's watchdog timeout and loss detection time.
+   */
   public static final String PROMISE_ATTRIBUTE = "watchdog-ms";
 
   /** The property that enables watchdog fencing. */

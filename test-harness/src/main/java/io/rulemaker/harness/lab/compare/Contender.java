@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A product with its failure timeout. */
+/** A product with its loss detection time. */
 enum Contender {
   RULEMAKER(Product.RULEMAKER, "defaults (1 s)", null),
   RULEMAKER_LAN(Product.RULEMAKER, "LAN profile (" + Timeouts.LAN_LABEL + ")", Timeouts.LAN),
@@ -28,7 +28,7 @@ enum Contender {
     }
   }
 
-  /** Rulemaker's failure timeouts, to which the peers are tuned. */
+  /** Rulemaker's loss detection times, to which the peers are tuned. */
   private static final class Timeouts {
     static final Duration DEFAULT = Duration.ofSeconds(1);
 
@@ -48,7 +48,7 @@ enum Contender {
     this.failureTimeout = failureTimeout;
   }
 
-  /** Returns the failure timeout; empty for the product's default. */
+  /** Returns the loss detection time; empty for the product's default. */
   Optional<Duration> failureTimeout() {
     return Optional.ofNullable(failureTimeout);
   }

@@ -12,10 +12,12 @@ import java.util.List;
 
 /** Measures a cluster with many resources. Each run has a new lab; see {@link ScaleRun}. */
 record ScaleBenchmark(ScaleCase size, Contender contender) implements Benchmark {
-  /** The failure timeout of both stacks, which is Corosync's default for two nodes. */
+  /** The loss detection time of both stacks, which is Corosync's default for two nodes. */
   private static final Duration FAILURE_TIMEOUT = Duration.ofSeconds(3);
 
-  /** The failure timeout for more than three nodes, which is about Corosync's default for 16. */
+  /**
+   * The loss detection time for more than three nodes, which is about Corosync's default for 16.
+   */
   private static final Duration LARGE_FAILURE_TIMEOUT = Duration.ofSeconds(12);
 
   /** The approximate size of a resource's configuration, or of its history on one node. */

@@ -12,7 +12,7 @@ public enum Fault {
   POWER_LOSS,
   /** The members cannot reach each other; both still reach the clients, storage and witness. */
   PARTITION,
-  /** The link goes down three times, each time for 0.5 to 2 times the failure timeout. */
+  /** The link goes down three times, each time for 0.5 to 2 times the loss detection time. */
   FLAPPING_LINK,
   /** The cluster service is stopped by SIGSTOP, while its resources keep running. */
   FROZEN_SERVICE;

@@ -30,8 +30,8 @@ class EveryBusTest {
   private static final String PAGE = "http://192.168.1.26/";
 
   /**
-   * A leader steps down if the broker does not respond within the failure timeout. The real-time
-   * services of a concurrent lab can keep the broker from running for several seconds.
+   * A leader steps down if the broker does not respond within the loss detection time. The
+   * real-time services of a concurrent lab can keep the broker from running for several seconds.
    */
   private static final Duration KAFKA_TIMEOUT = Duration.ofSeconds(10);
 

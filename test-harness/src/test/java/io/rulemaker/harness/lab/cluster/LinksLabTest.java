@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests hosts with two network links: a host is considered failed only when both links are down.
  */
-@Tag("long") // Another lab on the same cores can delay heartbeats beyond the failure timeout.
+@Tag("long") // Another lab on the same cores can delay heartbeats beyond the loss detection time.
 class LinksLabTest {
   private static LiveCluster cluster;
 

@@ -55,9 +55,9 @@ final class LiveCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster with a long failure timeout, for tests that are not about failure detection.
-   * Concurrent labs run more real-time services than the machine has cores, and can delay each
-   * other's heartbeats.
+   * Starts a cluster with a long loss detection time, for tests that are not about failure
+   * detection. Concurrent labs run more real-time services than the machine has cores, and can
+   * delay each other's heartbeats.
    */
   static LiveCluster startWithLongTimeout(String name, List<LabHost> hosts, String... programs)
       throws LabException {

@@ -85,7 +85,7 @@ public final class WatchdogPromises {
   }
 
   public Optional<Event> recordResponse(String node, HeartbeatResponse response) {
-    // Accept a promise only if the heartbeat was sent after the last change of the failure timeout.
+    // Accept a promise only if the heartbeat was sent after the last change of loss-detection.
     // An earlier promise may be based on the previous timeout.
     boolean current = response.sentMs() > self.lease().changedMs() || response.watchdogMs() == 0;
     return current ? recordPromise(node, response.watchdogMs()) : Optional.empty();
@@ -96,7 +96,7 @@ public final class WatchdogPromises {
   }
 
   /**
-   * Extends all promises to cover the failure timeout that the leader currently announces.
+   * Extends all promises to cover the loss detection time that the leader currently announces.
    *
    * @return the members for which the caller must call {@link #extendInStatus}
    */

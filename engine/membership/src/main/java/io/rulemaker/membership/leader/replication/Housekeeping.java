@@ -71,8 +71,8 @@ public final class Housekeeping {
     complete(configuration, members, armed, self.settings().cluster(), self.settings().zone());
     FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
     if (!own.equals(FailureTimeout.DEFAULT)) {
-      // Store this node's failure timeout in the configuration, so that the value stays the same
-      // after a leader change.
+      // Store this node's loss detection time in the configuration, so that the value stays the
+      // same after a leader change.
       property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
     }
     addExecutors(configuration);
