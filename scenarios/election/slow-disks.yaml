@@ -1,4 +1,4 @@
-title: An election succeeds when every write takes longer than the failure timeout
+title: An election succeeds when every write takes longer than the loss detection time
 cluster: |
   node 1: n1
   node 2: n2

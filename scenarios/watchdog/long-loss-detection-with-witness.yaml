@@ -1,4 +1,4 @@
-title: With a long failure timeout, the survivor is not reset while it waits for the witness's vote
+title: With a long loss detection time, the survivor is not reset while it waits for the witness's vote
 cluster: |
   node 1: n1
   node 2: n2

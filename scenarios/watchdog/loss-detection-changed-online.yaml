@@ -1,4 +1,4 @@
-title: The failure timeout changes online, and the wait for a watchdog follows it
+title: The loss detection time changes online, and the wait for a watchdog follows it
 cluster: three.crm
 steps:
   - step: raise the timeout

@@ -377,7 +377,7 @@ inline power_off(n) {
   runs_on = (runs_on == n -> NOBODY : runs_on)
 }
 
-/* The resource survives a restart of the service. A boot takes longer than the failure timeout. */
+/* The resource survives a restart of the service. A boot takes longer than the loss detection time. */
 inline restart(n) {
   restarts < RESTARTS && (MEMBERS == 2 || (n == 1 && member[n].off)) ->
   printf("%d restarts\n", n);
