@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,15 @@ class PerformancePageTest {
     for (Map.Entry<Path, String> file : page.generate().entrySet()) {
       assertEquals(file.getValue(), Files.readString(file.getKey()), file.getKey().toString());
     }
+  }
+
+  @Test
+  void pageHasAtMost1500WordsBesideItsGeneratedTables() throws IOException {
+    String text =
+        Files.readString(Path.of("../docs/design/performance.md"))
+            .replaceAll("(?s)<!-- generated: .*?<!-- end -->", "");
+    long words = Pattern.compile("\\S+").matcher(text).results().count();
+    assertTrue(words <= 1_500, words + " words: remove the least important measurements");
   }
 
   @Test
