@@ -5,7 +5,6 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
-import io.rulemaker.tools.common.ToolOutput;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,7 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code attrd_updater}: reads and changes transient attributes in the running cluster. */
 @CommandLine.Command(description = "Read and change transient node attributes.")
 public final class AttrdUpdater extends Tool {
-  @Mixin private final OutputOptions format = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
       names = {"-n", "--name"},
@@ -88,11 +87,6 @@ public final class AttrdUpdater extends Tool {
       names = {"-V", "--verbose", "-q", "--quiet"},
       description = "Accepted for compatibility; there is no debug output.")
   boolean[] verbosity;
-
-  @Override
-  protected ToolOutput openOutput() {
-    return format.open(call);
-  }
 
   @Override
   protected ExitStatus run() {

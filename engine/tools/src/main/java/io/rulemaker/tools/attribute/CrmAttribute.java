@@ -5,7 +5,6 @@ import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.OptionalValue;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.ToolException;
-import io.rulemaker.tools.common.ToolOutput;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code crm_attribute}: reads and changes cluster options, defaults and node attributes. */
 @CommandLine.Command(description = "Read and change cluster options and node attributes.")
 public final class CrmAttribute extends AttributeTool {
-  @Mixin private final OutputOptions format = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
       names = {"-P", "--pattern"},
@@ -84,11 +83,6 @@ public final class CrmAttribute extends AttributeTool {
   void utilization(boolean selected) {
     utilization = true;
     lifetime = "forever";
-  }
-
-  @Override
-  protected ToolOutput openOutput() {
-    return format.open(call);
   }
 
   @Override

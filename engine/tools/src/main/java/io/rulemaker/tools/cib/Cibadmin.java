@@ -27,6 +27,12 @@ public final class Cibadmin extends Tool {
 
   private Element input;
 
+  public Cibadmin() {
+    for (Operation each : Operation.values()) {
+      commands.add(each.syntax, each.description, none -> options.operation = each);
+    }
+  }
+
   @Override
   protected CommandLine parser() {
     return super.parser().setAbbreviatedOptionsAllowed(true);
@@ -51,11 +57,11 @@ public final class Cibadmin extends Tool {
   }
 
   private void checkOptions() {
-    Operation operation = options.operation;
-    if (operation == null || (options.schema != null && operation != Operation.EMPTY)) {
+    if (!commands.run() || (options.schema != null && options.operation != Operation.EMPTY)) {
       throw ExitStatus.USAGE.exception(
           "Specify one command and no other arguments; see 'cibadmin --help'.");
     }
+    Operation operation = options.operation;
     if (!options.force
         && Set.of(Operation.ERASE, Operation.DELETE_ALL, Operation.UPGRADE).contains(operation)) {
       throw ExitStatus.UNSAFE.exception(CrmShadow.DANGEROUS);

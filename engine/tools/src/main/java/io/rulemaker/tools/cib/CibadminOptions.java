@@ -6,19 +6,31 @@ import picocli.CommandLine.Parameters;
 /** The command line of {@code cibadmin}. If several commands are given, the last one applies. */
 final class CibadminOptions {
   enum Operation {
-    QUERY,
-    CREATE,
-    MODIFY,
-    REPLACE,
-    DELETE,
-    DELETE_ALL,
-    PATCH,
-    ERASE,
-    BUMP,
-    UPGRADE,
-    EMPTY,
-    DIGEST,
-    VERSIONED_DIGEST
+    QUERY("-Q --query", "Print the CIB or a part of it."),
+    CREATE("-C --create", "Add the objects in the input XML to the CIB. They must not exist yet."),
+    MODIFY("-M --modify", "Merge the input XML into an existing object."),
+    REPLACE("-R --replace", "Replace an object, a section or the whole CIB with the input XML."),
+    DELETE("-D --delete", "Delete the first element that matches the input XML or --xpath."),
+    DELETE_ALL("-d --delete-all", "Delete every element that matches --xpath."),
+    PATCH("-P --patch", "Apply a patch created by crm_diff."),
+    ERASE("-E --erase", "Delete the whole configuration."),
+    BUMP("-B --bump", "Increment the epoch of a CIB file."),
+    UPGRADE("-u --upgrade", "Convert a CIB file to the newest schema."),
+    EMPTY("-a --empty", "Print an empty CIB."),
+    DIGEST(
+        "-5 --md5-sum",
+        "Print the MD5 digest of the input XML, in the form used for CIB files on disk."),
+    VERSIONED_DIGEST(
+        "-6 --md5-sum-versioned",
+        "Print the MD5 digest of the input XML, in the form used in patches.");
+
+    final String syntax;
+    final String description;
+
+    Operation(String syntax, String description) {
+      this.syntax = syntax;
+      this.description = description;
+    }
   }
 
   Operation operation;
@@ -115,96 +127,4 @@ final class CibadminOptions {
       paramLabel = "SCHEMA",
       description = "With --empty, the schema version of the generated CIB.")
   String schema;
-
-  @Option(
-      names = {"-Q", "--query"},
-      description = "Print the CIB or a part of it.")
-  void query(boolean given) {
-    operation = Operation.QUERY;
-  }
-
-  @Option(
-      names = {"-C", "--create"},
-      description = "Add the objects in the input XML to the CIB. They must not exist yet.")
-  void create(boolean given) {
-    operation = Operation.CREATE;
-  }
-
-  @Option(
-      names = {"-M", "--modify"},
-      description = "Merge the input XML into an existing object.")
-  void modify(boolean given) {
-    operation = Operation.MODIFY;
-  }
-
-  @Option(
-      names = {"-R", "--replace"},
-      description = "Replace an object, a section or the whole CIB with the input XML.")
-  void replace(boolean given) {
-    operation = Operation.REPLACE;
-  }
-
-  @Option(
-      names = {"-D", "--delete"},
-      description = "Delete the first element that matches the input XML or --xpath.")
-  void delete(boolean given) {
-    operation = Operation.DELETE;
-  }
-
-  @Option(
-      names = {"-d", "--delete-all"},
-      description = "Delete every element that matches --xpath.")
-  void deleteAll(boolean given) {
-    operation = Operation.DELETE_ALL;
-  }
-
-  @Option(
-      names = {"-P", "--patch"},
-      description = "Apply a patch created by crm_diff.")
-  void patch(boolean given) {
-    operation = Operation.PATCH;
-  }
-
-  @Option(
-      names = {"-E", "--erase"},
-      description = "Delete the whole configuration.")
-  void erase(boolean given) {
-    operation = Operation.ERASE;
-  }
-
-  @Option(
-      names = {"-B", "--bump"},
-      description = "Increment the epoch of a CIB file.")
-  void bump(boolean given) {
-    operation = Operation.BUMP;
-  }
-
-  @Option(
-      names = {"-u", "--upgrade"},
-      description = "Convert a CIB file to the newest schema.")
-  void upgrade(boolean given) {
-    operation = Operation.UPGRADE;
-  }
-
-  @Option(
-      names = {"-a", "--empty"},
-      description = "Print an empty CIB.")
-  void empty(boolean given) {
-    operation = Operation.EMPTY;
-  }
-
-  @Option(
-      names = {"-5", "--md5-sum"},
-      description =
-          "Print the MD5 digest of the input XML, in the form used for CIB files on disk.")
-  void digest(boolean given) {
-    operation = Operation.DIGEST;
-  }
-
-  @Option(
-      names = {"-6", "--md5-sum-versioned"},
-      description = "Print the MD5 digest of the input XML, in the form used in patches.")
-  void versionedDigest(boolean given) {
-    operation = Operation.VERSIONED_DIGEST;
-  }
 }

@@ -4,7 +4,6 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
-import io.rulemaker.tools.common.ToolOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,7 +18,7 @@ public final class CrmError extends Tool {
   /** Codes above this value are legacy return codes; those below it are system error numbers. */
   private static final int LEGACY_BASE = 200;
 
-  @Mixin private final OutputOptions outputOptions = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
       names = {"-n", "--name"},
@@ -50,11 +49,6 @@ public final class CrmError extends Tool {
   private List<String> numbers = new ArrayList<>();
 
   private record Code(int number, String name, String description) {}
-
-  @Override
-  protected ToolOutput openOutput() {
-    return outputOptions.open(call);
-  }
 
   @Override
   protected ExitStatus run() {

@@ -11,7 +11,6 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
-import io.rulemaker.tools.common.ToolOutput;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Option;
 
 /** {@code crm_rule}: reports whether rules with a date expression are in effect. */
 public final class CrmRule extends Tool {
-  @Mixin private final OutputOptions outputOptions = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
       names = {"-c", "--check"},
@@ -49,11 +48,6 @@ public final class CrmRule extends Tool {
       names = {"-V", "--verbose"},
       description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
-
-  @Override
-  protected ToolOutput openOutput() {
-    return outputOptions.open(call);
-  }
 
   @Override
   protected ExitStatus run() {

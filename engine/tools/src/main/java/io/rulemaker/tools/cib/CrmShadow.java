@@ -24,17 +24,27 @@ public final class CrmShadow extends Tool {
   static final String DANGEROUS = "The supplied command is considered dangerous." + NEEDS_FORCE;
 
   private enum Operation {
-    WHICH,
-    FILE,
-    DISPLAY,
-    DIFF,
-    EDIT,
-    CREATE,
-    CREATE_EMPTY,
-    RESET,
-    SWITCH,
-    COMMIT,
-    DELETE
+    WHICH("-w --which", "Print the name of the active shadow CIB."),
+    FILE("-F --file", "Print the file path of the active shadow CIB."),
+    DISPLAY("-p --display", "Print the contents of the active shadow CIB."),
+    DIFF("-d --diff", "Print the differences between the active shadow CIB and the cluster's CIB."),
+    EDIT("-E --edit", "Open the active shadow CIB in $EDITOR."),
+    CREATE("-c --create NAME", "Create a shadow CIB as a copy of the cluster's CIB."),
+    CREATE_EMPTY("-e --create-empty NAME", "Create an empty shadow CIB."),
+    RESET(
+        "-r --reset NAME",
+        "Discard the changes in a shadow CIB by copying the cluster's CIB again."),
+    SWITCH("-s --switch NAME", "Make this shadow CIB the active one."),
+    COMMIT("-C --commit NAME", "Apply the configuration of a shadow CIB to the cluster."),
+    DELETE("-D --delete NAME", "Delete a shadow CIB.");
+
+    private final String syntax;
+    private final String description;
+
+    Operation(String syntax, String description) {
+      this.syntax = syntax;
+      this.description = description;
+    }
   }
 
   private Operation operation;
@@ -68,87 +78,10 @@ public final class CrmShadow extends Tool {
       description = "Accepted for compatibility; there is no debug output.")
   private boolean[] verbose;
 
-  @Option(
-      names = {"-w", "--which"},
-      description = "Print the name of the active shadow CIB.")
-  void selectWhich(boolean given) {
-    select(Operation.WHICH, null);
-  }
-
-  @Option(
-      names = {"-F", "--file"},
-      description = "Print the file path of the active shadow CIB.")
-  void selectFile(boolean given) {
-    select(Operation.FILE, null);
-  }
-
-  @Option(
-      names = {"-p", "--display"},
-      description = "Print the contents of the active shadow CIB.")
-  void selectDisplay(boolean given) {
-    select(Operation.DISPLAY, null);
-  }
-
-  @Option(
-      names = {"-d", "--diff"},
-      description = "Print the differences between the active shadow CIB and the cluster's CIB.")
-  void selectDiff(boolean given) {
-    select(Operation.DIFF, null);
-  }
-
-  @Option(
-      names = {"-E", "--edit"},
-      description = "Open the active shadow CIB in $EDITOR.")
-  void selectEdit(boolean given) {
-    select(Operation.EDIT, null);
-  }
-
-  @Option(
-      names = {"-c", "--create"},
-      paramLabel = "NAME",
-      description = "Create a shadow CIB as a copy of the cluster's CIB.")
-  void selectCreate(String shadow) {
-    select(Operation.CREATE, shadow);
-  }
-
-  @Option(
-      names = {"-e", "--create-empty"},
-      paramLabel = "NAME",
-      description = "Create an empty shadow CIB.")
-  void selectCreateEmpty(String shadow) {
-    select(Operation.CREATE_EMPTY, shadow);
-  }
-
-  @Option(
-      names = {"-r", "--reset"},
-      paramLabel = "NAME",
-      description = "Discard the changes in a shadow CIB by copying the cluster's CIB again.")
-  void selectReset(String shadow) {
-    select(Operation.RESET, shadow);
-  }
-
-  @Option(
-      names = {"-s", "--switch"},
-      paramLabel = "NAME",
-      description = "Make this shadow CIB the active one.")
-  void selectSwitch(String shadow) {
-    select(Operation.SWITCH, shadow);
-  }
-
-  @Option(
-      names = {"-C", "--commit"},
-      paramLabel = "NAME",
-      description = "Apply the configuration of a shadow CIB to the cluster.")
-  void selectCommit(String shadow) {
-    select(Operation.COMMIT, shadow);
-  }
-
-  @Option(
-      names = {"-D", "--delete"},
-      paramLabel = "NAME",
-      description = "Delete a shadow CIB.")
-  void selectDelete(String shadow) {
-    select(Operation.DELETE, shadow);
+  public CrmShadow() {
+    for (Operation each : Operation.values()) {
+      commands.add(each.syntax, each.description, shadow -> select(each, shadow));
+    }
   }
 
   private void select(Operation selected, String shadow) {
@@ -168,7 +101,7 @@ public final class CrmShadow extends Tool {
 
   @Override
   protected ExitStatus run() {
-    if (operation == null) {
+    if (!commands.run()) {
       throw ExitStatus.USAGE.exception("Specify a command; see 'crm_shadow --help'.");
     }
     Path directory = call.process().requireOwnProcess();

@@ -12,7 +12,6 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
-import io.rulemaker.tools.common.ToolOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import picocli.CommandLine.Option;
 public final class CrmVerify extends Tool {
   private static final String INVALID = "Errors found during check: config not valid";
 
-  @Mixin private final OutputOptions outputOptions = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
       names = {"-L", "--live-check"},
@@ -59,11 +58,6 @@ public final class CrmVerify extends Tool {
           "Print each error. Specify twice to include warnings, and three times to"
               + " include advice.")
   private boolean[] verbose = {};
-
-  @Override
-  protected ToolOutput openOutput() {
-    return outputOptions.open(call);
-  }
 
   @Override
   protected ExitStatus run() {

@@ -77,4 +77,9 @@ public enum ExitStatus {
   public ToolException exception(String message, Object... arguments) {
     return new ToolException(this, arguments.length == 0 ? message : message.formatted(arguments));
   }
+
+  /** Creates an exception that makes the tool exit with this status and print no error. */
+  public ToolException silentException() {
+    return new ToolException(this, null);
+  }
 }

@@ -9,8 +9,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
- * A command-line tool. A subclass declares its options with picocli annotations and implements
- * {@link #run}. An instance serves one call.
+ * A command-line tool. A subclass declares its commands in {@link #commands} and its other options
+ * with picocli annotations, and implements {@link #run}. An instance serves one call.
  */
 public abstract class Tool {
   /** The Pacemaker release that the tools emulate. Clients such as crmsh parse it. */
@@ -28,6 +28,9 @@ public abstract class Tool {
       description = "Print the version.")
   private boolean version;
 
+  /** The options that select a command; a subclass adds them in its constructor. */
+  protected final CommandOptions commands = new CommandOptions();
+
   /** The current call; set before {@link #run}. */
   protected Invocation call;
 
@@ -41,8 +44,13 @@ public abstract class Tool {
    */
   protected abstract ExitStatus run();
 
-  /** Returns the output in the requested format. Tools with {@link OutputOptions} override this. */
-  protected ToolOutput openOutput() {
+  /** Opens the output that the tool's {@link OutputOptions} select, or else standard output. */
+  protected ToolOutput openOutput(CommandLine parser) {
+    for (Object mixin : parser.getMixins().values()) {
+      if (mixin instanceof OutputOptions options) {
+        return options.open(call);
+      }
+    }
     return ToolOutput.text(call);
   }
 
@@ -71,12 +79,15 @@ public abstract class Tool {
   }
 
   private ExitStatus report(ToolException failure) {
-    output.error(errorText(failure));
+    if (failure.getMessage() != null) {
+      output.error(errorText(failure));
+    }
     return failure.status();
   }
 
   private ExitStatus parseAndRun() {
     CommandLine parser = parser();
+    commands.addTo(parser.getCommandSpec());
     // Pacemaker's tools have an option for each help section, such as --help-output.
     Stream.concat(
             Stream.of("-h"),
@@ -93,7 +104,7 @@ public abstract class Tool {
                             .hidden(true)
                             .build()));
     try {
-      parser.parseArgs(call.arguments().toArray(new String[0]));
+      commands.select(parser.parseArgs(call.arguments().toArray(new String[0])));
     } catch (ParameterException e) {
       output.error(call.tool() + ": " + describe(e));
       return ExitStatus.USAGE;
@@ -102,7 +113,7 @@ public abstract class Tool {
       call.process().print(parser.getUsageMessage(CommandLine.Help.Ansi.OFF));
       return ExitStatus.OK;
     }
-    output = openOutput();
+    output = openOutput(parser);
     if (version) {
       output.version();
       return ExitStatus.OK;

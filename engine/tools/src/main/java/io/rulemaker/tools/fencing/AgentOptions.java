@@ -44,7 +44,7 @@ final class AgentOptions {
 
   private record Result(int code, String out, String err) {}
 
-  ExitStatus printMetadata(CallingProcess process, ToolOutput output, long timeoutSeconds) {
+  void printMetadata(CallingProcess process, ToolOutput output, long timeoutSeconds) {
     Result result = run(process, Map.of("action", "metadata"), timeoutSeconds);
     if (result.code() != 0) {
       throw ExitStatus.ERROR.exception("Could not read the metadata of %s", agent);
@@ -52,15 +52,13 @@ final class AgentOptions {
     String metadata = FenceMetadata.withLifecycleActions(result.out());
     output.print(metadata);
     output.xml().add("metadata").cdata(metadata);
-    return ExitStatus.OK;
   }
 
-  ExitStatus validate(
-      CallingProcess process, ToolOutput output, long timeoutSeconds, boolean quiet) {
+  void validate(CallingProcess process, ToolOutput output, long timeoutSeconds, boolean quiet) {
     if (!Files.isExecutable(program(process))) {
       output.line("Validation of %1$s failed\nAgent %1$s not found", agent);
       output.xml().add("validate").set("agent", agent).set("valid", false);
-      return ExitStatus.NOSUCH;
+      throw ExitStatus.NOSUCH.silentException();
     }
     Map<String, String> input = new LinkedHashMap<>(parameters);
     for (String name : inherited) {
@@ -83,7 +81,9 @@ final class AgentOptions {
       printStream("stdout", result.out(), output, command);
       printStream("stderr", result.err(), output, command);
     }
-    return valid ? ExitStatus.OK : ExitStatus.ERROR;
+    if (!valid) {
+      throw ExitStatus.ERROR.silentException();
+    }
   }
 
   private static void printStream(String name, String text, ToolOutput output, XmlNode command) {

@@ -18,7 +18,6 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
-import io.rulemaker.tools.common.ToolOutput;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +32,7 @@ import picocli.CommandLine.Option;
 /** {@code stonith_admin}: fences nodes, and prints fence devices and the fencing history. */
 @CommandLine.Command(description = "Fence nodes, and print fence devices and the fencing history.")
 public final class StonithAdmin extends Tool {
-  @Mixin private final OutputOptions format = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
   @Mixin private final AgentOptions agent = new AgentOptions();
 
   @Option(
@@ -103,131 +101,48 @@ public final class StonithAdmin extends Tool {
       description = "With --register-level, add this device to the fencing level. May be repeated.")
   private List<String> devices = new ArrayList<>();
 
-  private Supplier<ExitStatus> command;
-
-  @Option(
-      names = {"-F", "--fence"},
-      paramLabel = "NODE",
-      description = "Power a node off.")
-  void off(String node) {
-    command = () -> fence(node, "off");
-  }
-
-  @Option(
-      names = {"-B", "--reboot"},
-      paramLabel = "NODE",
-      description = "Reboot a node.")
-  void reboot(String node) {
-    command = () -> fence(node, "reboot");
-  }
-
-  @Option(
-      names = {"-U", "--unfence"},
-      paramLabel = "NODE",
-      description = "Unfence a node.")
-  void on(String node) {
-    command = () -> fence(node, "on");
-  }
-
-  @Option(
-      names = {"-C", "--confirm"},
-      paramLabel = "NODE",
-      description = "Confirm that a node is down, so that it is treated as fenced.")
-  void confirm(String node) {
-    command = () -> apply(FencingChanges.confirmDown(node));
-  }
-
-  @Option(
-      names = {"-H", "--history"},
-      paramLabel = "NODE|*",
-      description = "Print the fencing history of a node, or of all nodes (*).")
-  void history(String node) {
-    command = () -> cleanup ? clearHistory(node) : printHistory(node);
-  }
-
-  @Option(
-      names = {"-r", "--register-level"},
-      paramLabel = "TARGET",
-      description = "Register a fencing level. TARGET is a node name, @PATTERN or ATTRIBUTE=VALUE.")
-  void registerLevel(String target) {
-    command = () -> apply(new LevelEdit(target, index).set(devices));
-  }
-
-  @Option(
-      names = {"-d", "--deregister-level"},
-      paramLabel = "TARGET",
-      description = "Delete a fencing level; without --index, delete all levels of the target.")
-  void deregisterLevel(String target) {
-    command = () -> apply(new LevelEdit(target, index).delete());
-  }
-
-  @Option(
-      names = {"-Q", "--query"},
-      paramLabel = "DEVICE",
-      description = "Check that a fence device responds.")
-  void query(String device) {
-    command =
-        () -> {
-          query(device, "monitor");
-          return ExitStatus.OK;
-        };
-  }
-
-  @Option(
-      names = {"-s", "--list-targets"},
-      paramLabel = "DEVICE",
-      description = "List the targets that a fence device reports it can fence.")
-  void targets(String device) {
-    command = () -> printList("fence targets", DeviceTargets.names(query(device, "list")));
-  }
-
-  @Option(
-      names = {"-h", "--last"},
-      paramLabel = "NODE",
-      description = "Print the time at which a node was last fenced.")
-  void last(String node) {
-    command = () -> printLast(node);
-  }
-
-  @Option(
-      names = {"-L", "--list-registered"},
-      description = "List the configured fence devices.")
-  void registered(boolean selected) {
-    command = () -> printDevices(null);
-  }
-
-  @Option(
-      names = {"-l", "--list"},
-      paramLabel = "NODE",
-      description = "Print the devices that can fence a node.")
-  void targeting(String node) {
-    command = () -> printDevices(node);
-  }
-
-  @Option(
-      names = {"-I", "--list-installed"},
-      description = "Print the installed fence agents.")
-  void installed(boolean selected) {
-    command = this::printAgents;
-  }
-
-  @Option(
-      names = {"-M", "--metadata"},
-      description = "Print the metadata of the fence agent given by --agent.")
-  void metadata(boolean selected) {
-    command = () -> agent.printMetadata(call.process(), output, timeoutSeconds);
-  }
-
-  @Option(
-      names = {"-K", "--validate"},
-      description = "Validate device parameters with the fence agent given by --agent.")
-  void validate(boolean selected) {
-    command = () -> agent.validate(call.process(), output, timeoutSeconds, quiet);
-  }
-
-  @Override
-  protected ToolOutput openOutput() {
-    return format.open(call);
+  public StonithAdmin() {
+    commands.add("-F --fence NODE", "Power a node off.", node -> fence(node, "off"));
+    commands.add("-B --reboot NODE", "Reboot a node.", node -> fence(node, "reboot"));
+    commands.add("-U --unfence NODE", "Unfence a node.", node -> fence(node, "on"));
+    commands.add(
+        "-C --confirm NODE",
+        "Confirm that a node is down, so that it is treated as fenced.",
+        node -> apply(FencingChanges.confirmDown(node)));
+    commands.add(
+        "-H --history NODE|*",
+        "Print the fencing history of a node, or of all nodes (*).",
+        this::history);
+    commands.add(
+        "-r --register-level TARGET",
+        "Register a fencing level. TARGET is a node name, @PATTERN or ATTRIBUTE=VALUE.",
+        target -> apply(new LevelEdit(target, index).set(devices)));
+    commands.add(
+        "-d --deregister-level TARGET",
+        "Delete a fencing level; without --index, delete all levels of the target.",
+        target -> apply(new LevelEdit(target, index).delete()));
+    commands.add(
+        "-Q --query DEVICE",
+        "Check that a fence device responds.",
+        device -> query(device, "monitor"));
+    commands.add(
+        "-s --list-targets DEVICE",
+        "List the targets that a fence device reports it can fence.",
+        device -> printList("fence targets", DeviceTargets.names(query(device, "list"))));
+    commands.add(
+        "-h --last NODE", "Print the time at which a node was last fenced.", this::printLast);
+    commands.add(
+        "-L --list-registered", "List the configured fence devices.", none -> printDevices(null));
+    commands.add("-l --list NODE", "Print the devices that can fence a node.", this::printDevices);
+    commands.add("-I --list-installed", "Print the installed fence agents.", none -> printAgents());
+    commands.add(
+        "-M --metadata",
+        "Print the metadata of the fence agent given by --agent.",
+        none -> agent.printMetadata(call.process(), output, timeoutSeconds));
+    commands.add(
+        "-K --validate",
+        "Validate device parameters with the fence agent given by --agent.",
+        none -> agent.validate(call.process(), output, timeoutSeconds, quiet));
   }
 
   @Override
@@ -242,13 +157,13 @@ public final class StonithAdmin extends Tool {
     if (delaySeconds < 0) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception("A negative --delay is not supported");
     }
-    if (command == null) {
+    if (!commands.run()) {
       throw ExitStatus.USAGE.exception("Must specify a command");
     }
-    return command.get();
+    return ExitStatus.OK;
   }
 
-  private ExitStatus fence(String node, String action) {
+  private void fence(String node, String action) {
     long toleranceMs =
         Durations.interval(tolerance)
             .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid tolerance '%s'", tolerance));
@@ -263,16 +178,16 @@ public final class StonithAdmin extends Tool {
             .lastSuccess()
             .filter(last -> last.action().equals(action) && last.atMs() >= sinceMs)
             .isPresent()) {
-      return ExitStatus.OK;
+      return;
     }
-    return await(() -> apply(FencingChanges.fence(node, action, tag)));
+    await(() -> apply(FencingChanges.fence(node, action, tag)));
   }
 
   /** Runs a request after the delay, and stops waiting for it after the timeout. */
-  private ExitStatus await(Supplier<ExitStatus> request) {
+  private void await(Runnable request) {
     Executor delayed = CompletableFuture.delayedExecutor(delaySeconds, TimeUnit.SECONDS);
     try {
-      return CompletableFuture.supplyAsync(request, delayed)
+      CompletableFuture.runAsync(request, delayed)
           .orTimeout((long) delaySeconds + timeoutSeconds, TimeUnit.SECONDS)
           .join();
     } catch (CompletionException e) {
@@ -282,9 +197,8 @@ public final class StonithAdmin extends Tool {
     }
   }
 
-  private ExitStatus apply(Change change) {
+  private void apply(Change change) {
     call.live().admin().apply(change, ChangeOptions.DEFAULT.withForce(true));
-    return ExitStatus.OK;
   }
 
   private String query(String device, String action) {
@@ -292,25 +206,31 @@ public final class StonithAdmin extends Tool {
     return new DeviceQuery(state(), Path.of("/usr/sbin")).run(device, action, timeoutSeconds);
   }
 
-  private ExitStatus clearHistory(String node) {
+  private void history(String node) {
+    if (cleanup) {
+      clearHistory(node);
+    } else {
+      printHistory(node);
+    }
+  }
+
+  private void clearHistory(String node) {
     apply(FencingChanges.clearHistory(node.equals("*") ? null : node));
     if (!quiet) {
       output.line("cleaning up fencing-history for node %s", node);
     }
-    return ExitStatus.OK;
   }
 
-  private ExitStatus printHistory(String node) {
+  private void printHistory(String node) {
     FencingHistory history = FencingHistory.of(state(), node, output);
     if (quiet && !output.isXml()) {
       history.lastSuccess().ifPresent(event -> output.line("%d", event.atMs() / 1000));
     } else {
       history.print(verbose.length > 0);
     }
-    return ExitStatus.OK;
   }
 
-  private ExitStatus printLast(String node) {
+  private void printLast(String node) {
     Reply.State state = state();
     String name =
         KnownNode.members(state.cib()).stream()
@@ -319,34 +239,34 @@ public final class StonithAdmin extends Tool {
             .findFirst()
             .orElse(node);
     FencingHistory.of(state, name, output).printLast(node);
-    return ExitStatus.OK;
   }
 
-  private ExitStatus printDevices(String target) {
+  private void printDevices(String target) {
     Cluster cluster = Cibs.observe(state().cib());
     if (target == null) {
-      return printList(
+      printList(
           "registered fence devices",
           cluster.primitives().stream()
               .filter(d -> d.config.fenceDevice())
               .map(d -> InstanceIds.stripInstanceNumber(d.id))
               .toList());
+      return;
     }
     Node node = cluster.nodes.named(target);
     List<Primitive> devices =
         node == null ? List.of() : new FenceDeviceCoverage(cluster).devicesTargeting(node);
-    return printList(
+    printList(
         "fence devices", devices.stream().map(d -> InstanceIds.stripInstanceNumber(d.id)).toList());
   }
 
-  private ExitStatus printAgents() {
+  private void printAgents() {
     call.process().requireOwnProcess();
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      return printList("installed fence devices", agents.list("stonith", null));
+      printList("installed fence devices", agents.list("stonith", null));
     }
   }
 
-  private ExitStatus printList(String title, List<String> entries) {
+  private void printList(String title, List<String> entries) {
     List<String> names = entries.stream().distinct().toList();
     XmlNode list = output.xml().add("list").set("name", title).set("count", names.size());
     for (String name : names) {
@@ -355,7 +275,6 @@ public final class StonithAdmin extends Tool {
     }
     String noun = title.endsWith("targets") ? "target" : "device";
     output.line("%d fence %s%s found", names.size(), noun, names.size() == 1 ? "" : "s");
-    return ExitStatus.OK;
   }
 
   private Reply.State state() {

@@ -26,87 +26,55 @@ public final class CrmNode extends Tool {
       description = "Accepted for compatibility; the output is the same.")
   boolean[] verbosity;
 
-  private Runnable command;
-
-  @Option(
-      names = {"-n", "--name"},
-      description = "Print the name of this node.")
-  void name(boolean selected) {
-    command =
-        () ->
-            output.line(
-                call.process()
-                    .variable("OCF_RESKEY_CRM_meta_on_node")
-                    .orElseGet(() -> state().node()));
-  }
-
-  @Option(
-      names = {"-i", "--cluster-id"},
-      description = "Print the ID of this node.")
-  void id(boolean selected) {
-    command =
-        () -> {
-          Reply.State state = state();
-          output.line(find(state, node -> node.name().equals(state.node())).id());
-        };
-  }
-
-  @Option(
-      names = {"-N", "--name-for-id"},
-      paramLabel = "ID",
-      description = "Print the name of the node with this ID.")
-  void nameForId(String id) {
-    command = () -> output.line(find(state(), node -> node.id().equals(id)).name());
-  }
-
-  @Option(
-      names = {"-q", "--quorum"},
-      description = "Print 1 if this partition has quorum, and 0 otherwise.")
-  void quorum(boolean selected) {
-    command = () -> output.line(state().quorate() ? "1" : "0");
-  }
-
-  @Option(
-      names = {"-p", "--partition"},
-      description = "Print the connected members.")
-  void partition(boolean selected) {
-    command = () -> output.line(String.join(" ", state().members()) + " ");
-  }
-
-  @Option(
-      names = {"-l", "--list"},
-      description = "Print all members and their states.")
-  void list(boolean selected) {
-    command =
-        () -> {
-          Reply.State state = state();
-          for (KnownNode node : KnownNode.members(state.cib())) {
-            boolean connected = state.members().contains(node.name());
-            output.line("%s %s %s", node.id(), node.name(), connected ? "member" : "lost");
-          }
-        };
-  }
-
-  @Option(
-      names = {"-R", "--remove"},
-      paramLabel = "NODE",
-      description = "Delete a former member from the configuration.")
-  void remove(String node) {
-    command = () -> delete(node);
+  public CrmNode() {
+    commands.add("-n --name", "Print the name of this node.", none -> printName());
+    commands.add("-i --cluster-id", "Print the ID of this node.", none -> printId());
+    commands.add(
+        "-N --name-for-id ID",
+        "Print the name of the node with this ID.",
+        id -> output.line(find(state(), node -> node.id().equals(id)).name()));
+    commands.add(
+        "-q --quorum",
+        "Print 1 if this partition has quorum, and 0 otherwise.",
+        none -> output.line(state().quorate() ? "1" : "0"));
+    commands.add(
+        "-p --partition",
+        "Print the connected members.",
+        none -> output.line(String.join(" ", state().members()) + " "));
+    commands.add("-l --list", "Print all members and their states.", none -> printMembers());
+    commands.add(
+        "-R --remove NODE", "Delete a former member from the configuration.", this::delete);
   }
 
   @Override
   protected ExitStatus run() {
-    if (command == null) {
+    if (!commands.run()) {
       throw ExitStatus.USAGE.exception("Specify one of -n, -i, -N, -q, -p, -l and -R");
     }
-    command.run();
     return ExitStatus.OK;
   }
 
   @Override
   protected String errorText(ToolException failure) {
     return failure.getMessage();
+  }
+
+  private void printName() {
+    output.line(
+        call.process().variable("OCF_RESKEY_CRM_meta_on_node").orElseGet(() -> state().node()));
+  }
+
+  private void printId() {
+    Reply.State state = state();
+    output.line(find(state, node -> node.name().equals(state.node())).id());
+  }
+
+  private void printMembers() {
+    Reply.State state = state();
+    for (KnownNode node : KnownNode.members(state.cib())) {
+      boolean connected = state.members().contains(node.name());
+      output.line("%s %s %s", node.id(), node.name(), connected ? "member" : "lost");
+    }
   }
 
   private void delete(String node) {

@@ -8,11 +8,9 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.KnownNode;
-import io.rulemaker.tools.common.OptionalValue;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
-import io.rulemaker.tools.common.ToolOutput;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code crmadmin}: prints the leader, the configured nodes and the state of a controller. */
 @CommandLine.Command(description = "Print the leader, the nodes or the state of a controller.")
 public final class Crmadmin extends Tool {
-  @Mixin private final OutputOptions format = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
 
   @Option(
       names = {"-q", "--quiet"},
@@ -49,42 +47,19 @@ public final class Crmadmin extends Tool {
   boolean[] verbose;
 
   private long timeoutMs;
-  private Runnable command;
 
-  @Option(
-      names = {"-S", "--status"},
-      paramLabel = "NODE",
-      description = "Print the controller state of this node.")
-  void status(String node) {
-    command = () -> printController(node);
-  }
-
-  @Option(
-      names = {"-D", "--dc_lookup", "--dc-lookup"},
-      description = "Print the name of the leader (the Designated Controller).")
-  void leader(boolean selected) {
-    command = this::printLeader;
-  }
-
-  @Option(
-      names = {"-P", "--pacemakerd"},
-      description = "Print the state of the node service.")
-  void service(boolean selected) {
-    command = this::printService;
-  }
-
-  @Option(
-      names = {"-N", "--nodes"},
-      paramLabel = "[TYPES]",
-      preprocessor = OptionalValue.class,
-      description = "Print the nodes of these types: all (default), cluster, guest, remote.")
-  void nodes(String types) {
-    command = () -> printNodes(types);
-  }
-
-  @Override
-  protected ToolOutput openOutput() {
-    return format.open(call);
+  public Crmadmin() {
+    commands.add(
+        "-S --status NODE", "Print the controller state of this node.", this::printController);
+    commands.add(
+        "-D --dc_lookup --dc-lookup",
+        "Print the name of the leader (the Designated Controller).",
+        none -> printLeader());
+    commands.add("-P --pacemakerd", "Print the state of the node service.", none -> printService());
+    commands.add(
+        "-N --nodes [TYPES]",
+        "Print the nodes of these types: all (default), cluster, guest, remote.",
+        this::printNodes);
   }
 
   @Override
@@ -94,13 +69,12 @@ public final class Crmadmin extends Tool {
 
   @Override
   protected ExitStatus run() {
-    if (command == null) {
-      throw ExitStatus.USAGE.exception("Must specify a command option");
-    }
     timeoutMs =
         Durations.interval(timeout)
             .orElseThrow(() -> ExitStatus.USAGE.exception("Invalid timeout '%s'", timeout));
-    command.run();
+    if (!commands.run()) {
+      throw ExitStatus.USAGE.exception("Must specify a command option");
+    }
     return ExitStatus.OK;
   }
 

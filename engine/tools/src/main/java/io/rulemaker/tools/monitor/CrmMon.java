@@ -95,7 +95,7 @@ public final class CrmMon extends Tool {
   }
 
   @Override
-  protected ToolOutput openOutput() {
+  protected ToolOutput openOutput(CommandLine parser) {
     if (unsupportedFlag || unsupportedValue != null) {
       throw ExitStatus.UNIMPLEMENT_FEATURE.exception(
           "Daemon mode and external agents are not supported; use the web console and alerts instead");

@@ -4,33 +4,20 @@ import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
-import io.rulemaker.tools.common.ToolOutput;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** {@code crm_resource}: selects the command and passes it to the class that implements it. */
 @CommandLine.Command(description = "Query, change, move or manually run resources.")
 public final class CrmResource extends Tool {
-  @Mixin private final OutputOptions outputOptions = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
   @Mixin private final ResourceOptions options = new ResourceOptions();
 
-  private CommandLine parser;
-  private Mode mode = Mode.LIST;
-  private String argument;
-
-  @Override
-  protected CommandLine parser() {
-    parser = super.parser();
-    Stream.of(Mode.values()).forEach(each -> parser.getCommandSpec().addOption(each.option()));
-    return parser;
-  }
-
-  @Override
-  protected ToolOutput openOutput() {
-    return outputOptions.open(call);
+  public CrmResource() {
+    for (Mode each : Mode.values()) {
+      commands.add(each.syntax, each.description, value -> execute(each, value));
+    }
   }
 
   /** Adds the meaning of the exit code to each error that is not a usage error. */
@@ -46,25 +33,13 @@ public final class CrmResource extends Tool {
 
   @Override
   protected ExitStatus run() {
-    for (OptionSpec option : parser.getParseResult().matchedOptions()) {
-      Mode.selectedBy(option)
-          .ifPresent(
-              selected -> {
-                mode = selected;
-                argument = option.getValue() instanceof String text ? text : null;
-              });
-    }
-    checkUsage();
-    Request request = new Request(call, output, options, mode);
-    try {
-      dispatch(request);
-    } catch (Request.AlreadyReported e) {
-      return ExitStatus.USAGE;
+    if (!commands.run()) {
+      execute(Mode.LIST, null);
     }
     return ExitStatus.OK;
   }
 
-  private void checkUsage() {
+  private void checkUsage(Mode mode) {
     List<String> operands = options.operands;
     if (!operands.isEmpty() && !mode.runsAgent() && mode != Mode.DIGESTS) {
       StringBuilder text = new StringBuilder("non-option ARGV-elements:\n");
@@ -89,7 +64,9 @@ public final class CrmResource extends Tool {
     }
   }
 
-  private void dispatch(Request request) {
+  private void execute(Mode mode, String argument) {
+    checkUsage(mode);
+    Request request = new Request(call, output, options, mode);
     switch (mode) {
       case LIST -> new Listings(request).tree();
       case LIST_RAW -> new Listings(request).ids();

@@ -155,7 +155,7 @@ final class Moves {
       request.output.error(
           "Invalid duration specified: %s\nPlease refer to https://en.wikipedia.org/wiki/ISO_8601#Durations for examples of valid durations"
               .formatted(options.lifetime));
-      throw new Request.AlreadyReported();
+      throw ExitStatus.USAGE.silentException();
     }
     String end =
         Dates.formatUtc(lifetime.get().after(ZonedDateTime.now(ZoneOffset.UTC)).toInstant());

@@ -26,11 +26,6 @@ import java.util.stream.Stream;
 
 /** One call of {@code crm_resource}: its options, its output and the initial cluster state. */
 final class Request {
-  /** Ends a call with a usage error that has already been printed. */
-  static final class AlreadyReported extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
   final Invocation call;
   final ToolOutput output;
   final ResourceOptions options;

@@ -18,7 +18,6 @@ import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import io.rulemaker.tools.common.OutputOptions;
 import io.rulemaker.tools.common.Tool;
-import io.rulemaker.tools.common.ToolOutput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Option;
 /** Shows how a cluster responds to its state and to hypothetical events. */
 @Command(description = "Show the actions that the cluster would take, and their result.")
 public final class CrmSimulate extends Tool {
-  @Mixin private OutputOptions outputOptions = new OutputOptions();
+  @Mixin final OutputOptions outputOptions = new OutputOptions();
   @Mixin private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
   @Mixin private SimulateOptions.DisplayOptions shown = new SimulateOptions.DisplayOptions();
   @Mixin private SimulateOptions.Changes changes = new SimulateOptions.Changes();
@@ -75,11 +74,6 @@ public final class CrmSimulate extends Tool {
   void readCluster(boolean given) {
     file = null;
     live = true;
-  }
-
-  @Override
-  protected ToolOutput openOutput() {
-    return outputOptions.open(call);
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -67,77 +66,51 @@ public final class CrmTicket extends Tool {
           "Accepted for compatibility; tickets have no attribute sets or name-value pairs.")
   String[] obsoleteIds;
 
-  private Supplier<ExitStatus> command;
   private Element cib;
   private TicketView tickets;
 
-  @Option(
-      names = {"-l", "--info"},
-      description = "Print the state of tickets.")
-  void info(boolean selected) {
-    command = () -> list(id -> tickets.describe(id, false));
-  }
-
-  @Option(
-      names = {"-L", "--details"},
-      description = "Print the state and attributes of tickets.")
-  void details(boolean selected) {
-    command = () -> list(id -> tickets.describe(id, true));
-  }
-
-  @Option(
-      names = {"-w", "--raw"},
-      description = "Print the IDs of tickets.")
-  void raw(boolean selected) {
-    command = () -> list(id -> id);
-  }
-
-  @Option(
-      names = {"-q", "--query-xml"},
-      description = "Print the ticket state as XML.")
-  void queryXml(boolean selected) {
-    command =
-        () ->
+  public CrmTicket() {
+    commands.add(
+        "-l --info",
+        "Print the state of tickets.",
+        none -> list(id -> tickets.describe(id, false)));
+    commands.add(
+        "-L --details",
+        "Print the state and attributes of tickets.",
+        none -> list(id -> tickets.describe(id, true)));
+    commands.add("-w --raw", "Print the IDs of tickets.", none -> list(id -> id));
+    commands.add(
+        "-q --query-xml",
+        "Print the ticket state as XML.",
+        none ->
             printXml(
                 "State",
                 ticket == null
                     ? cib.childrenOf("status", "tickets")
                     : TicketView.states(cib, ticket),
-                "query ticket XML");
-  }
-
-  @Option(
-      names = {"-c", "--constraints"},
-      description = "Print the ticket constraints as XML.")
-  void constraints(boolean selected) {
-    command = () -> printXml("Constraints", tickets.constraints(ticket), "show ticket constraints");
-  }
-
-  @Option(
-      names = {"-G", "--get-attr"},
-      paramLabel = "NAME",
-      description = "Print the value of this ticket attribute.")
-  void get(String name) {
-    command = () -> printAttribute(name);
-  }
-
-  @Option(
-      names = {"-C", "--cleanup"},
-      description = "Delete the ticket's state from the CIB.")
-  void cleanup(boolean selected) {
-    command = this::removeState;
+                "query ticket XML"));
+    commands.add(
+        "-c --constraints",
+        "Print the ticket constraints as XML.",
+        none -> printXml("Constraints", tickets.constraints(ticket), "show ticket constraints"));
+    commands.add(
+        "-G --get-attr NAME", "Print the value of this ticket attribute.", this::printAttribute);
+    commands.add("-C --cleanup", "Delete the ticket's state from the CIB.", none -> removeState());
   }
 
   @Override
   protected ExitStatus run() {
     TicketUpdate update = changes.update();
-    if ((command == null) == update.isEmpty()) {
+    if (commands.isGiven() != update.isEmpty()) {
       throw ExitStatus.USAGE.exception(
-          command == null ? "Must supply a command" : "Cannot combine a change with this command");
+          update.isEmpty() ? "Must supply a command" : "Cannot combine a change with this command");
     }
     cib = read(call.admin());
     tickets = new TicketView(cib, output.times());
-    return command == null ? modify(update) : command.get();
+    if (!commands.run()) {
+      modify(update);
+    }
+    return ExitStatus.OK;
   }
 
   private static Element read(Admin admin) {
@@ -148,51 +121,47 @@ public final class CrmTicket extends Tool {
     }
   }
 
-  private ExitStatus list(UnaryOperator<String> line) {
+  private void list(UnaryOperator<String> line) {
     if (ticket != null) {
       tickets.require(ticket);
     }
     (ticket == null ? tickets.ids() : List.of(ticket)).forEach(id -> output.line(line.apply(id)));
-    return ExitStatus.OK;
   }
 
-  private ExitStatus printXml(String title, List<Element> matches, String purpose) {
+  private void printXml(String title, List<Element> matches, String purpose) {
     if (matches.isEmpty()) {
       throw ExitStatus.NOSUCH.exception("Could not %s: No such device or address", purpose);
     }
     XmlNode all = new XmlNode("xpath-query");
     matches.forEach(match -> all.add(XmlNode.of(match)));
     output.print(title + " XML:\n\n" + (matches.size() > 1 ? all : XmlNode.of(matches.get(0))));
-    return ExitStatus.OK;
   }
 
-  private ExitStatus printAttribute(String name) {
+  private void printAttribute(String name) {
     requireTicket(ExitStatus.NOSUCH);
     String value = tickets.attributes(ticket).getOrDefault(name, defaultValue);
     if (value == null) {
-      return ExitStatus.NOSUCH;
+      throw ExitStatus.NOSUCH.silentException();
     }
     output.line(value);
-    return ExitStatus.OK;
   }
 
-  private ExitStatus modify(TicketUpdate update) {
+  private void modify(TicketUpdate update) {
     requireTicket(ExitStatus.USAGE);
     if (update.grants() || update.revokes()) {
       requireForce(update.grants() ? GRANT_WARNING : REVOKE_WARNING);
     }
     store("modify", update, document -> update.applyTo(document, ticket));
-    return ExitStatus.OK;
   }
 
-  private ExitStatus removeState() {
+  private void removeState() {
     requireTicket(ExitStatus.USAGE);
     if (!force) {
       tickets.require(ticket);
     }
     if (tickets.isGranted(ticket) && !force) {
       output.line(REVOKE_WARNING, ticket);
-      return ExitStatus.INSUFFICIENT_PRIV;
+      throw ExitStatus.INSUFFICIENT_PRIV.silentException();
     }
     if (!TicketView.states(cib, ticket).isEmpty()) {
       TicketUpdate update = new TicketUpdate();
@@ -203,7 +172,6 @@ public final class CrmTicket extends Tool {
           document -> TicketView.states(document, ticket).forEach(Element::detach));
       output.line("Cleaned up " + ticket);
     }
-    return ExitStatus.OK;
   }
 
   private void store(String verb, TicketUpdate update, Consumer<Element> editor) {
