@@ -1,7 +1,6 @@
 package io.rulemaker.tools.common;
 
 import io.rulemaker.admin.common.CibSchema;
-import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.CibBackedCluster;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
@@ -129,12 +128,6 @@ public final class CibFile extends CibBackedCluster {
     validateAndStore(changed);
   }
 
-  /** Replaces the whole CIB with one that already has its final version. */
-  public void overwrite(Element changed) {
-    view.requirePermitted(document, changed);
-    validateAndStore(changed);
-  }
-
   private void validateAndStore(Element changed) {
     if (CibSchema.hasNewerFeatures(changed)) {
       throw ExitStatus.PROTOCOL.exception("Protocol not supported");
@@ -144,7 +137,9 @@ public final class CibFile extends CibBackedCluster {
       throw ExitStatus.CONFIG.exception(CibSchema.VIOLATION);
     }
     document = changed;
-    store();
+    if (!inMemory) {
+      CibXml.write(document, path, process);
+    }
   }
 
   private void printNumbered(Element rejected) {
@@ -157,31 +152,12 @@ public final class CibFile extends CibBackedCluster {
   @Override
   public Reply ask(Command command) {
     cib = CibXml.withoutComments(read());
-    if (command instanceof Command.ChangeConfiguration change && change.undoAfterMs() == 0) {
-      Element edited = Cibs.with(cib, change.configuration());
-      view.restoreHidden(CibXml.withoutComments(document), edited);
-      CibXml.restoreComments(document, edited);
-      replace(edited, true);
-      return new Reply.Done("");
-    }
     return super.ask(command);
   }
 
-  @Override
-  public boolean isOnThisMachine() {
-    return true;
-  }
-
-  /** Returns true, because only the schema restricts what a file may contain. */
-  @Override
-  public boolean isDraft() {
-    return true;
-  }
-
+  /** Rejects a change through the admin API, which sees only the readable part of the file. */
   @Override
   protected void store() {
-    if (!inMemory) {
-      CibXml.write(document, path, process);
-    }
+    throw new IllegalStateException("A CIB file must be changed with edit or replace");
   }
 }

@@ -24,13 +24,6 @@ record UserView(String user) {
     return readable;
   }
 
-  /** Adds the parts that the user may not read to an edited copy of the readable part. */
-  void restoreHidden(Element cib, Element edited) {
-    if (access(cib).flatMap(access -> access.restore(cib, edited)).isPresent()) {
-      throw denied();
-    }
-  }
-
   void requirePermitted(Element before, Element after) {
     if (access(before)
         .flatMap(acl -> acl.refused(CibXml.withoutComments(before), CibXml.withoutComments(after)))
