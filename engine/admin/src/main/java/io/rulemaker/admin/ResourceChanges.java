@@ -16,16 +16,14 @@ import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.MoveTarget;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Dates;
+import io.rulemaker.cib.value.IsoDuration;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -43,8 +41,6 @@ public final class ResourceChanges {
   private static final String TARGET_ROLE = "target-role";
   private static final String IS_MANAGED = "is-managed";
   private static final String META = "meta_attributes";
-  private static final String INVALID_LIFETIME =
-      "Invalid lifetime '%s': expected a positive duration such as PT30M, PT8H or P2D.";
 
   private ResourceChanges() {}
 
@@ -324,19 +320,11 @@ public final class ResourceChanges {
       return null;
     }
     ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
-    int time = lifetime.indexOf('T');
-    String days = time < 0 ? lifetime : lifetime.substring(0, time);
-    ZonedDateTime end;
-    try {
-      end = days.equals("P") ? now : now.plus(Period.parse(days));
-      if (time >= 0) {
-        end = end.plus(Duration.parse("P" + lifetime.substring(time)));
-      }
-    } catch (DateTimeException | ArithmeticException e) {
-      throw INVALID_ARGUMENT.exception(e, INVALID_LIFETIME, lifetime);
-    }
+    ZonedDateTime end = IsoDuration.parse(lifetime).map(length -> length.after(now)).orElse(now);
     if (!end.isAfter(now)) {
-      throw INVALID_ARGUMENT.exception(INVALID_LIFETIME, lifetime);
+      throw INVALID_ARGUMENT.exception(
+          "Invalid lifetime '%s': expected a positive duration such as PT30M, PT8H or P2D.",
+          lifetime);
     }
     return Dates.formatUtc(end.toInstant());
   }

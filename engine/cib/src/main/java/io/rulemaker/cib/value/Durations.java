@@ -15,7 +15,6 @@ public final class Durations {
   private static final long SECOND_MS = 1000;
   private static final long MINUTE_MS = 60 * SECOND_MS;
   private static final long HOUR_MS = 60 * MINUTE_MS;
-  private static final long DAY_MS = 24 * HOUR_MS;
 
   private Durations() {}
 
@@ -86,43 +85,9 @@ public final class Durations {
   }
 
   private static OptionalLong parseIsoDuration(String text) {
-    long total = 0;
-    boolean time = false;
-    boolean any = false;
-    int at = 1;
-    while (at < text.length()) {
-      if (text.charAt(at) == 'T' && !time) {
-        time = true;
-        at++;
-        continue;
-      }
-      int end = Integers.endOfDigits(text, at);
-      long unitMs = end == at || end == text.length() ? 0 : isoUnitMs(text.charAt(end), time);
-      if (unitMs == 0) {
-        return OptionalLong.empty();
-      }
-      total = saturatedAdd(total, saturatedMultiply(Integers.magnitude(text, at, end), unitMs));
-      any = true;
-      at = end + 1;
-    }
-    return any ? OptionalLong.of(total) : OptionalLong.empty();
-  }
-
-  /**
-   * Returns the length in ms of an ISO 8601 duration unit, or 0 if the letter is not a unit. Hours
-   * and seconds are accepted without a preceding {@code T}, because values such as {@code P30S}
-   * occur in real configurations.
-   */
-  private static long isoUnitMs(char letter, boolean time) {
-    return switch (letter) {
-      case 'H' -> HOUR_MS;
-      case 'S' -> SECOND_MS;
-      case 'M' -> time ? MINUTE_MS : 30 * DAY_MS;
-      case 'Y' -> 365 * DAY_MS;
-      case 'W' -> 7 * DAY_MS;
-      case 'D' -> DAY_MS;
-      default -> 0;
-    };
+    return IsoDuration.parse(text).filter(length -> !text.contains("-")).stream()
+        .mapToLong(IsoDuration::toMillis)
+        .findFirst();
   }
 
   private static long saturatedMultiply(long value, long unitMs) {
@@ -131,9 +96,5 @@ public final class Durations {
     } catch (ArithmeticException overflow) {
       return value < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
     }
-  }
-
-  private static long saturatedAdd(long a, long b) {
-    return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
   }
 }

@@ -83,6 +83,8 @@ class ValueSyntaxTest {
     "2h,7200000",
     "PT1M,60000",
     "P1DT2H,93600000",
+    "P30S,30000",
+    "P1DT5S2M,86525000",
     "P1Y,31536000000",
     "P1M,2592000000"
   })
@@ -91,7 +93,15 @@ class ValueSyntaxTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "-5s", "x", "10 parsecs", "P", "PT", "P1.5D", "P1", "10d"})
+  @ValueSource(
+      strings = {"P99999999999999999999Y", "P9999999999Y9999999999M9999999999W9999999999D"})
+  void clampsHugeIsoInterval(String text) {
+    assertEquals(Durations.MAX_INTERVAL_MS, Durations.intervalMs(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "-5s", "x", "10 parsecs", "P", "PT", "P1.5D", "P1DT-1H", "PTT1S", "P1", "10d"})
   void parsesInvalidIntervalAsZero(String text) {
     assertEquals(0, Durations.intervalMs(text));
   }

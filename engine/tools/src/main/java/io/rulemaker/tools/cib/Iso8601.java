@@ -2,8 +2,8 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.value.Dates;
+import io.rulemaker.cib.value.IsoDuration;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.IsoDuration;
 import io.rulemaker.tools.common.Tool;
 import io.rulemaker.tools.common.ToolException;
 import java.time.Instant;
@@ -99,7 +99,7 @@ public final class Iso8601 extends Tool {
     if (duration != null) {
       IsoDuration length =
           IsoDuration.parse(duration).orElseThrow(() -> invalid("duration", duration));
-      output.line("Duration: " + length.describe());
+      output.line("Duration: " + describe(length));
       time = time == null ? null : length.after(time);
     }
     if (period != null) {
@@ -156,5 +156,29 @@ public final class Iso8601 extends Tool {
 
   private static ToolException invalid(String kind, String text) {
     return ExitStatus.INVALID_PARAM.exception("Invalid %s specified: %s", kind, text);
+  }
+
+  /** Returns a duration in words, with Pacemaker's spacing. */
+  private static String describe(IsoDuration length) {
+    long seconds = length.seconds();
+    String text =
+        part("%4d", length.years(), "year")
+            + part("%2d", length.months(), "month")
+            + part("%2d", length.days(), "day");
+    if (seconds == 0) {
+      return text.isEmpty() ? "0 seconds" : text;
+    }
+    long total = Math.abs(seconds);
+    String units =
+        part("%d", total / 3600, "hour")
+            + part("%d", total / 60 % 60, "minute")
+            + part("%d", total % 60, "second");
+    return text
+        + part("%d", seconds, "second").strip()
+        + (total < 60 ? "" : " (" + units.strip() + ")");
+  }
+
+  private static String part(String format, long amount, String unit) {
+    return amount == 0 ? "" : format.formatted(amount) + " " + unit + (amount == 1 ? " " : "s ");
   }
 }
