@@ -1,25 +1,13 @@
 package io.rulemaker.controller.acl;
 
 import io.rulemaker.cib.Element;
-import java.util.ArrayList;
+import io.rulemaker.cib.XPathSearch;
 import java.util.Collection;
-import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
-import javax.xml.xpath.XPathFactory;
-import javax.xml.xpath.XPathFactoryConfigurationException;
-import org.w3c.dom.Document;
-import org.w3c.dom.Node;
-import org.w3c.dom.NodeList;
 
 /** Finds the elements of a CIB that an ACL permission selects, by ID, tag or XPath. */
 final class AclDocument {
-  private static final String ORIGIN = "origin";
 
   /** The maximum length of an XPath expression, in characters. */
   private static final int MAX_LENGTH = 2_000;
@@ -38,7 +26,7 @@ final class AclDocument {
               + "|(?<![\\w.-])(?:\\.|(?!(?:and|or|div|mod)\\z)[A-Za-z_][\\w.-]*+(?<!-)))\\z");
 
   private final Element cib;
-  private Document translated;
+  private XPathSearch search;
 
   AclDocument(Element cib) {
     this.cib = cib;
@@ -49,23 +37,12 @@ final class AclDocument {
   }
 
   Collection<Element> named(String id) {
-    return all(element -> id.equals(element.id()));
+    return cib.findAll(element -> id.equals(element.id()));
   }
 
   /** Returns the elements that have the given tag and attribute. A null attribute matches all. */
   Collection<Element> ofType(String tag, String attribute) {
-    return all(element -> element.is(tag) && (attribute == null || element.has(attribute)));
-  }
-
-  private Collection<Element> all(Predicate<Element> condition) {
-    List<Element> found = new ArrayList<>();
-    cib.walk(
-        element -> {
-          if (condition.test(element)) {
-            found.add(element);
-          }
-        });
-    return found;
+    return cib.findAll(element -> element.is(tag) && (attribute == null || element.has(attribute)));
   }
 
   /** Evaluates an XPath expression; returns the fallback if it is invalid or potentially slow. */
@@ -73,23 +50,13 @@ final class AclDocument {
     if (!hasLinearCost(path)) {
       return fallback;
     }
+    if (search == null) {
+      search = new XPathSearch(cib);
+    }
     try {
-      XPathFactory factory = XPathFactory.newInstance();
-      factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-      NodeList nodes =
-          (NodeList) factory.newXPath().evaluate(path, translated(), XPathConstants.NODESET);
-      List<Element> found = new ArrayList<>();
-      for (int i = 0; i < nodes.getLength(); i++) {
-        if (nodes.item(i).getUserData(ORIGIN) instanceof Element element) {
-          found.add(element);
-        }
-      }
-      return found;
+      return search.elements(path);
     } catch (XPathExpressionException e) {
       return fallback;
-    } catch (XPathFactoryConfigurationException | ParserConfigurationException e) {
-      // Every JDK supports secure XPath processing and the default DOM parser.
-      throw new IllegalStateException(e);
     }
   }
 
@@ -134,21 +101,5 @@ final class AclDocument {
   private static boolean continuesPath(String path, int slash) {
     return path.startsWith("../@", slash - 2)
         || ENDS_WITH_STEP.matcher(path).region(0, slash).find();
-  }
-
-  private Document translated() throws ParserConfigurationException {
-    if (translated == null) {
-      translated = DocumentBuilderFactory.newInstance().newDocumentBuilder().newDocument();
-      translate(cib, translated);
-    }
-    return translated;
-  }
-
-  private void translate(Element element, Node parent) {
-    org.w3c.dom.Element node = translated.createElement(element.name());
-    element.forEachAttribute(node::setAttribute);
-    node.setUserData(ORIGIN, element, null);
-    parent.appendChild(node);
-    element.children().forEach(child -> translate(child, node));
   }
 }

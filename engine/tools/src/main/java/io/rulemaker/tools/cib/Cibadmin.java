@@ -2,9 +2,8 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.common.CibSchema;
-import io.rulemaker.admin.common.MatchingObjects;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.XPathSearch;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.tools.cib.CibadminOptions.Operation;
 import io.rulemaker.tools.common.CibFile;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.xml.xpath.XPathExpressionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
@@ -178,8 +178,8 @@ public final class Cibadmin extends Tool {
       return Stream.ofNullable(Sections.find(cib, options.scope)).toList();
     }
     try {
-      return MatchingObjects.findOwners(cib, options.xpath);
-    } catch (EditException e) {
+      return new XPathSearch(cib).owners(options.xpath);
+    } catch (XPathExpressionException e) {
       throw Failure.NOT_FOUND.exception();
     }
   }

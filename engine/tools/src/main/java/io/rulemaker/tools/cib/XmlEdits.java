@@ -1,13 +1,12 @@
 package io.rulemaker.tools.cib;
 
-import io.rulemaker.admin.common.MatchingObjects;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.tools.common.CibXml;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Applies the edits of {@code cibadmin} to a part of a CIB. Elements match by tag and ID. */
 final class XmlEdits {
@@ -75,7 +74,13 @@ final class XmlEdits {
 
   /** Deletes the first element that has the tag and all attributes of the input. */
   static void delete(Element root, Element input) {
-    MatchingObjects.like(root, input).stream().findFirst().ifPresent(Element::detach);
+    first(root, element -> isLike(input, element)).ifPresent(Element::detach);
+  }
+
+  private static boolean isLike(Element input, Element element) {
+    return element.is(input.name())
+        && IntStream.range(0, input.attributeCount())
+            .allMatch(i -> input.attributeValue(i).equals(element.get(input.attributeName(i))));
   }
 
   /** Returns whether an input selects an element. An input without an ID selects by tag alone. */
@@ -85,13 +90,6 @@ final class XmlEdits {
   }
 
   private static Optional<Element> first(Element root, Predicate<Element> condition) {
-    List<Element> found = new ArrayList<>();
-    root.walk(
-        element -> {
-          if (condition.test(element)) {
-            found.add(element);
-          }
-        });
-    return found.stream().findFirst();
+    return root.findAll(condition).stream().findFirst();
   }
 }
