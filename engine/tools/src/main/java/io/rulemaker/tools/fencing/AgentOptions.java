@@ -1,24 +1,19 @@
 package io.rulemaker.tools.fencing;
 
+import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.XmlNode;
-import io.rulemaker.common.DaemonThread;
+import io.rulemaker.tools.common.Agents;
 import io.rulemaker.tools.common.CallingProcess;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.FenceMetadata;
 import io.rulemaker.tools.common.ToolOutput;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
 /** The options of {@code stonith_admin} that run a fence agent outside the cluster. */
@@ -42,14 +37,12 @@ final class AgentOptions {
           "Like --option, but read the value from the environment variable OCF_RESKEY_NAME.")
   private List<String> inherited = new ArrayList<>();
 
-  private record Result(int code, String out, String err) {}
-
   void printMetadata(CallingProcess process, ToolOutput output, long timeoutSeconds) {
-    Result result = run(process, Map.of("action", "metadata"), timeoutSeconds);
-    if (result.code() != 0) {
+    ProcessOutcome result = run(process, Map.of("action", "metadata"), timeoutSeconds);
+    if (result.exitCode() != 0) {
       throw ExitStatus.ERROR.exception("Could not read the metadata of %s", agent);
     }
-    String metadata = FenceMetadata.withLifecycleActions(result.out());
+    String metadata = Agents.withLifecycleActions(result.output());
     output.print(metadata);
     output.xml().add("metadata").cdata(metadata);
   }
@@ -71,15 +64,15 @@ final class AgentOptions {
     input.keySet().removeIf(name -> name.startsWith("pcmk_")); // These are for the cluster.
     input.putIfAbsent("plug", "node1"); // The cluster supplies the target.
     input.put("action", "validate-all");
-    Result result = run(process, input, timeoutSeconds);
-    boolean valid = result.code() == 0;
+    ProcessOutcome result = run(process, input, timeoutSeconds);
+    boolean valid = result.exitCode() == 0;
     XmlNode command =
         output.xml().add("validate").set("agent", agent).set("valid", valid).add("command");
-    command.set("code", result.code());
+    command.set("code", result.exitCode());
     if (!quiet) {
       output.line("Validation of %s %s", agent, valid ? "succeeded" : "failed");
-      printStream("stdout", result.out(), output, command);
-      printStream("stderr", result.err(), output, command);
+      printStream("stdout", result.output(), output, command);
+      printStream("stderr", result.errors(), output, command);
     }
     if (!valid) {
       throw ExitStatus.ERROR.silentException();
@@ -101,37 +94,20 @@ final class AgentOptions {
     return Path.of("/usr/sbin", agent);
   }
 
-  private Result run(CallingProcess caller, Map<String, String> input, long timeoutSeconds) {
-    try {
-      Process process = new ProcessBuilder(program(caller).toString()).start();
-      CompletableFuture<String> out = read(process.getInputStream());
-      CompletableFuture<String> err = read(process.getErrorStream());
-      try (PrintStream in =
-          new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8)) {
-        input.forEach((name, value) -> in.println(name + "=" + value.replace('\n', ' ')));
-      }
-      if (!process.waitFor(timeoutSeconds, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw ExitStatus.TIMEOUT.exception("%s did not finish in time", agent);
-      }
-      return new Result(process.exitValue(), out.join(), err.join());
-    } catch (IOException e) {
-      throw ExitStatus.NOSUCH.exception("Agent %s not found or not executable", agent);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw ExitStatus.ERROR.exception("Interrupted");
-    }
-  }
-
-  private static CompletableFuture<String> read(InputStream stream) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try (stream) {
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        },
-        task -> new DaemonThread(task, "fence-agent-output").start());
+  private ProcessOutcome run(
+      CallingProcess caller, Map<String, String> input, long timeoutSeconds) {
+    StringBuilder lines = new StringBuilder();
+    input.forEach((name, value) -> lines.append(name + "=" + value.replace('\n', ' ') + "\n"));
+    List<String> command = List.of(program(caller).toString());
+    ProcessOutcome outcome =
+        Agents.run(
+            new ProcessSpec(
+                command, AgentSettings.BASE_ENVIRONMENT, lines.toString(), timeoutSeconds * 1000));
+    return switch (outcome.ending()) {
+      case EXITED -> outcome;
+      case TIMED_OUT -> throw ExitStatus.TIMEOUT.exception("%s did not finish in time", agent);
+      case NOT_STARTED ->
+          throw ExitStatus.NOSUCH.exception("Agent %s not found or not executable", agent);
+    };
   }
 }

@@ -7,8 +7,8 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.OutlineWriter;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.tools.common.Agents;
 import io.rulemaker.tools.common.ExitStatus;
-import io.rulemaker.tools.common.FenceMetadata;
 import io.rulemaker.tools.common.ToolOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ final class AgentCatalog {
                           .toString(),
                       "meta-data"));
           case "stonith" ->
-              FenceMetadata.withLifecycleActions(
+              Agents.withLifecycleActions(
                   ask(specification, List.of("/usr/sbin/" + type, "-o", "metadata")));
           default -> serviceMetadata(type);
         };
@@ -156,7 +156,7 @@ final class AgentCatalog {
     environment.put("OCF_ROOT", AgentSettings.standard().ocfRoot().toString());
     environment.put("OCF_RESOURCE_INSTANCE", agent.substring(agent.lastIndexOf(':') + 1));
     ProcessOutcome outcome =
-        ManualRun.execute(new ProcessSpec(command, environment, "", METADATA_TIMEOUT_MS));
+        Agents.run(new ProcessSpec(command, environment, "", METADATA_TIMEOUT_MS));
     if (!outcome.succeeded() || outcome.output().isBlank()) {
       throw ExitStatus.ERROR.exception("Metadata query for %s failed: Input/output error", agent);
     }

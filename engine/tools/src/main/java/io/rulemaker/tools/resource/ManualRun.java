@@ -5,7 +5,6 @@ import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.ResolvedSecrets;
 import io.rulemaker.agents.SecretStore;
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.analysis.report.ResultText;
 import io.rulemaker.analysis.report.XmlNode;
@@ -22,6 +21,7 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.tools.common.Agents;
 import io.rulemaker.tools.common.CibXml;
 import io.rulemaker.tools.common.ExitStatus;
 import java.nio.file.Path;
@@ -31,11 +31,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 
 /** Runs one action of an agent on this machine, without notifying the cluster. */
 final class ManualRun {
-  private static final long KILL_GRACE_MS = 1_000;
+
   private static final String REASON_PREFIX = "ocf-exit-reason:";
   private static final List<String> INHERITED_VARIABLES =
       List.of(
@@ -80,14 +79,6 @@ final class ManualRun {
     return AgentSettings.standard().withEnvironment(environment);
   }
 
-  static ProcessOutcome execute(ProcessSpec spec) {
-    try (ProcessRunner runner = new ProcessRunner(KILL_GRACE_MS, 1)) {
-      CompletableFuture<ProcessOutcome> outcome = new CompletableFuture<>();
-      runner.run(spec, outcome::complete);
-      return outcome.join();
-    }
-  }
-
   void run() {
     request.call.process().requireOwnProcess();
     if (level != null && !level.matches("\\d+")) {
@@ -125,7 +116,7 @@ final class ManualRun {
     if (secrets.problem().isPresent()) {
       throw ExitStatus.ERROR.exception("%s failed: %s", title(), secrets.problem().get());
     }
-    report(secrets.redact(execute(process())), xml);
+    report(secrets.redact(Agents.run(process())), xml);
   }
 
   private void useNamedAgent() {
