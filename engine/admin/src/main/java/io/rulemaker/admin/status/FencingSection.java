@@ -52,11 +52,12 @@ public record FencingSection(
   }
 
   private void addXml(Set<Section> sections, XmlNode list) {
-    events(sections).forEach(event -> addXml(event, list.add("fence_event")));
+    events(sections).forEach(event -> addXml(event, list, page.times));
   }
 
   private void list(String title, Set<Section> sections) {
-    page.list(title, events(sections).stream().map(this::line).toList());
+    page.list(
+        title, events(sections).stream().map(event -> line(event, page.times, full)).toList());
   }
 
   /** Returns the selected operations, newest first. */
@@ -83,43 +84,59 @@ public record FencingSection(
     };
   }
 
-  private String line(Reply.Fencing event) {
+  /**
+   * Formats an operation as one line.
+   *
+   * @param full whether the list includes repeated operations
+   */
+  public static String line(Reply.Fencing event, Times times, boolean full) {
     String action =
         switch (event.action()) {
           case "on" -> "unfencing";
           case "off" -> "turning off";
           default -> event.action();
         };
-    String operation = action + " of " + event.target();
-    String source = ": client=" + CLIENT + ", origin=" + event.origin();
-    return switch (section(event)) {
-      case FENCING_PENDING -> operation + " pending" + source;
-      case FENCING_FAILED -> operation + " failed" + reason(event) + source + time(event, "failed");
-      default -> operation + " successful" + source + time(event, "successful");
-    };
+    Section section = section(event);
+    String result = section == Section.FENCING_SUCCEEDED ? "successful" : event.outcome();
+    String line =
+        "%s of %s %s%s: %sclient=%s, origin=%s"
+            .formatted(
+                action,
+                event.target(),
+                result,
+                section == Section.FENCING_FAILED ? reason(event) : "",
+                delegate(event) == null ? "" : "delegate=" + delegate(event) + ", ",
+                CLIENT,
+                event.origin());
+    String label = full ? "completed" : "last-" + result;
+    return section == Section.FENCING_PENDING
+        ? line
+        : "%s, %s='%s'".formatted(line, label, times.iso(event.atMs() / 1000));
+  }
+
+  private static String delegate(Reply.Fencing event) {
+    return event.outcome().equals("confirmed") ? "a human" : null;
   }
 
   private static String reason(Reply.Fencing event) {
     return event.detail() == null || event.detail().isEmpty() ? "" : " (" + event.detail() + ")";
   }
 
-  private String time(Reply.Fencing event, String outcome) {
-    return ", %s='%s'"
-        .formatted(full ? "completed" : "last-" + outcome, page.times.iso(event.atMs() / 1000));
-  }
-
-  private void addXml(Reply.Fencing event, XmlNode xml) {
+  /** Adds the {@code fence_event} element of an operation to a list. */
+  public static void addXml(Reply.Fencing event, XmlNode list, Times times) {
     Section section = section(event);
+    XmlNode xml = list.add("fence_event");
     xml.set("action", event.action())
         .set("target", event.target())
         .set("client", CLIENT)
         .set("origin", event.origin())
-        .set("status", section == Section.FENCING_SUCCEEDED ? "success" : event.outcome());
+        .set("status", section == Section.FENCING_SUCCEEDED ? "success" : event.outcome())
+        .set("delegate", delegate(event));
     if (section == Section.FENCING_FAILED && !reason(event).isEmpty()) {
       xml.set("exit-reason", event.detail());
     }
     if (section != Section.FENCING_PENDING) {
-      xml.set("completed", page.times.iso(event.atMs() / 1000));
+      xml.set("completed", times.iso(event.atMs() / 1000));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.tools.fencing;
 
+import io.rulemaker.admin.status.FencingSection;
 import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.tools.common.ToolOutput;
@@ -29,34 +30,11 @@ record FencingHistory(List<Reply.Fencing> events, ToolOutput output) {
     List<Reply.Fencing> shown = all ? events : lastSuccess().stream().toList();
     XmlNode list = output.xml().add("list").set("name", "fencing history");
     list.set("count", shown.size());
-    shown.forEach(event -> print(event, all, list.add("fence_event")));
+    for (Reply.Fencing event : shown) {
+      output.line(FencingSection.line(event, output.times(), all));
+      FencingSection.addXml(event, list, output.times());
+    }
     output.line("%d event%s found", shown.size(), shown.size() == 1 ? "" : "s");
-  }
-
-  private void print(Reply.Fencing event, boolean all, XmlNode xml) {
-    boolean pending = event.outcome().equals("pending");
-    String result = pending ? "pending" : succeeded(event) ? "successful" : "failed";
-    String time = pending ? null : output.times().iso(event.atMs() / 1000);
-    String delegate = event.outcome().equals("confirmed") ? "a human" : null;
-    output.line(
-        "%s of %s %s: %sclient=rulemaker, origin=%s%s",
-        switch (event.action()) {
-          case "off" -> "turning off";
-          case "on" -> "unfencing";
-          default -> event.action();
-        },
-        event.target(),
-        result,
-        delegate == null ? "" : "delegate=" + delegate + ", ",
-        event.origin(),
-        pending ? "" : ", %s='%s'".formatted(all ? "completed" : "last-successful", time));
-    xml.set("action", event.action())
-        .set("target", event.target())
-        .set("client", "rulemaker")
-        .set("origin", event.origin())
-        .set("status", succeeded(event) ? "success" : result)
-        .set("delegate", delegate)
-        .set("completed", time);
   }
 
   /** Prints when a node was last powered off or rebooted. */

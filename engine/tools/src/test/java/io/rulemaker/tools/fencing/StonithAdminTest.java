@@ -77,6 +77,28 @@ class StonithAdminTest {
   }
 
   @Test
+  void printsSameEventsAsCrmMon() {
+    calls.cluster.fencings.clear();
+    calls.cluster.fencings.add(new Reply.Fencing("n2", "off", "n1", 1000, "failed", "no reply", 5));
+    calls.cluster.fencings.add(new Reply.Fencing("n3", "off", "n1", 2000, "confirmed", "", 5));
+    List<String> events = calls.output("stonith_admin -H * -V").lines().limit(2).toList();
+    assertLinesMatch(
+        List.of(
+            "turning off of n2 failed \\(no reply\\): client=.*",
+            "turning off of n3 successful: delegate=a human, client=.*"),
+        events);
+    String status = calls.output("crm_mon -1 --fence-history=3");
+    events.forEach(event -> assertTrue(status.contains(event), status));
+  }
+
+  @Test
+  void lastCommandApplies() {
+    assertEquals(
+        List.of(new Command.FenceNow("n2", "off")),
+        calls.commands("stonith_admin -F n3 -B n3 -F n2"));
+  }
+
+  @Test
   void forwardsTagAndCleanupOptionsToCluster() {
     assertEquals(
         List.of(new Command.FenceNow("n2", "off", "drbd")),
