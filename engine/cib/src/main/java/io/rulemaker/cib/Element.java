@@ -243,6 +243,12 @@ public final class Element {
     return child != null ? child : add(new Element(tag));
   }
 
+  /** Returns the child with the given tag and ID, appending a new one if there is none. */
+  public Element getOrCreateChild(String tag, String id) {
+    Element child = child(tag, "id", id);
+    return child != null ? child : add(tag, id);
+  }
+
   /** Appends a child and returns it. */
   public Element add(Element child) {
     return insert(children.size(), child);

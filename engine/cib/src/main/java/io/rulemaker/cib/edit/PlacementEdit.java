@@ -78,27 +78,27 @@ public record PlacementEdit(Element configuration) {
 
   private void write(String resource, MoveTarget target, String score, Ids ids) {
     Element constraint =
-        child(configuration.getOrCreateChild("constraints"), "rsc_location", ids.constraint());
+        configuration
+            .getOrCreateChild("constraints")
+            .getOrCreateChild("rsc_location", ids.constraint());
     constraint.set("rsc", resource).set("role", target.role());
     if (target.until() == null) {
       constraint.set("node", target.node()).set("score", score);
       return;
     }
     Element rule =
-        child(constraint, "rule", ids.rule()).set("score", score).set("boolean-op", "and");
-    child(rule, "expression", ids.expression())
+        constraint
+            .getOrCreateChild("rule", ids.rule())
+            .set("score", score)
+            .set("boolean-op", "and");
+    rule.getOrCreateChild("expression", ids.expression())
         .set("attribute", "#uname")
         .set("operation", "eq")
         .set("value", target.node())
         .set("type", "string");
-    child(rule, "date_expression", ids.lifetime())
+    rule.getOrCreateChild("date_expression", ids.lifetime())
         .set("operation", "lt")
         .set("end", target.until());
-  }
-
-  private static Element child(Element parent, String tag, String id) {
-    Element child = parent.child(tag, "id", id);
-    return child == null ? parent.add(tag, id) : child;
   }
 
   /** Returns the node of a constraint. A constraint with a lifetime specifies it in its rule. */

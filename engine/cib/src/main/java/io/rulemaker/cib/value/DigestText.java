@@ -16,9 +16,14 @@ public final class DigestText {
 
   /** Returns the digest of the parameters in hexadecimal. */
   public static String digest(SortedMap<String, String> parameters) {
+    return md5(element(parameters));
+  }
+
+  /** Returns the MD5 hash of a text in hexadecimal. */
+  public static String md5(String text) {
     try {
-      byte[] text = element(parameters).getBytes(StandardCharsets.UTF_8);
-      return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text));
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("MD5 is not available in this Java runtime", e);
     }

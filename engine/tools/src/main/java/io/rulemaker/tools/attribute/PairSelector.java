@@ -64,12 +64,7 @@ record PairSelector(
             .owner(cib, node)
             .orElseThrow(() -> ExitStatus.NOSUCH.exception(AttributeCommand.NO_SUCH_OBJECT));
     String pairId = id != null ? id : (set + "-" + name).replaceAll("[:#]", ".");
-    return child(child(owner, setTag(), set), "nvpair", pairId);
-  }
-
-  private static Element child(Element parent, String tag, String childId) {
-    Element child = parent.child(tag, "id", childId);
-    return child == null ? parent.add(tag, childId) : child;
+    return owner.getOrCreateChild(setTag(), set).getOrCreateChild("nvpair", pairId);
   }
 
   /** Fails unless a pair and its set have valid and unique IDs. */

@@ -2,11 +2,8 @@ package io.rulemaker.tools.cib;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.tools.common.CibXml;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /** Computes the MD5 digests by which Pacemaker's tools compare documents. */
@@ -20,27 +17,17 @@ final class Digests {
 
   /** Returns the digest that accompanies a stored CIB. */
   static String onDisk(Element document) {
-    return md5(" " + compact(document) + "\n");
+    return DigestText.md5(" " + compact(document) + "\n");
   }
 
   /** Returns the digest that a patch carries. */
   static String versioned(Element document) {
     Element content = document.copy();
     content.walk(element -> BOOKKEEPING.forEach(name -> element.set(name, null)));
-    return document.has("crm_feature_set") ? md5(compact(content)) : onDisk(content);
+    return document.has("crm_feature_set") ? DigestText.md5(compact(content)) : onDisk(content);
   }
 
   private static String compact(Element document) {
     return CibXml.text(document).replaceAll(">\n *", ">");
-  }
-
-  private static String md5(String text) {
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("MD5").digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("Every JDK provides MD5", e);
-    }
   }
 }

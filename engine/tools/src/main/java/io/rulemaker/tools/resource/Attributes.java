@@ -49,16 +49,7 @@ final class Attributes {
     if (value == null) {
       request.output.error("Attribute '%s' not found for '%s'".formatted(name, resource.id));
     } else {
-      request.output.line(value);
-      request
-          .output
-          .xml()
-          .add("list")
-          .set("name", "attributes")
-          .set("count", 1)
-          .add("item")
-          .set("name", name)
-          .text(value);
+      request.printValue("attributes", name, value);
     }
   }
 
@@ -129,8 +120,8 @@ final class Attributes {
           Element definition =
               Request.definition(configuration, owner)
                   .orElseThrow(() -> Request.failure(ExitStatus.NOSUCH));
-          Element set = Request.childWithId(definition, options.setTag, setId);
-          Element pair = Request.childWithId(set, "nvpair", pairId);
+          Element set = definition.getOrCreateChild(options.setTag, setId);
+          Element pair = set.getOrCreateChild("nvpair", pairId);
           pair.set("name", name).set("value", Increment.apply(pair.get("value"), value));
         });
     request.inform(

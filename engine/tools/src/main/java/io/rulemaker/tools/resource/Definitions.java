@@ -10,16 +10,7 @@ record Definitions(Request request) {
   void getProperty(String name) {
     String value = request.resource().config.definition().get(name);
     if (value != null) {
-      request.output.line(value);
-      request
-          .output
-          .xml()
-          .add("list")
-          .set("name", "properties")
-          .set("count", 1)
-          .add("item")
-          .set("name", name)
-          .text(value);
+      request.printValue("properties", name, value);
     }
   }
 

@@ -6,6 +6,7 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.CibSchema;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.XmlNode;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Bundle;
@@ -153,6 +154,13 @@ final class Request {
     return out;
   }
 
+  /** Prints a value, which is the only item of the named list in XML. */
+  void printValue(String listName, String name, String value) {
+    output.line(value);
+    XmlNode list = output.xml().add("list").set("name", listName).set("count", 1);
+    list.add("item").set("name", name).text(value);
+  }
+
   /** Prints a line unless {@code --quiet} is given. */
   void inform(String text, Object... arguments) {
     if (!options.quiet) {
@@ -195,12 +203,6 @@ final class Request {
     } catch (ToolException e) {
       throw failure(e.status());
     }
-  }
-
-  /** Returns the child with the given tag and ID, which is added if there is none. */
-  static Element childWithId(Element parent, String tag, String id) {
-    Element child = parent.child(tag, "id", id);
-    return child == null ? parent.add(tag, id) : child;
   }
 
   /** Returns the definition of a resource in a {@code configuration} element. */
