@@ -1,7 +1,5 @@
 package io.rulemaker.admin;
 
-import io.rulemaker.admin.analysis.SurvivalWarnings;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
@@ -74,9 +72,6 @@ public final class FakeCluster implements LiveConnection {
    * #failing} fail.
    */
   public boolean carriesOut;
-
-  /** Whether to simulate failures for the warnings in the reply to a change, which is slow. */
-  public boolean checksFaultTolerance;
 
   /**
    * The operations that fail, in the format of {@code crm_simulate --op-fail}: {@code
@@ -286,7 +281,6 @@ public final class FakeCluster implements LiveConnection {
   }
 
   private Reply change(Command.ChangeConfiguration change) {
-    List<String> warnings = checksFaultTolerance ? warnings(change) : List.of();
     CibVersion version = CibVersion.of(cib);
     String current = version.adminEpoch() + "." + version.epoch();
     if (change.expected() != null && !change.expected().equals(current)) {
@@ -302,16 +296,7 @@ public final class FakeCluster implements LiveConnection {
     if (carriesOut) {
       execute();
     }
-    return new Reply.Done("", warnings);
-  }
-
-  private List<String> warnings(Command.ChangeConfiguration change) {
-    try {
-      return new SurvivalWarnings((Reply.State) ask(new Command.Query()), change.configuration())
-          .run();
-    } catch (AdminException e) {
-      return List.of(); // Some tests load an invalid policy with --force.
-    }
+    return new Reply.Done("");
   }
 
   private static Reply.StoredVersion version(String what, String origin, Element cib) {

@@ -78,8 +78,6 @@ public sealed interface Command extends Message {
    *     different configuration with the same version number.
    * @param forced whether the change overrides the validation of the admin API. The cluster's own
    *     checks still apply.
-   * @param skipAnalysis whether the node replies without analyzing the effect on fault tolerance,
-   *     which takes seconds
    * @param adminEpoch the value to which {@code admin_epoch} is raised; it is never lowered
    */
   record ChangeConfiguration(
@@ -90,7 +88,6 @@ public sealed interface Command extends Message {
       long undoAfterMs,
       String written,
       boolean forced,
-      boolean skipAnalysis,
       long adminEpoch)
       implements Command {
     /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
@@ -113,7 +110,7 @@ public sealed interface Command extends Message {
 
     /** Creates a permanent change. */
     public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
-      this(expected, configuration, what, origin, 0, null, false, false, 0);
+      this(expected, configuration, what, origin, 0, null, false, 0);
     }
 
     /** Creates a change that is based on the CIB that a client has read. */
@@ -122,30 +119,17 @@ public sealed interface Command extends Message {
       String expected = CibVersion.of(cib).configuration();
       String written = cib.get(CibVersion.WRITTEN);
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, false, false, 0);
+          expected, configuration, what, origin, undoAfterMs, written, false, 0);
     }
 
     public ChangeConfiguration withForced(boolean value) {
       return new ChangeConfiguration(
-          expected,
-          configuration,
-          what,
-          origin,
-          undoAfterMs,
-          written,
-          value,
-          skipAnalysis,
-          adminEpoch);
+          expected, configuration, what, origin, undoAfterMs, written, value, adminEpoch);
     }
 
     public ChangeConfiguration withAdminEpoch(long value) {
       return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, forced, skipAnalysis, value);
-    }
-
-    public ChangeConfiguration withoutAnalysis() {
-      return new ChangeConfiguration(
-          expected, configuration, what, origin, undoAfterMs, written, forced, true, adminEpoch);
+          expected, configuration, what, origin, undoAfterMs, written, forced, value);
     }
 
     /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */
@@ -156,15 +140,7 @@ public sealed interface Command extends Message {
       String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
       String named = who + " (" + claimed + ")";
       return new ChangeConfiguration(
-          expected,
-          configuration,
-          what,
-          named,
-          undoAfterMs,
-          written,
-          forced,
-          skipAnalysis,
-          adminEpoch);
+          expected, configuration, what, named, undoAfterMs, written, forced, adminEpoch);
     }
 
     private static String line(String text, String field) {

@@ -3,7 +3,6 @@ package io.rulemaker.cli.node;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.admin.connection.ToolConnection;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Command;
@@ -51,7 +50,7 @@ public final class ToolCommand {
     @Override
     public Admin admin() {
       if (admin == null) {
-        admin = new Admin(new ToolConnection(connection()), caller);
+        admin = new Admin(connection(), caller);
       }
       return admin;
     }

@@ -44,11 +44,6 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   private Path file;
 
   @BeforeEach
-  void checkFaultTolerance() {
-    cluster.checksFaultTolerance = true;
-  }
-
-  @BeforeEach
   void writePolicy() throws IOException {
     file = Files.writeString(directory.resolve("full.drl"), NEVER_ON_N1);
   }

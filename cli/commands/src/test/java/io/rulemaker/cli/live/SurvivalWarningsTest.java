@@ -1,21 +1,17 @@
 package io.rulemaker.cli.live;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that a change that reduces fault tolerance is applied, with a warning. */
+/** Verifies that a dry run warns about a change that reduces fault tolerance. */
 class SurvivalWarningsTest extends LiveConnectionTest {
   private static final String WORSE =
       "rulemaker: after this change, apache, vip would stop if node n1 loses power\n";
-
-  @BeforeEach
-  void checkFaultTolerance() {
-    cluster.checksFaultTolerance = true;
-  }
 
   /**
    * Sets {@code no-quorum-policy=ignore}. Only two of the three nodes are up, so any further node
@@ -27,11 +23,9 @@ class SurvivalWarningsTest extends LiveConnectionTest {
   }
 
   @Test
-  void warnsWhenChangeReducesFaultTolerance() {
-    ok("configure", "location", "not-on-n2", "web", "-inf:", "n2");
-    assertTrue(errors.startsWith(WORSE), errors);
-    ok("resource", "meta", "web", "priority=5");
-    assertEquals("", errors, "this change does not reduce fault tolerance");
+  void committedChangeDoesNotWaitForTheAnalysis() {
+    ok("resource", "ban", "web", "n2");
+    assertFalse(errors.contains("would stop"), errors);
   }
 
   @Test
@@ -47,15 +41,8 @@ class SurvivalWarningsTest extends LiveConnectionTest {
   @Test
   void reportsThatFailuresRemainUnchecked() {
     addResources(120);
-    ok("configure", "rsc_defaults", "migration-threshold=5");
+    ok("configure", "rsc_defaults", "migration-threshold=5", "--dry-run");
     assertTrue(errors.contains("checked for only some failures"), errors);
-  }
-
-  @Test
-  void reportsThatLargeClusterIsNotChecked() {
-    addResources(500);
-    ok("resource", "meta", "web", "priority=5");
-    assertTrue(errors.contains("not checked in clusters with more than 500 resources"), errors);
   }
 
   private void addResources(int count) {

@@ -17,37 +17,24 @@ import java.util.concurrent.TimeUnit;
  * Finds the failures that a cluster no longer survives after a change. The result lists the first
  * few failures whose impact is worse than before, and counts the rest. It also reports if a limit
  * left failures unchecked, because the lack of a warning would suggest that the change is safe.
- *
- * @param state the cluster state before the change
- * @param configuration the new {@code configuration} element
  */
-public record SurvivalWarnings(Reply.State state, Element configuration)
-    implements Analysis<List<String>> {
-  /**
-   * The maximum number of failures to simulate while the user waits. The leader simulates the
-   * remaining failures later and reports the result in the cluster status.
-   */
+public final class SurvivalWarnings {
+  /** The maximum number of failures to simulate in a dry run, for which the user waits. */
   private static final int MAX_SIMULATED_FAILURES = 100;
 
   private static final long MAX_SIMULATION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** With more resources, a committed change would wait many seconds for the first simulation. */
-  private static final int MAX_RESOURCES = 500;
-
   private static final int MAX_LINES = 3;
   private static final String SEE_FULL_REPORT = "; see 'rulemaker survive'";
 
-  @Override
-  public List<String> run() {
-    if (configuration.descendants("primitive").size() > MAX_RESOURCES) {
-      return List.of(
-          "fault tolerance is not checked in clusters with more than %s resources%s"
-              .formatted(MAX_RESOURCES, SEE_FULL_REPORT));
-    }
-    return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
-  }
+  private SurvivalWarnings() {}
 
-  /** Like {@link #run}, but takes the complete changed CIB, which must be in the latest schema. */
+  /**
+   * Returns one warning per line.
+   *
+   * @param state the cluster state before the change
+   * @param changed the complete CIB after the change, in the latest schema
+   */
   public static List<String> between(Reply.State state, Element changed) {
     try {
       return regressions(state, changed);

@@ -1,6 +1,5 @@
 package io.rulemaker.node.request;
 
-import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.admin.analysis.TrialDecision;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
@@ -22,8 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tests a client's configuration change with a {@link TrialDecision}, and passes it to the member
  * if the trial succeeds. If the trial cannot start, the change is applied untested, unless ACLs
- * restrict the user. The reply has a warning for each failure that the cluster would no longer
- * survive, unless the client skips that analysis. No method blocks.
+ * restrict the user. No method blocks.
  */
 record ConfigurationChangeHandler(MemberClient member, Worker worker) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationChangeHandler.class);
@@ -57,18 +55,13 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
     ChangeConfiguration change = (ChangeConfiguration) unwrap(command);
     Element configuration = change.configuration();
     OnBehalfOf user = command instanceof OnBehalfOf wrapper ? wrapper : null;
-    // The warnings could reveal resources that the ACLs hide from the user.
-    Consumer<Reply> replies =
-        user != null || change.skipAnalysis()
-            ? callback
-            : reply -> addWarnings(reply, before, configuration, callback);
     trial(new TrialDecision(before.cib(), configuration, user))
         .whenComplete(
             (rejection, failure) -> {
               if (failure == null && rejection instanceof Reply.Refused) {
                 callback.accept(rejection);
               } else if (failure == null) {
-                member.ask(command, replies);
+                member.ask(command, callback);
               } else if (hasNotBegun(failure) && (user == null || !hasAcls(before.cib()))) {
                 // A busy or broken worker must not block repairs.
                 member.ask(command, reply -> callback.accept(warnOfSkippedTrial(reply, failure)));
@@ -104,24 +97,5 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
         hasNotBegun(failure) ? Reply.Kind.NO_LEADER : Reply.Kind.INVALID,
         "nothing was changed, because a trial run of the scheduler on the new configuration failed: "
             + failure.getMessage());
-  }
-
-  private void addWarnings(
-      Reply reply, Reply.State before, Element configuration, Consumer<Reply> callback) {
-    if (!(reply instanceof Reply.Done done)) {
-      callback.accept(reply);
-      return;
-    }
-    worker
-        .submit(new SurvivalWarnings(before, configuration))
-        .exceptionally(
-            failure -> {
-              LOG.warn(
-                  "Cannot analyze how a configuration change affects fault tolerance; the client"
-                      + " receives no warnings about it: {}",
-                  failure.getMessage());
-              return List.of();
-            })
-        .thenAccept(warnings -> callback.accept(new Reply.Done(done.text(), warnings)));
   }
 }

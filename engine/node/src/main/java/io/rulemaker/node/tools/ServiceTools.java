@@ -4,7 +4,6 @@ import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.admin.connection.ToolConnection;
 import io.rulemaker.membership.Command;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.channel.MemberClient;
@@ -62,7 +61,7 @@ public final class ServiceTools implements ToolServer.Handler {
     Caller caller = person.orAgent(process::variable);
     LiveConnection connection =
         caller.equals(person) ? member.connection() : Retry.queries(member.connection());
-    Admin admin = new Admin(new ToolConnection(connection), caller, analyzer);
+    Admin admin = new Admin(connection, caller, analyzer);
     LiveCluster live = new LocalMember(admin, node, user, member, updates);
     return Tools.run(new Invocation(words.get(0), arguments, process, live));
   }

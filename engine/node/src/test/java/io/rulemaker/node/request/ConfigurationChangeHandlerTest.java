@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.connection.ToolConnection;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.membership.Command;
@@ -97,9 +96,9 @@ class ConfigurationChangeHandlerTest {
     assertAppliedWithWarning(change("bob", false));
   }
 
-  /** An agent or a DRBD handler must not wait for a warning that it never sees. */
+  /** No client waits for the fault tolerance analysis, which takes seconds. */
   @Test
-  void answersToolWithoutStartingWorker() throws Exception {
+  void commitsAttributeChangeWithoutStartingWorker() throws Exception {
     WorkerLimits limits = new WorkerLimits(256, ManualTimers.TIMEOUT_MS);
     try (Worker worker = new Worker(WorkerKind.REQUESTS, limits, new ManualTimers())) {
       MemberClient member = member(false);
@@ -111,7 +110,7 @@ class ConfigurationChangeHandlerTest {
                       : member)
                   .ask(command, callback);
 
-      new Admin(new ToolConnection(router.connection()), Caller.local())
+      new Admin(router.connection(), Caller.local())
           .apply(
               context ->
                   context.editUnvalidated(
