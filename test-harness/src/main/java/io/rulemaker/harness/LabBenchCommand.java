@@ -50,7 +50,8 @@ final class LabBenchCommand extends TemporaryLabCommand {
   enum BenchmarkKind {
     LOAD,
     SAFETY,
-    TOOLS;
+    TOOLS,
+    COMMANDS;
 
     @Override
     public String toString() {
@@ -80,7 +81,8 @@ final class LabBenchCommand extends TemporaryLabCommand {
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "For faults that target executors, the lab includes two executor hosts.",
         "tools: compare the run times of status, crm_mon, cibadmin and crm_attribute with"
-            + " those of their counterparts on Pacemaker."
+            + " those of their counterparts on Pacemaker.",
+        "commands: compare the run times of the daily commands with those of pcs."
       })
   private List<BenchmarkKind> benchmarks;
 
@@ -165,16 +167,18 @@ final class LabBenchCommand extends TemporaryLabCommand {
   int execute() throws CommandFailure {
     boolean safety = benchmarks.contains(BenchmarkKind.SAFETY);
     boolean load = benchmarks.contains(BenchmarkKind.LOAD);
-    boolean tools = benchmarks.contains(BenchmarkKind.TOOLS);
+    boolean tools =
+        benchmarks.contains(BenchmarkKind.TOOLS) || benchmarks.contains(BenchmarkKind.COMMANDS);
     checks.onlyIf(safety, "to the safety benchmark", "--fault", "--seed", "--evidence");
     checks.onlyIf(load, "to the load benchmark", "--seconds", "--busy");
-    checks.onlyIf(safety || tools, "to the safety and tools benchmarks", "--runs");
+    checks.onlyIf(safety || tools, "to the safety benchmark and the timings", "--runs");
     checks.onlyIf(stackName == Stack.RULEMAKER_KAFKA, "with --stack rulemaker-kafka", "--brokers");
     checks.atLeast(1, "--runs", "--seconds", "--busy", "--brokers");
     checks.between(FailureTimeout.MIN_MS, FailureTimeout.MAX_MS, "--loss-detection");
     checkEvidence(evidence);
     List<SafetyFault> faults = faults();
-    checks.onlyIf(!tools, "to benchmarks other than tools", "--stack", "--loss-detection");
+    checks.onlyIf(
+        !tools, "to benchmarks other than tools and commands", "--stack", "--loss-detection");
     requireLab(tools || stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
@@ -211,11 +215,15 @@ final class LabBenchCommand extends TemporaryLabCommand {
     }
     if (benchmark == BenchmarkKind.TOOLS) {
       try (WebCluster cluster = start(WebCluster.hosts(1), benchmark)) {
-        print(ToolsBenchmark.run(cluster, runs));
+        print(ToolsBenchmark.timeTools(cluster, runs));
         return true;
       }
     }
     try (WebCluster cluster = start(WebCluster.hosts(hosts), benchmark)) {
+      if (benchmark == BenchmarkKind.COMMANDS) {
+        print(ToolsBenchmark.timeCommands(cluster, runs));
+        return true;
+      }
       return load(cluster);
     }
   }

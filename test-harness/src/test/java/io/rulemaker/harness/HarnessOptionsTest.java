@@ -46,7 +46,7 @@ class HarnessOptionsTest {
     "lab bench safety --fault kill-broker, Stack 'rulemaker' does not support fault 'kill-broker'",
     "lab bench load --fault partition, --fault applies only to the safety benchmark",
     "lab bench load --brokers 3, --brokers applies only with --stack rulemaker-kafka",
-    "lab bench load --runs 3, --runs applies only to the safety and tools benchmarks",
+    "lab bench load --runs 3, --runs applies only to the safety benchmark and the timings",
     "lab bench safety --busy 2, --busy applies only to the load benchmark",
     "lab compare --list --lab other, --lab does not apply",
     "lab --lab other compare --list, --lab does not apply",

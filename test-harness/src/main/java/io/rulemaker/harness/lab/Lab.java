@@ -239,6 +239,12 @@ public final class Lab implements AutoCloseable {
     return attempt(host, command).outputOrThrow(host + ": '" + String.join(" ", command) + "'");
   }
 
+  /** Like {@link #run}, for a command that needs more than the usual two minutes. */
+  public String runWithin(Duration limit, String host, String... command) throws LabException {
+    return LocalCommandRunner.attempt(inside(host, List.of(command)), limit)
+        .outputOrThrow(host + ": '" + command[0] + " ...'");
+  }
+
   /** Runs a bash script like {@link #run}. The script fails if any of its commands fails. */
   public String script(String host, String text) throws LabException {
     String firstLine = text.strip().lines().findFirst().orElse("");

@@ -99,6 +99,7 @@ public final class PacemakerStack implements ClusterStack {
   static void startUnsupervised(Lab lab, String host) throws LabException {
     lab.write(host, "/etc/corosync/corosync.conf", "644", corosyncConfiguration(lab.plan()));
     lab.write(host, "/tmp/pacemaker", "755", SERVICE);
+    lab.run(host, "mkdir", "-p", "/etc/corosync/uidgid.d"); // required by pcs
     lab.script(host, "setsid /tmp/pacemaker > /dev/null 2>&1 &");
   }
 
