@@ -113,7 +113,7 @@ public final class Main {
     return commandLine(new String[0], console, MemberOptions::connect, Map.of());
   }
 
-  private static CommandLine commandLine(
+  static CommandLine commandLine(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     CommandFactory factory = new CommandFactory(console, live);
     CommandLine commandLine = new CommandLine(new Main(), factory);

@@ -142,7 +142,7 @@ final class SimulateCommand implements Callable<Integer> {
     try {
       Path source = source();
       if (source == null) {
-        Reply.State state = connector.admin(member).state();
+        Reply.State state = connector.admin(connector.open(member)).state();
         activePolicies = state.policies();
         return state.cib();
       }

@@ -1,14 +1,18 @@
-package io.rulemaker.cli.node;
+package io.rulemaker.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.analysis.Analysis;
+import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.cli.ChildCommand;
-import io.rulemaker.cli.Main;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.tools.ServiceTools;
@@ -20,8 +24,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,15 +40,16 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /**
- * Runs {@code rulemaker status} through the real launcher and client, in the layout of a package. A
- * script that prints its arguments stands in for the JVM.
+ * Runs commands through the real launcher and client, in the layout of a package. A script that
+ * prints its arguments stands in for the JVM.
  */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 @Tag("system")
-class HostedStatusTest {
+class ServiceCommandsTest {
   private static final Path ROOT = Path.of("../..");
   private static final String CLIENT =
       "engine/node/src/main/resources/io/rulemaker/node/tools/tool-client";
@@ -48,6 +57,8 @@ class HostedStatusTest {
   @TempDir Path home;
   private final FakeCluster cluster = new FakeCluster();
   private final List<String> users = new CopyOnWriteArrayList<>();
+  private Analyzer analyzer = Analyzer.IN_PROCESS;
+  private Duration timeout = ToolServer.CALL_TIMEOUT;
   private ToolServer server;
 
   @BeforeEach
@@ -78,7 +89,14 @@ class HostedStatusTest {
         "status --output-as JSON",
         "status --output-as=xml",
         "status --simple",
-        "status -s --json"
+        "status -s --json",
+        "status --json -A",
+        "resource",
+        "resource where vip",
+        "resource move missing",
+        "resource ban web n2 --dry-run",
+        "node list",
+        "configure show"
       })
   void printsTheSameAsTheJvm(String line) throws IOException {
     cluster.fencings.add(new Reply.Fencing("n3", "off", "n2", 1, "failed", "délai", 0));
@@ -114,8 +132,6 @@ class HostedStatusTest {
         "--server https://n1",
         "--token-file file",
         "--unknown",
-        "--json -A",
-        "-s --notes",
         "--socket s --socket s"
       })
   void leavesOtherOptionsAndUsageErrorsToTheJvm(String options) throws IOException {
@@ -135,14 +151,123 @@ class HostedStatusTest {
     serve(cluster);
     Path file = Files.writeString(home.resolve("arguments"), "--json");
 
-    assertEquals(new ChildCommand(125, ""), shell("commands/tool-client survive"));
+    assertEquals(new ChildCommand(0, "JVM survive\n"), shell("commands/tool-client survive"));
+    assertStartsJvm("configure load file");
+    assertStartsJvm("configure edit");
+    assertStartsJvm("node action vip start");
+    assertStartsJvm("resource --help");
     assertStartsJvm("status @" + file);
   }
 
   @Test
-  void leavesRefusalToTheJvm() throws IOException {
-    serve(command -> new Reply.Refused(Reply.Kind.INVALID, "no"));
-    assertStartsJvm("status");
+  void listsOnlyExistingCommands() {
+    Map<String, CommandLine> commands = Main.allCommands(Console.standard()).getSubcommands();
+    ServiceCommands.SUBCOMMANDS.forEach(
+        (command, names) ->
+            names.forEach(
+                name ->
+                    assertEquals(
+                        name, commands.get(command).getSubcommands().get(name).getCommandName())));
+  }
+
+  @Test
+  void appliesChangeOnce() throws IOException {
+    List<Command> changes = serveAndRecordChanges(() -> {});
+
+    ChildCommand result = shell("./rulemaker configure location prefer web 50: n2");
+
+    assertEquals(0, result.exitCode(), result.output());
+    assertEquals(1, changes.size());
+    assertTrue(CibWriter.write(cluster.cib).contains("id=\"prefer\""));
+  }
+
+  @Test
+  void doesNotRepeatChangeWhoseResultIsUnknown() throws IOException {
+    List<Command> changes = serveAndRecordChanges(this::disconnect);
+
+    ChildCommand result = shell("./rulemaker resource move web n2");
+
+    assertEquals(102, result.exitCode(), result.output());
+    assertTrue(result.output().contains("the result is unknown"), result.output());
+    assertEquals(1, changes.size());
+  }
+
+  /** The JVM applies the change, so a service that resumes must not apply it too. */
+  @Test
+  void dropsChangeOfCallerThatHasStartedOver() throws Exception {
+    installClient(1);
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    List<Command> commands = new CopyOnWriteArrayList<>();
+    MemberAccess access =
+        user ->
+            (command, callback) -> {
+              resume.join();
+              commands.add(command);
+              callback.accept(cluster.ask(command));
+            };
+    ServiceTools tools = new ServiceTools("n1", access, analyzer, new ServiceCommands());
+    listen(
+        (user, words, process) -> {
+          try {
+            return tools.run(user, words, process);
+          } finally {
+            ended.complete(null);
+          }
+        });
+    server.start();
+
+    assertStartsJvm("resource move web n2");
+    resume.complete(null);
+    ended.join();
+
+    assertEquals(List.of(new Command.Query()), commands.stream().distinct().toList());
+  }
+
+  @Test
+  void startsJvmIfTheWorkerIsUnavailable() throws IOException {
+    analyzer =
+        new Analyzer() {
+          @Override
+          public <R> R run(Analysis<R> analysis) {
+            throw AdminException.Kind.TRY_AGAIN.exception("cannot start a worker process");
+          }
+        };
+    List<Command> changes = serveAndRecordChanges(() -> {});
+
+    assertStartsJvm("resource move web n2");
+    assertEquals(List.of(), changes);
+  }
+
+  @Test
+  void confirmationRenewsTheTimeLimit() throws IOException {
+    timeout = Duration.ofSeconds(3);
+    listen(
+        (user, words, process) -> {
+          long end = System.nanoTime() + timeout.plusSeconds(1).toNanos();
+          while (System.nanoTime() < end) {
+            process.confirmWaiting();
+            LockSupport.parkNanos(50_000_000);
+          }
+          return 3;
+        });
+    server.start();
+    assertEquals(new ChildCommand(3, ""), shell("./rulemaker status"));
+  }
+
+  @Test
+  void runsOnlyStatusForOtherUsers() throws IOException {
+    ServiceTools tools =
+        new ServiceTools(
+            "n1",
+            user -> (command, callback) -> callback.accept(cluster.ask(command)),
+            analyzer,
+            new ServiceCommands());
+    listen((user, words, process) -> tools.run("nobody", words, process));
+    server.start();
+
+    assertEquals(1, shell("./rulemaker status -s").exitCode());
+    assertStartsJvm("configure show");
   }
 
   @Test
@@ -210,9 +335,32 @@ class HostedStatusTest {
   }
 
   @Test
-  void leavesWriteErrorToTheJvm() throws IOException {
+  void reportsWriteError() throws IOException {
     serve(cluster);
-    assertEquals(new ChildCommand(125, ""), shell("commands/tool-client status > /dev/full"));
+    ChildCommand result = shell("./rulemaker status > /dev/full");
+    assertEquals(74, result.exitCode());
+    assertTrue(result.output().contains("Cannot write the output"), result.output());
+  }
+
+  private List<Command> serveAndRecordChanges(Runnable beforeReply) throws IOException {
+    List<Command> changes = new CopyOnWriteArrayList<>();
+    serve(
+        command -> {
+          if (!(command instanceof Command.Query)) {
+            changes.add(command);
+            beforeReply.run();
+          }
+          return cluster.ask(command);
+        });
+    return changes;
+  }
+
+  private void disconnect() {
+    try {
+      server.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void installClient(int timeoutSeconds) throws IOException {
@@ -230,13 +378,13 @@ class HostedStatusTest {
               users.add(user);
               callback.accept(member.ask(command));
             };
-    listen(new ServiceTools("n1", access, null, new HostedStatus()));
+    listen(new ServiceTools("n1", access, analyzer, new ServiceCommands()));
     server.start();
   }
 
   private void listen(ToolServer.Handler handler) throws IOException {
     Path socket = home.resolve("s." + ToolServer.SOCKET_SUFFIX);
-    server = new ToolServer(socket, null, ToolServer.CALL_TIMEOUT, handler);
+    server = new ToolServer(socket, null, timeout, handler);
   }
 
   private void assertStartsJvm(String line) throws IOException {

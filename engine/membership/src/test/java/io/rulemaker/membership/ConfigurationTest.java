@@ -111,7 +111,7 @@ class ConfigurationTest {
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trialCommand =
         new Command.ChangeConfiguration(
-            before, changed, "a trial", "the test", 600, null, false, false, 0);
+            before, changed, "a trial", "the test", 600, null, false, 0);
     assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
     assertInstanceOf(
         Reply.Refused.class, leader.answer(trialCommand), "only one change may be unconfirmed");

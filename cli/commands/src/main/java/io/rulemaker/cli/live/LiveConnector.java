@@ -32,8 +32,8 @@ public interface LiveConnector {
     };
   }
 
-  /** Returns the admin API of the selected member, for the user of this process. */
-  default Admin admin(MemberOptions member) {
-    return new Admin(open(member), Caller.local());
+  /** Returns the admin API on a connection, for the user who runs the command. */
+  default Admin admin(LiveConnection connection) {
+    return new Admin(connection, Caller.local());
   }
 }

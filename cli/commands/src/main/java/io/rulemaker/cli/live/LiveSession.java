@@ -3,7 +3,6 @@ package io.rulemaker.cli.live;
 import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 
 import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
@@ -18,6 +17,7 @@ import picocli.CommandLine.Mixin;
  */
 public class LiveSession {
 
+  private final LiveConnector connector;
   private final LiveConnection connection;
 
   @Mixin public final Output output;
@@ -26,12 +26,13 @@ public class LiveSession {
   public LiveSession(Console console, LiveConnector connector) {
 
     this.output = new Output(console);
+    this.connector = connector;
     this.connection = new ReconnectingConnection(() -> connector.open(member));
   }
 
   /** Returns the admin API of the selected member. The connection is opened on first use. */
   public Admin admin() {
-    return new Admin(connection, Caller.local());
+    return connector.admin(connection);
   }
 
   /** Applies a change and prints its result. */

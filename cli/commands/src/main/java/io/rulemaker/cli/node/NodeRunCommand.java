@@ -7,6 +7,8 @@ import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.node.NodeService;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeRole;
+import io.rulemaker.node.tools.HostedCommands;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -52,7 +54,8 @@ public final class NodeRunCommand implements Callable<Integer> {
     }
     System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
     ConfinedPolicyCompiler.install(LoggerFactory.getLogger(ConfinedPolicyCompiler.class)::warn);
-    NodeService service = new NodeService(config, nodeConfig.file, new HostedStatus());
+    HostedCommands commands = ServiceLoader.load(HostedCommands.class).findFirst().orElseThrow();
+    NodeService service = new NodeService(config, nodeConfig.file, commands);
     Thread hook =
         new Thread(
             () -> {

@@ -61,11 +61,25 @@ record ChangeValidator(
             .forEach(problem -> warnings.accept(problem.toString()));
       }
     }
-    if (thorough && !force) {
-      String problem = analyzer.run(new PolicyValidator(state, changed));
-      if (problem != null) {
-        throw rejected(problem);
+    if (thorough) {
+      checkPolicies(changed);
+    }
+  }
+
+  private void checkPolicies(Element changed) {
+    String problem;
+    try {
+      problem = analyzer.run(new PolicyValidator(state, changed));
+    } catch (AdminException e) {
+      if (!force) {
+        throw e;
       }
+      problem = e.getMessage();
+    }
+    if (problem != null && !force) {
+      throw rejected(problem);
+    } else if (problem != null) {
+      warnings.accept("warning: " + problem);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.tools.common.CallingProcess;
 import java.util.List;
@@ -17,6 +19,13 @@ public interface HostedCommands {
    * Runs a command and returns its exit code, or calls {@link CallingProcess#requireOwnProcess}.
    *
    * @param member the local member, restricted by the caller's ACLs
+   * @param caller the user that the kernel has identified
+   * @param analyzer runs validation and previews outside the service
    */
-  int run(List<String> arguments, CallingProcess process, LiveConnection member);
+  int run(
+      List<String> arguments,
+      CallingProcess process,
+      LiveConnection member,
+      Caller caller,
+      Analyzer analyzer);
 }

@@ -17,6 +17,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import java.util.concurrent.Semaphore;
  *   <li>O or E: print to standard output or standard error
  *   <li>I, R or W: read standard input, read a file or write a file; the client answers with data
  *       (D), or with an error number and its text (F)
+ *   <li>K: print the output so far, and keep waiting; the client answers with empty data (D)
  *   <li>X: exit with this code
  *   <li>P: start over in a process of your own
  * </ul>
@@ -55,6 +57,7 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   private final Map<String, String> environment = new HashMap<>();
   private int reservedBytes;
   private boolean repeatable = true;
+  private volatile long confirmedNanos = System.nanoTime();
 
   /** Thrown to abort a call that must be rerun in the caller's own process. */
   static final class OwnProcessRequired extends RuntimeException {
@@ -147,6 +150,19 @@ final class RemoteProcess implements CallingProcess, AutoCloseable {
   @Override
   public void printError(String text) {
     send('E', bytes(text));
+  }
+
+  @Override
+  public void confirmWaiting() {
+    send('K');
+    flush();
+    receive("D");
+    confirmedNanos = System.nanoTime();
+  }
+
+  /** Returns the time since the call began, or since the last {@link #confirmWaiting}. */
+  Duration unconfirmedTime() {
+    return Duration.ofNanos(System.nanoTime() - confirmedNanos);
   }
 
   @Override

@@ -51,13 +51,13 @@ public final class ServiceTools implements ToolServer.Handler {
   public int run(String user, List<String> words, CallingProcess process) {
     List<String> arguments = words.subList(1, words.size());
     MemberClient member = members.forUser(user);
+    Caller person = new Caller(user, Caller.Role.OPERATOR);
     if (words.get(0).equals(HostedCommands.PROGRAM)) {
-      return commands.run(arguments, process, member.connection());
+      return commands.run(arguments, process, member.connection(), person, analyzer);
     }
     if (!Tools.names().contains(words.get(0))) {
       process.requireOwnProcess(); // the installed program may be newer than the running service
     }
-    Caller person = new Caller(user, Caller.Role.OPERATOR);
     Caller caller = person.orAgent(process::variable);
     LiveConnection connection =
         caller.equals(person) ? member.connection() : Retry.queries(member.connection());

@@ -36,11 +36,16 @@ public final class ToolServer implements AutoCloseable {
   /** The suffix that the client appends to the path of the main socket. */
   public static final String SOCKET_SUFFIX = "tool";
 
-  /** The time after which a client is disconnected. The client's own limit is slightly longer. */
+  /**
+   * The time after which a client is disconnected, unless the call has renewed it. The client's own
+   * limit is slightly longer.
+   */
   public static final Duration CALL_TIMEOUT = Duration.ofSeconds(120);
 
   /** The limit on the total input size of all concurrent calls by one non-root user. */
   private static final int USER_INPUT_BYTES = 4 << 20;
+
+  private static final int CHECKS_PER_TIMEOUT = 20;
 
   private static final Duration ACCEPT_RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -121,10 +126,17 @@ public final class ToolServer implements AutoCloseable {
 
   private void serve(SocketChannel channel, String user) {
     Thread thread = Thread.currentThread();
+    RemoteProcess process = new RemoteProcess(channel, user, inputBudget(user));
+    Runnable check =
+        () -> {
+          if (channel.isOpen() && process.unconfirmedTime().compareTo(timeout) >= 0) {
+            expire(channel, user, thread);
+          }
+        };
+    long periodMs = Math.max(1, timeout.toMillis() / CHECKS_PER_TIMEOUT);
     Future<?> deadline =
-        deadlines.schedule(
-            () -> expire(channel, user, thread), timeout.toMillis(), TimeUnit.MILLISECONDS);
-    try (RemoteProcess process = new RemoteProcess(channel, user, inputBudget(user))) {
+        deadlines.scheduleWithFixedDelay(check, periodMs, periodMs, TimeUnit.MILLISECONDS);
+    try (process) {
       if (server.isOpen()) { // During shutdown, the call would have no deadline.
         call(user, process);
       }

@@ -27,9 +27,6 @@ import org.slf4j.LoggerFactory;
 public final class Worker implements Analyzer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-  /** How long an idle process is kept. The process that computes decisions is kept indefinitely. */
-  private static final long IDLE_MS = 30_000;
-
   private final WorkerKind kind;
   private final WorkerLimits limits;
   private final TaskTimer timers;
@@ -122,7 +119,7 @@ public final class Worker implements Analyzer, AutoCloseable {
     } finally {
       long number = ++analyses;
       if (kind != WorkerKind.DECISIONS && !closed) {
-        timers.after(IDLE_MS, () -> stopIfIdleSince(number));
+        timers.after(kind.idleMs(), () -> stopIfIdleSince(number));
       }
     }
   }

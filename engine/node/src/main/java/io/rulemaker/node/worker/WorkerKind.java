@@ -58,6 +58,14 @@ public enum WorkerKind {
     return TimeUnit.MINUTES.toMillis(this == DECISIONS ? 2 : 10);
   }
 
+  /**
+   * Returns how long an idle process is kept, except that of {@link #DECISIONS}. An operator's
+   * commands come minutes apart, and only the first of them should wait for a process to start.
+   */
+  long idleMs() {
+    return this == REQUESTS ? TimeUnit.MINUTES.toMillis(10) : TimeUnit.SECONDS.toMillis(30);
+  }
+
   /** Returns the size of the largest result that the service can safely hold and parse. */
   int maxResultBytes() {
     return (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / heapToResultRatio);

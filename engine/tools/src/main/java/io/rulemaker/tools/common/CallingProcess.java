@@ -30,6 +30,15 @@ public interface CallingProcess {
   void printError(String text);
 
   /**
+   * Makes the caller show the output so far, and confirms that it is still waiting. This renews the
+   * time limit of the call. Afterwards the caller never starts over in its own process, so a change
+   * that follows is applied at most once.
+   *
+   * @throws java.io.UncheckedIOException if the caller has exited or given up
+   */
+  default void confirmWaiting() {}
+
+  /**
    * Ensures that the tool runs in the caller's own process, where it may start programs, access
    * files directly and use unlimited CPU time. Inside the node service, this method does not
    * return; the client reruns the tool in its own process instead. Call it before any input, output
