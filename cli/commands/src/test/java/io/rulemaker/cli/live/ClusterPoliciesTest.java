@@ -177,7 +177,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertTrue(error.contains("the change would disable policy full.drl: full.drl:4:"), error);
     assertFalse(section("resources").contains("id=\"new\""));
     ok("configure", "primitive", "--force", "new", "ocf:heartbeat:Dummy", "meta", "weight=0");
-    assertTrue(errors.contains("warning: the change would disable policy full.drl"), errors);
+    assertTrue(section("resources").contains("id=\"new\""));
     ok("configure", "primitive", "unrelated", "ocf:heartbeat:Dummy");
     assertTrue(section("resources").contains("id=\"unrelated\""));
   }

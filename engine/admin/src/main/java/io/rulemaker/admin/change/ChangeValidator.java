@@ -19,10 +19,10 @@ import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -61,25 +61,13 @@ record ChangeValidator(
             .forEach(problem -> warnings.accept(problem.toString()));
       }
     }
-    if (thorough) {
-      checkPolicies(changed);
-    }
-  }
-
-  private void checkPolicies(Element changed) {
-    String problem;
-    try {
-      problem = analyzer.run(new PolicyValidator(state, changed));
-    } catch (AdminException e) {
-      if (!force) {
-        throw e;
+    // A forced change evaluates no custom policy, so that a faulty one cannot block a repair.
+    boolean hasPolicies = !state.policies().isEmpty() || !ConfiguredPolicies.of(changed).isEmpty();
+    if (thorough && !force && hasPolicies) {
+      String problem = analyzer.run(new PolicyValidator(state, changed));
+      if (problem != null) {
+        throw rejected(problem);
       }
-      problem = e.getMessage();
-    }
-    if (problem != null && !force) {
-      throw rejected(problem);
-    } else if (problem != null) {
-      warnings.accept("warning: " + problem);
     }
   }
 
@@ -130,15 +118,11 @@ record ChangeValidator(
 
   /** Returns the new errors that are not tolerated, and warns about all other new problems. */
   private List<Problem> newErrors(Element changed, Predicate<Problem> tolerated) {
-    Set<Problem> known = new HashSet<>(analyzer.run(new Verification(Cibs.upgraded(state.cib()))));
     Element before = state.cib().getOrCreateChild("configuration").child("crm_config");
     Element after = changed.getOrCreateChild("configuration").child("crm_config");
     boolean sameProperties = before != null && after != null && before.contentEquals(after);
     List<Problem> errors = new ArrayList<>();
-    for (Problem problem : analyzer.run(new Verification(changed))) {
-      if (known.contains(problem)) {
-        continue;
-      }
+    for (Problem problem : analyzer.run(new NewProblems(state.cib(), changed))) {
       // Adding the first resource can expose an error in unchanged cluster properties, such as
       // fencing without a device. Report that error as a warning.
       boolean exposed = sameProperties && String.valueOf(problem.where()).startsWith("<crm_config");
@@ -155,10 +139,15 @@ record ChangeValidator(
     return errors.get(0) + (errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "");
   }
 
-  private record Verification(Element cib) implements Analysis<List<Problem>> {
+  /** Finds the problems of the changed CIB that the current one does not have. */
+  private record NewProblems(Element current, Element changed) implements Analysis<List<Problem>> {
     @Override
     public List<Problem> run() {
-      return ConfigurationVerifier.verify(cib);
+      List<Problem> problems = new ArrayList<>(ConfigurationVerifier.verify(changed));
+      if (!problems.isEmpty()) {
+        problems.removeAll(new HashSet<>(ConfigurationVerifier.verify(Cibs.upgraded(current))));
+      }
+      return problems;
     }
   }
 
