@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.kie.api.definition.rule.Rule;
 
 /**
  * The active policies. Built-in policies are compiled at build time. Custom policies are compiled
@@ -189,15 +188,6 @@ public final class PolicySet {
 
   private PolicySet withRules(BuiltInRules rules) {
     return rules == builtIn ? this : new PolicySet(rules, user, factOrder, cancelled, listener);
-  }
-
-  /** Returns the names of the built-in rules of a phase, sorted. */
-  public static List<String> ruleNames(Phase phase) {
-    return BuiltInRules.load(phase).getKiePackages().stream()
-        .flatMap(kiePackage -> kiePackage.getRules().stream())
-        .map(Rule::getName)
-        .sorted()
-        .toList();
   }
 
   /** Returns the custom overrides of built-in rules, sorted by phase and name. */
@@ -376,7 +366,7 @@ public final class PolicySet {
         BuiltInChange change = changes.get(rule.rule());
         if (change != null) {
           return new PolicyFailure(
-              change.file(), change.change().line(), rule.rule(), ": " + problem, null);
+              change.file(), change.rule().line(), rule.rule(), ": " + problem, null);
         }
       }
     }

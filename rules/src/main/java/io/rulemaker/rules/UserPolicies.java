@@ -68,7 +68,7 @@ public final class UserPolicies {
       Phase phase = Phase.ofPackage(policy.summary().packageName()).orElseThrow();
       changes
           .computeIfAbsent(phase, unused -> new TreeMap<>())
-          .put(rule.name(), BuiltInChange.of(policy.file(), rule));
+          .put(rule.name(), new BuiltInChange(policy.file(), rule));
     } else if (rule.enabled()) {
       supplementary.add(derivation);
       if (rule.placementDependent()) {
@@ -104,9 +104,7 @@ public final class UserPolicies {
       }
     }
     problems.addAll(PolicySetChecker.problems(summaries));
-    if (problems.isEmpty()) {
-      policies.forEach(policy -> problems.addAll(BuiltInChange.problems(policy)));
-    }
+
     if (!problems.isEmpty()) {
       throw new PolicyException(problems);
     }

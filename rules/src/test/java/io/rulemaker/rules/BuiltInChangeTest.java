@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests custom policies that replace, disable or add built-in rules. */
@@ -104,6 +105,31 @@ class BuiltInChangeTest {
         derivations);
     assertEquals(
         7, PolicySet.builtIn().derive(Phase.PLACE, WEB).of(Stickiness.class).get(0).score());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "observe/on-fail.drl, site",
+    "observe/on-fail.drl, io.rulemaker.policies.place",
+    "observe/on-fail.drl, io.rulemaker.policies.failures",
+    "place/stickiness.drl, io.rulemaker.policies.observe"
+  })
+  void namesTheRightPackageForOverrideInWrongPackage(String file, String wrong) {
+    String right = "package io.rulemaker.policies." + file.split("/")[0] + ";";
+    String text = BuiltInTexts.all().get(file).replace(right, "package " + wrong + ";");
+    String first = assertThrows(PolicyException.class, () -> compile(text)).problems().get(0);
+    assertTrue(first.contains("'" + wrong + "'; write '" + right + "'"), first);
+  }
+
+  @Test
+  void reportsBuiltInRuleThatIsCopiedOrDisabledInOwnPackage() throws PolicyException {
+    String copy =
+        BuiltInTexts.all().get("place/stickiness.drl").replaceFirst("package .*;", "package site;");
+    String remedy = "write 'package io.rulemaker.policies.place;'";
+    assertTrue(compile(copy).warnings().get(0).contains(remedy));
+    String disabled = copy.replace("\nwhen", "\nenabled false\nwhen");
+    String error = assertThrows(PolicyException.class, () -> compile(disabled)).getMessage();
+    assertTrue(error.contains(remedy), error);
   }
 
   @Test

@@ -37,6 +37,14 @@ class PolicyMutationTest {
     return "io.rulemaker.rules." + phase.name().toLowerCase(Locale.ROOT);
   }
 
+  private static List<String> ruleNames(Phase phase) {
+    return BuiltInRules.models(phase).stream()
+        .flatMap(model -> model.getRules().stream())
+        .map(rule -> rule.getName())
+        .sorted()
+        .toList();
+  }
+
   @ParameterizedTest
   @EnumSource(Phase.class)
   void removingAnyBuiltInRuleFailsSomeTest(Phase phase) throws IOException {
@@ -48,7 +56,7 @@ class PolicyMutationTest {
     PolicyTest.orders = 1;
     List<String> unnoticed = new ArrayList<>();
     List<String> table = new ArrayList<>(List.of("rule\tfailing tests\texample"));
-    for (String rule : PolicySet.ruleNames(phase)) {
+    for (String rule : ruleNames(phase)) {
       PolicyTest.policies = PolicySet.builtIn().without(phase, rule);
       SummaryGeneratingListener listener = new SummaryGeneratingListener();
       launcher.execute(tests, listener);

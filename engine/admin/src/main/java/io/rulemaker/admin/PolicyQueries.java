@@ -72,7 +72,7 @@ public final class PolicyQueries {
           policy.file(),
           compiled.size(),
           compiled.changes().stream()
-              .map(each -> "built-in rule \"" + each.change().rule() + "\" is " + each)
+              .map(each -> "built-in rule \"" + each.rule().name() + "\" is " + each)
               .toList(),
           disabled);
     } catch (PolicyException e) {

@@ -36,9 +36,9 @@ final class ChangedRuleGuard {
       }
       throw new PolicyFailure(
           culprit.file(),
-          culprit.change().line(),
-          culprit.change().rule(),
-          culprit.change().on()
+          culprit.rule().line(),
+          culprit.rule().name(),
+          culprit.rule().enabled()
               ? " produces conclusions that the scheduler cannot use; compare it with"
                   + " the built-in rules (see 'rulemaker policy rules')"
               : " is required for scheduling but is disabled; enable it or write a"

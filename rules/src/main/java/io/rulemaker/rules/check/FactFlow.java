@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -144,8 +145,8 @@ final class FactFlow {
                 ? "no rule in this file that can fire inserts '%1$s'; add one with insertLogical("
                     + " new %1$s( … ) );"
                 : type.is(Kind.FACT)
-                    ? "rules in the package '%2$s' never receive '%1$s'; see"
-                        + " docs/reference/vocabulary.md"
+                    ? "rules in the package '%2$s' never receive '%1$s'; "
+                        + move(type, builtIn).orElse("see docs/reference/vocabulary.md")
                     : "'%1$s' is not a fact; add 'from' and the list whose elements to match";
         throw rule.mistake(
             match.pattern().getLine(), "can never match: " + reason, type.name(), packageName);
@@ -157,7 +158,8 @@ final class FactFlow {
         String remedy =
             Vocabulary.CONCLUSION_TYPES.contains(insertion.type().raw())
                 ? "move the rule to a package of your own"
-                : "see docs/reference/vocabulary.md for the supported conclusions";
+                : move(insertion.type(), builtIn)
+                    .orElse("see docs/reference/vocabulary.md for the supported conclusions");
         throw rule.mistake(
             insertion.conclusion().line(),
             "inserts '%s', which has no effect in the package '%s'; %s",
@@ -166,6 +168,13 @@ final class FactFlow {
             remedy);
       }
     }
+  }
+
+  /** Returns the remedy for a type that the built-in rules of another package use. */
+  private static Optional<String> move(Type type, BuiltInPackage builtIn) {
+    return builtIn
+        .otherPackageUsing(type.name())
+        .map(other -> "move the rule to a file with 'package " + other + ";'");
   }
 
   private boolean isSupplied(String type, BuiltInPackage builtIn) {

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import org.drools.drl.ast.descr.FunctionDescr;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
@@ -49,16 +48,14 @@ public final class PolicyChecker {
   /**
    * Checks one file. See {@link PolicySetChecker} for the mistakes that can span files.
    *
-   * @param builtInTexts returns the source text of the built-in rules of a package
+   * @param builtInTexts the texts of all built-in policies
    */
-  public static CheckedPolicy check(String text, UnaryOperator<String> builtInTexts) {
+  public static CheckedPolicy check(String text, Collection<String> builtInTexts) {
     Mistake fatal;
     try {
       SourceText source = new SourceText(BuiltInPackage.withCurrentFactNames(text));
       ParsedPolicy parsed = PolicyParser.parse(source);
-      String name = parsed.descriptor().getName();
-      BuiltInPackage builtIn =
-          new BuiltInPackage(Vocabulary.isBuiltInPackage(name) ? builtInTexts.apply(name) : "");
+      BuiltInPackage builtIn = new BuiltInPackage(parsed.descriptor().getName(), builtInTexts);
       PolicyChecker checker = new PolicyChecker(source, parsed, builtIn);
       PolicySummary summary = checker.check();
       return new CheckedPolicy(
@@ -72,12 +69,7 @@ public final class PolicyChecker {
     return new CheckedPolicy(List.of(fatal.diagnostic()), List.of(), Optional.empty(), empty);
   }
 
-  /** Summarizes the concatenated files of a built-in package. */
-  public static PolicySummary summarizeBuiltIn(String text) {
-    SourceText source = new SourceText(BuiltInPackage.asOneFile(text));
-    return summarize(source, PolicyParser.parse(source));
-  }
-
+  /** Summarizes the rules of a built-in package. */
   static PolicySummary summarize(SourceText source, ParsedPolicy parsed) {
     PolicyChecker checker = new PolicyChecker(source, parsed, null);
     parsed.descriptor().getRules().forEach(checker::analyze);
@@ -100,9 +92,39 @@ public final class PolicyChecker {
     if (problems.isEmpty() && (!names.overridesBuiltIn() || !builtIn.isEmpty())) {
       analyses.forEach(rule -> attempt(() -> flow.check(rule, packageName(), builtIn)));
     }
+    file.getRules().forEach(this::checkPackage);
     lint();
     analyses.forEach(analysis -> warnings.addAll(analysis.warnings));
-    return summary(flow);
+    PolicySummary summary = summary(flow);
+    if (problems.isEmpty() && names.overridesBuiltIn()) {
+      checkChanges(summary);
+    }
+    return summary;
+  }
+
+  /**
+   * Reports a rule that has the name of a built-in rule of another package, and so does not
+   * override it. A rule that is valid where it is gets only a warning.
+   */
+  private void checkPackage(RuleDescr rule) {
+    String format =
+        "rule '%s' does not override the built-in rule of that name, because the file's package is"
+            + " '%s'; write 'package %s;', or rename the rule";
+    boolean usable =
+        problems.isEmpty() && Declarations.isEnabled(rule) && !names.overridesBuiltIn();
+    builtIn
+        .otherPackageOf(rule.getName())
+        .map(other -> new Mistake(rule.getLine(), format, rule.getName(), packageName(), other))
+        .ifPresent(mistake -> (usable ? warnings : problems).add(mistake.diagnostic()));
+  }
+
+  private void checkChanges(PolicySummary summary) {
+    if (builtIn.isEmpty()) {
+      String format = "package '%s' has no built-in rules; list them with 'rulemaker policy rules'";
+      problems.add(new Mistake(1, format, packageName()).diagnostic());
+    } else {
+      summary.rules().forEach(rule -> attempt(() -> builtIn.checkChange(rule)));
+    }
   }
 
   /** Runs a check and records its error, if any. Returns true if the check passed. */

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Reads the resources that the build generates from the built-in policies. */
 public final class BuiltInSources {
@@ -25,13 +24,6 @@ public final class BuiltInSources {
       all = Collections.unmodifiableSortedMap(texts);
     }
     return all;
-  }
-
-  /** Returns the concatenated text of all files in a package; empty if there are none. */
-  public static String ofPackage(String name) {
-    return all().values().stream()
-        .filter(text -> text.startsWith("package " + name + ";"))
-        .collect(Collectors.joining("\n"));
   }
 
   /** Reads a resource, which must exist. */

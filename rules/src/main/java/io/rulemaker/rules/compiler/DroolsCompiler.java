@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.drools.drl.ast.descr.PackageDescr;
 import org.drools.drl.ast.descr.RuleDescr;
 
@@ -52,18 +51,14 @@ public final class DroolsCompiler implements PolicyCompiler {
 
   private static PolicyArtifact compile(String text) {
     try {
-      CheckedPolicy checked = PolicyChecker.check(text, BuiltInSources::ofPackage);
+      CheckedPolicy checked = PolicyChecker.check(text, BuiltInSources.all().values());
       reject(checked.problems());
       ParsedPolicy parsed = checked.parsed().orElseThrow();
       reject(SyntaxGuard.check(parsed));
       Program program = translate(parsed, checked.summary());
       PolicyArtifact artifact =
-          new PolicyArtifact(
-              List.of(),
-              checked.warnings(),
-              checked.summary(),
-              protectedTypes(checked.summary()),
-              program);
+          new PolicyArtifact(List.of(), checked.warnings(), checked.summary(), program);
+
       tryToLoad(artifact);
       return artifact;
     } catch (Rejection rejection) {
@@ -95,18 +90,6 @@ public final class DroolsCompiler implements PolicyCompiler {
                     new Diagnostic(sources.policyLine(bad.className(), bad.line()), bad.message()))
             .toList());
     return new Program(packageName, hasDates, incremental, classes);
-  }
-
-  /** Returns the types concluded by the {@code ProtectsData} rules in the overridden package. */
-  private static Set<String> protectedTypes(PolicySummary policy) {
-    String builtIn =
-        policy.overridesBuiltIn() ? BuiltInSources.ofPackage(policy.packageName()) : "";
-    return builtIn.isEmpty()
-        ? Set.of()
-        : PolicyChecker.summarizeBuiltIn(builtIn).rules().stream()
-            .filter(rule -> rule.annotations().contains("ProtectsData"))
-            .flatMap(rule -> rule.concludes().stream())
-            .collect(Collectors.toSet());
   }
 
   private static boolean isStateful(RuleDescr rule) {

@@ -5,7 +5,6 @@ import io.rulemaker.rules.check.PolicySummary;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The result of compiling one policy. Creating or decoding an artifact runs none of its code.
@@ -13,16 +12,10 @@ import java.util.Set;
  * @param problems the errors that make the policy unusable
  * @param warnings the remarks about valid but suspicious rules
  * @param summary what the rules match and conclude; null if there are problems
- * @param protectedTypes the types that the built-in rules of the same package conclude to prevent
- *     split brain
  * @param program the executable rules; null if there are problems
  */
 public record PolicyArtifact(
-    List<Diagnostic> problems,
-    List<Diagnostic> warnings,
-    PolicySummary summary,
-    Set<String> protectedTypes,
-    Program program) {
+    List<Diagnostic> problems, List<Diagnostic> warnings, PolicySummary summary, Program program) {
 
   /**
    * The executable form of a policy.
@@ -42,7 +35,7 @@ public record PolicyArtifact(
   }
 
   static PolicyArtifact rejected(List<Diagnostic> problems) {
-    return new PolicyArtifact(problems, List.of(), null, Set.of(), null);
+    return new PolicyArtifact(problems, List.of(), null, null);
   }
 
   /** Encodes this artifact for a cache or for another process of the same build. */

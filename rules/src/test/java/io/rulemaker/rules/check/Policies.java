@@ -3,7 +3,6 @@ package io.rulemaker.rules.check;
 import io.rulemaker.rules.BuiltInTexts;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Runs the checks on policy texts in tests. */
 final class Policies {
@@ -16,14 +15,8 @@ final class Policies {
 
   /** Checks a text, after {@link #HEAD} unless it declares its own package. */
   static CheckedPolicy check(String text) {
-    return PolicyChecker.check(text.contains("package ") ? text : HEAD + text, Policies::builtIn);
-  }
-
-  /** Returns the concatenated built-in files of a package. */
-  static String builtIn(String packageName) {
-    return BuiltInTexts.all().values().stream()
-        .filter(text -> text.startsWith("package " + packageName + ";"))
-        .collect(Collectors.joining("\n"));
+    return PolicyChecker.check(
+        text.contains("package ") ? text : HEAD + text, BuiltInTexts.all().values());
   }
 
   /**

@@ -89,8 +89,14 @@ class PolicyCheckerTest {
     BuiltInTexts.all()
         .forEach(
             (file, text) -> {
-              CheckedPolicy policy = check(text.replace("\nend", ";\nend"));
-              assertEquals(List.of(), policy.problems(), file);
+              String edited = text.replace("\nend", ";\nend");
+              CheckedPolicy policy = check(edited.replace("@ProtectsData", "@EndangersData"));
+              List<Diagnostic> problems = new ArrayList<>(policy.problems());
+              if (file.startsWith("control/")) {
+                assertTrue(
+                    problems.removeIf(each -> each.message().contains("cannot be overridden")));
+              }
+              assertEquals(List.of(), problems, file);
               assertEquals(List.of(), policy.warnings(), file);
               assertEquals(BuiltInTexts.rules(text).size(), policy.summary().rules().size(), file);
             });

@@ -44,7 +44,7 @@ class SplitBrainCheckTest {
   }
 
   private static List<Diagnostic> problems(String text) {
-    CheckedPolicy checked = PolicyChecker.check(text, name -> "");
+    CheckedPolicy checked = Policies.check(text);
     assertEquals(List.of(), checked.problems());
     return SplitBrainCheck.problems(checked.summary());
   }

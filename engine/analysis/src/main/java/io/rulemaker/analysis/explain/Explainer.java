@@ -310,10 +310,10 @@ public final class Explainer {
 
   /** Describes an operator's change to a built-in rule, and whether it affected the decision. */
   private String describeRuleChange(BuiltInChange change) {
-    String name = change.change().rule();
-    String kind = change.change().replaces() ? "built-in rule" : "rule";
+    String name = change.rule().name();
+    String kind = change.rule().replacesBuiltIn() ? "built-in rule" : "rule";
     String text = "%s \"%s\" is %s".formatted(kind, name, change);
-    if (!change.change().on()) {
+    if (!change.rule().enabled()) {
       return text;
     }
     boolean fired =
