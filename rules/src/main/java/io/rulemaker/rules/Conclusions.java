@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -74,17 +73,6 @@ public final class Conclusions {
   @SuppressWarnings("unchecked")
   public <T> List<T> of(Class<T> type) {
     return (List<T>) byType.getOrDefault(type, List.of());
-  }
-
-  /**
-   * Returns the only conclusion of a type, or empty if there is none. Throws if there are several.
-   */
-  public <T> Optional<T> only(Class<T> type) {
-    List<T> all = of(type);
-    if (all.size() > 1) {
-      throw new IllegalStateException("Conflicting rules: expected one conclusion, got " + all);
-    }
-    return all.stream().findFirst();
   }
 
   /** Returns the number of conclusions of all types. */

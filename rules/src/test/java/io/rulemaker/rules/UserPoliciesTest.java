@@ -32,7 +32,8 @@ class UserPoliciesTest {
                         + "rule \"freeze at night\" when Quorum() then\n"
                         + "insertLogical( new QuorumDemand( \"freeze\" ) );\nend\n")));
     Conclusions conclusions = PolicySet.builtIn().with(user).deriveUser(List.of(new Quorum(false)));
-    QuorumDemand demand = conclusions.only(QuorumDemand.class).orElseThrow();
+    assertEquals(1, conclusions.of(QuorumDemand.class).size());
+    QuorumDemand demand = conclusions.of(QuorumDemand.class).get(0);
     assertEquals("freeze", demand.policy());
     assertEquals(new Derivation("site.drl", "freeze at night"), conclusions.derivationOf(demand));
   }

@@ -330,7 +330,7 @@ record ConditionChecker(
     if (unifies) {
       expressions.type(tree);
       match.tests().add(tree);
-    } else if (tree.getBind() == null || boundPart(tree.getExpr()) != tree.getExpr()) {
+    } else if (tree.getBind() == null || Expressions.boundPart(tree.getExpr()) != tree.getExpr()) {
       expressions.condition(tree);
       match.tests().addAll(Expressions.conjuncts(tree));
     }
@@ -338,7 +338,7 @@ record ConditionChecker(
 
   private void bind(Match match, DrlxExpression binding, ExpressionChecker expressions) {
     String name = binding.getBind().asString();
-    Expression bound = boundPart(binding.getExpr());
+    Expression bound = Expressions.boundPart(binding.getExpr());
     String field = Expressions.name(bound);
     if (field != null
         && field.startsWith("$")
@@ -356,17 +356,5 @@ record ConditionChecker(
             : scope.get(field) != null && scope.get(field).computed();
     scope.bind(name, new Variable(type, match, field, computed), ParsedPolicy.line(binding));
     match.bindings().put(name, source(bound));
-  }
-
-  /**
-   * Returns the part of a constraint that is bound to its variable. For {@code $n : name != "a"},
-   * that is {@code name}.
-   */
-  private static Expression boundPart(Expression expression) {
-    if (Expressions.isLogical(expression)) {
-      return boundPart(expression.asBinaryExpr().getLeft());
-    }
-    Comparison comparison = Comparison.of(expression);
-    return comparison == null ? expression : comparison.left();
   }
 }

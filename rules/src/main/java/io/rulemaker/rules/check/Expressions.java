@@ -20,7 +20,7 @@ import org.drools.mvel.parser.ast.expr.DrlxExpression;
 import org.drools.mvel.parser.printer.PrintUtil;
 
 /** Reads values and structure from expression trees. */
-final class Expressions {
+public final class Expressions {
   private static final List<String> DAYS =
       List.of("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday");
 
@@ -109,10 +109,22 @@ final class Expressions {
   }
 
   /** Returns whether an expression joins two conditions with {@code &&} or {@code ||}. */
-  static boolean isLogical(Node node) {
+  public static boolean isLogical(Node node) {
     return node instanceof BinaryExpr binary
         && (binary.getOperator() == BinaryExpr.Operator.AND
             || binary.getOperator() == BinaryExpr.Operator.OR);
+  }
+
+  /**
+   * Returns the part of a constraint that is bound to its variable. For {@code $n : name != "a"},
+   * that is {@code name}.
+   */
+  public static Expression boundPart(Expression expression) {
+    if (isLogical(expression)) {
+      return boundPart(expression.asBinaryExpr().getLeft());
+    }
+    Comparison comparison = Comparison.of(expression);
+    return comparison == null ? expression : comparison.left();
   }
 
   /** Returns the suggested fix for a string literal where a number is required. */

@@ -9,6 +9,7 @@ import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.StringLiteralExpr;
 import com.github.javaparser.ast.expr.UnaryExpr;
 import com.github.javaparser.printer.configuration.DefaultPrinterConfiguration;
+import io.rulemaker.rules.check.Expressions;
 import io.rulemaker.rules.check.ParsedPolicy;
 import java.util.List;
 import java.util.Map;
@@ -60,21 +61,11 @@ final class ComparisonRewriter extends ConstraintPrintVisitor {
     return visitor.changed ? Optional.of(visitor.toString()) : Optional.empty();
   }
 
-  /** Returns the operand that a binding such as {@code $v : value > 1} binds. */
-  static Expression boundOperand(Expression expression) {
-    if (expression instanceof PointFreeExpr test) {
-      return test.getLeft();
-    }
-    return expression instanceof BinaryExpr test && (isComparison(test) || isLogical(test))
-        ? boundOperand(test.getLeft())
-        : expression;
-  }
-
   @Override
   public void visit(BinaryExpr expression, Void unused) {
-    if (isComparison(expression)) {
+    if (OPPOSITES.containsKey(expression.getOperator())) {
       comparison(expression.getLeft(), expression.getOperator(), expression.getRight(), expression);
-    } else if (isLogical(expression)) {
+    } else if (Expressions.isLogical(expression)) {
       logicalOperand(expression.getLeft());
       printer.print(" " + expression.getOperator().asString() + " ");
       logicalOperand(expression.getRight());
@@ -230,15 +221,6 @@ final class ComparisonRewriter extends ConstraintPrintVisitor {
     if (parent instanceof UnaryExpr) {
       return !isNegated(parent);
     }
-    return (parent instanceof EnclosedExpr || (parent instanceof BinaryExpr b && isLogical(b)))
-        && isNegated(parent);
-  }
-
-  private static boolean isComparison(BinaryExpr expression) {
-    return OPPOSITES.containsKey(expression.getOperator());
-  }
-
-  private static boolean isLogical(BinaryExpr expression) {
-    return expression.getOperator() == Operator.AND || expression.getOperator() == Operator.OR;
+    return (parent instanceof EnclosedExpr || Expressions.isLogical(parent)) && isNegated(parent);
   }
 }

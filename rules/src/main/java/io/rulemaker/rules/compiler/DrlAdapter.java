@@ -5,6 +5,7 @@ import static org.drools.mvel.parser.printer.PrintUtil.printNode;
 import com.github.javaparser.ast.expr.Expression;
 import com.github.javaparser.ast.stmt.BlockStmt;
 import io.rulemaker.rules.check.Diagnostic;
+import io.rulemaker.rules.check.Expressions;
 import io.rulemaker.rules.check.ImpliedFacts;
 import io.rulemaker.rules.check.ParsedPolicy;
 import io.rulemaker.rules.check.ParsedPolicy.Code;
@@ -243,7 +244,7 @@ final class DrlAdapter {
       return;
     }
     if (tree.getBind() != null
-        && ComparisonRewriter.parsesNumber(ComparisonRewriter.boundOperand(tree.getExpr()))) {
+        && ComparisonRewriter.parsesNumber(Expressions.boundPart(tree.getExpr()))) {
       parsedVariables.add(tree.getBind().asString());
     }
     Optional<String> rewritten = ComparisonRewriter.rewrite(tree.getExpr(), parsedVariables);
@@ -259,12 +260,12 @@ final class DrlAdapter {
   }
 
   private static boolean isArithmetic(Expression expression) {
-    return expression.isBinaryExpr() && ComparisonRewriter.boundOperand(expression) == expression;
+    return expression.isBinaryExpr() && Expressions.boundPart(expression) == expression;
   }
 
   /** Returns whether a binding computes its value from variables, as in {@code $x : ( a * $b )}. */
   private static boolean bindsComputation(DrlxExpression tree) {
-    Expression bound = ComparisonRewriter.boundOperand(tree.getExpr());
+    Expression bound = Expressions.boundPart(tree.getExpr());
     return tree.getBind() != null
         && (isArithmetic(bound) || bound.isEnclosedExpr())
         && bound.findAll(DrlNameExpr.class).stream()
@@ -278,7 +279,7 @@ final class DrlAdapter {
       constraint.setExpression(text);
       return;
     }
-    Expression bound = ComparisonRewriter.boundOperand(tree.getExpr());
+    Expression bound = Expressions.boundPart(tree.getExpr());
     String value =
         ComparisonRewriter.rewrite(bound, parsedVariables).orElseGet(() -> printNode(bound));
     if (bindsComputation(tree)) {
