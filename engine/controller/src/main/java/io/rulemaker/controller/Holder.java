@@ -2,6 +2,7 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.PercentEncoding;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.port.OperationRequest;
 import java.util.Arrays;
@@ -138,11 +139,7 @@ public record Holder(String node, Contact contact, String resource, boolean prom
   }
 
   private static String escape(String name) {
-    return name.replace("%", "%25").replace("/", "%2F").replace(" ", "%20");
-  }
-
-  private static String unescape(String text) {
-    return text.replace("%20", " ").replace("%2F", "/").replace("%25", "%");
+    return PercentEncoding.encode(name, "/ ");
   }
 
   private static Stream<Holder> parse(String entry) {
@@ -153,9 +150,9 @@ public record Holder(String node, Contact contact, String resource, boolean prom
     try {
       return Stream.of(
           new Holder(
-              unescape(parts.get(0)),
+              PercentEncoding.decode(parts.get(0)),
               Contact.valueOf(parts.get(1).toUpperCase(Locale.ROOT)),
-              parts.get(2).isEmpty() ? null : unescape(parts.get(2)),
+              parts.get(2).isEmpty() ? null : PercentEncoding.decode(parts.get(2)),
               parts.get(3).equals("promoted")));
     } catch (IllegalArgumentException e) {
       return Stream.empty(); // The CIB may come from a file that a user has edited.

@@ -1,6 +1,7 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.PercentEncoding;
 import io.rulemaker.controller.status.StatusDocument;
 import java.util.Collection;
 import java.util.Collections;
@@ -124,17 +125,13 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     for (String pair : text.split("&")) {
       String[] parts = pair.split("=", 2);
       if (parts.length == 2) {
-        values.put(unescape(parts[0]), unescape(parts[1]));
+        values.put(PercentEncoding.decode(parts[0]), PercentEncoding.decode(parts[1]));
       }
     }
     return values;
   }
 
   private static String escape(String text) {
-    return text.replace("%", "%25").replace("&", "%26").replace("=", "%3D");
-  }
-
-  private static String unescape(String text) {
-    return text.replace("%3D", "=").replace("%26", "&").replace("%25", "%");
+    return PercentEncoding.encode(text, "&=");
   }
 }

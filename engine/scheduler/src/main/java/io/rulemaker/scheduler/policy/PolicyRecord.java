@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.policy;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.PercentEncoding;
 import io.rulemaker.rules.PolicySource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,10 +60,10 @@ public record PolicyRecord(
     List<DisabledPolicy> disabled = new ArrayList<>();
     for (String[] parts : readFields(cib, DISABLED, 4)) {
       boolean local = Boolean.parseBoolean(parts[2]);
-      disabled.add(new DisabledPolicy(EscapedNames.decode(parts[0]), parts[1], local, parts[3]));
+      disabled.add(new DisabledPolicy(PercentEncoding.decode(parts[0]), parts[1], local, parts[3]));
     }
     Map<String, String> bans = new HashMap<>();
-    readFields(cib, BANS, 2).forEach(parts -> bans.put(EscapedNames.decode(parts[0]), parts[1]));
+    readFields(cib, BANS, 2).forEach(parts -> bans.put(PercentEncoding.decode(parts[0]), parts[1]));
     SortedMap<String, String> unusableBy = new TreeMap<>();
     cib.forEachAttribute(
         (name, value) -> {
@@ -108,7 +109,7 @@ public record PolicyRecord(
   }
 
   private static String fields(String file, String... others) {
-    return EscapedNames.encode(file) + " " + String.join(" ", others);
+    return PercentEncoding.encode(file, " ,:") + " " + String.join(" ", others);
   }
 
   private static void write(Element cib, String prefix, List<String> values) {

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.policy;
 
+import io.rulemaker.cib.value.PercentEncoding;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySource;
@@ -91,7 +92,9 @@ public final class RetainedBans {
   }
 
   private static String join(Collection<String> names) {
-    return names.stream().map(EscapedNames::encode).collect(Collectors.joining(","));
+    return names.stream()
+        .map(name -> PercentEncoding.encode(name, " ,:"))
+        .collect(Collectors.joining(","));
   }
 
   /**
@@ -140,7 +143,7 @@ public final class RetainedBans {
   }
 
   private static List<String> split(String names) {
-    return Arrays.stream(names.split(",", -1)).map(EscapedNames::decode).toList();
+    return Arrays.stream(names.split(",", -1)).map(PercentEncoding::decode).toList();
   }
 
   private static Object ban(String kind, String resource, String node) {
