@@ -37,15 +37,6 @@ final class OperationHistoryWriter {
   private static final Set<Task> STATE_CHANGING_TASKS =
       Set.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE);
 
-  /** The exit codes that establish whether a resource is running. */
-  private static final Set<Integer> CONCLUSIVE_EXIT_CODES =
-      Set.of(
-          ExitCode.OK,
-          ExitCode.NOT_RUNNING,
-          ExitCode.PROMOTED,
-          ExitCode.DEGRADED,
-          ExitCode.DEGRADED_PROMOTED);
-
   private final WorkingCib cib;
   private final HistoryEffects history;
 
@@ -119,13 +110,13 @@ final class OperationHistoryWriter {
 
   /** Returns the expected exit code. For a probe, any conclusive code counts as expected. */
   private static int expected(GraphAction action, OperationResult result) {
-    boolean conclusive = action.isProbe() && CONCLUSIVE_EXIT_CODES.contains(result.exitCode());
+    boolean conclusive = action.isProbe() && ExitCode.isConclusive(result.exitCode());
     return conclusive ? result.exitCode() : action.expectedExitCode();
   }
 
   /** Returns whether a probe has failed. A resource that is not installed counts as stopped. */
   static boolean isProbeFailure(int exitCode) {
-    return exitCode != ExitCode.NOT_INSTALLED && !CONCLUSIVE_EXIT_CODES.contains(exitCode);
+    return exitCode != ExitCode.NOT_INSTALLED && !ExitCode.isConclusive(exitCode);
   }
 
   private void removeCancelledEntry(Element state, GraphAction cancel) {
@@ -333,12 +324,7 @@ final class OperationHistoryWriter {
 
   /** Returns whether an operation had the expected exit code, or its degraded equivalent. */
   static boolean isExpectedResult(int expected, OperationResult result) {
-    int exitCode =
-        switch (result.exitCode()) {
-          case ExitCode.DEGRADED -> ExitCode.OK;
-          case ExitCode.DEGRADED_PROMOTED -> ExitCode.PROMOTED;
-          default -> result.exitCode();
-        };
-    return result.status() == ExecutionStatus.DONE && exitCode == expected;
+    return result.status() == ExecutionStatus.DONE
+        && ExitCode.withoutDegradation(result.exitCode()) == expected;
   }
 }

@@ -32,4 +32,18 @@ public final class ExitCode {
   public static boolean isActive(int exitCode) {
     return isHealthy(exitCode) || exitCode == FAILED_PROMOTED;
   }
+
+  /** Returns whether a probe's exit code establishes that the resource is healthy or stopped. */
+  public static boolean isConclusive(int exitCode) {
+    return isHealthy(exitCode) || exitCode == NOT_RUNNING;
+  }
+
+  /** Returns the regular equivalent of a degraded exit code; any other code is unchanged. */
+  public static int withoutDegradation(int exitCode) {
+    return switch (exitCode) {
+      case DEGRADED -> OK;
+      case DEGRADED_PROMOTED -> PROMOTED;
+      default -> exitCode;
+    };
+  }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.status;
 
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.Role;
@@ -44,11 +45,7 @@ final class OperationReplay {
    * expires, because it is still the best available information (ST-45).
    */
   private static boolean isConclusiveProbe(OperationEntry entry) {
-    return entry.probe()
-        && switch (entry.exitCode()) {
-          case 0, 7, 8, 190, 191 -> true;
-          default -> false;
-        };
+    return entry.probe() && ExitCode.isConclusive(entry.exitCode());
   }
 
   /** Handles an expired result. Returns true if the result needs no further processing (ST-47). */

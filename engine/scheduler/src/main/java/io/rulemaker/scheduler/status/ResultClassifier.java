@@ -23,7 +23,7 @@ final class ResultClassifier {
 
   /** Classifies an operation and updates the history state according to its result. */
   OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {
-    int exitCode = normalizeDegradedCode(entry.exitCode());
+    int exitCode = ExitCode.withoutDegradation(entry.exitCode());
     if (exitCode != entry.exitCode() && !expired && !hasNodeLeft(history.node)) {
       cluster.addFailedOperation(entry.key(), history.resource, history.node, entry.xml());
     }
@@ -84,14 +84,6 @@ final class ResultClassifier {
         && !FenceRequests.canFence(cluster, history.node)) {
       history.resource.seen.block();
     }
-  }
-
-  private static int normalizeDegradedCode(int exitCode) {
-    return switch (exitCode) {
-      case ExitCode.DEGRADED -> ExitCode.OK;
-      case ExitCode.DEGRADED_PROMOTED -> ExitCode.PROMOTED;
-      default -> exitCode;
-    };
   }
 
   private static boolean hasNodeLeft(Node node) {
