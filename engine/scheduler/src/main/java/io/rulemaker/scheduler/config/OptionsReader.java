@@ -6,7 +6,6 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.observe.QuorumPosture;
 import io.rulemaker.rules.observe.QuorumSetting;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.LocalTime;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.Collections;
@@ -17,8 +16,6 @@ import java.util.Map;
 
 /** Reads the cluster options, and derives settings from them (CF-25 to CF-28). */
 public final class OptionsReader {
-  private static final List<String> QUORUM_POLICIES =
-      List.of("stop", "freeze", "ignore", "demote", "fence", "suicide");
 
   private final Cluster cluster;
   private final Element section;
@@ -38,24 +35,6 @@ public final class OptionsReader {
     cluster.configure(
         new Options(Collections.unmodifiableMap(texts), this::problem), unfencingInUse());
     readQuorumPolicy();
-    checkTimeZone();
-  }
-
-  private void checkTimeZone() {
-    String zone = texts.get(LocalTime.OPTION);
-    if (zone != null && LocalTime.parse(zone).isEmpty()) {
-      invalid(LocalTime.OPTION, zone, "use a name such as Europe/Berlin");
-    }
-  }
-
-  private String quorumPolicy() {
-    String text = texts.getOrDefault("no-quorum-policy", "stop");
-    String policy = text.toLowerCase(Locale.ROOT);
-    if (!QUORUM_POLICIES.contains(policy)) {
-      invalid("no-quorum-policy", text, "use one of " + String.join(" ", QUORUM_POLICIES));
-      return "stop";
-    }
-    return policy;
   }
 
   /**
@@ -77,7 +56,7 @@ public final class OptionsReader {
   }
 
   private void readQuorumPolicy() {
-    String policy = quorumPolicy();
+    String policy = cluster.options().noQuorumPolicy;
     // The CIBs of other clusters are evaluated as specified (CF-26).
     boolean thirdNode =
         cluster.options().isRulemakerCluster()
@@ -117,10 +96,6 @@ public final class OptionsReader {
       }
     }
     return false;
-  }
-
-  private void invalid(String name, String value, String remedy) {
-    problem("option " + name + " '" + value + "' is invalid; the default applies", remedy);
   }
 
   private void problem(String message, String remedy) {

@@ -87,6 +87,12 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
     return max;
   }
 
+  void checkTimeZone(String name) {
+    if (texts.containsKey(name) && LocalTime.parse(texts.get(name)).isEmpty()) {
+      reportIfSet(name, "use a name such as Europe/Berlin");
+    }
+  }
+
   private void reportIfSet(String name, String remedy) {
     String value = texts.get(name);
     if (value != null) {

@@ -22,6 +22,9 @@ public final class Options {
   /** All configured properties, by name as written and, for an alias, by their main name. */
   public final Map<String, String> texts;
 
+  /** The configured {@code no-quorum-policy}, in lower case. */
+  public final String noQuorumPolicy;
+
   public final boolean symmetric;
   public final boolean maintenanceMode;
   public final boolean stopAllResources;
@@ -109,6 +112,10 @@ public final class Options {
     batchLimit = given.integer("batch-limit", "0");
     migrationLimit = Integers.parse(given.integer("migration-limit", "-1"), -1);
     eventHistoryMax = given.atMost("event-history-max", MAX_EARLIER_EVENTS);
+    noQuorumPolicy =
+        given.word(
+            "no-quorum-policy", List.of("stop", "freeze", "ignore", "demote", "fence", "suicide"));
+    given.checkTimeZone(LocalTime.OPTION);
   }
 
   /** Returns the scores of red, yellow and green under a health strategy (CF-27). */
