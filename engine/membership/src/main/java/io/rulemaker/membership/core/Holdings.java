@@ -185,10 +185,6 @@ public final class Holdings {
     }
   }
 
-  public boolean isEmpty() {
-    return held.isEmpty() && unfinished.isEmpty();
-  }
-
   /** Describes what a graceful shutdown leaves running, for the log. */
   public String describeShutdown() {
     List<String> resources = all().stream().map(Hold::resource).distinct().toList();

@@ -203,11 +203,6 @@ public final class Takeover {
     return sources.stream().anyMatch(source -> source.term() > 0);
   }
 
-  /** Returns the unreachable members and the executors that may be running resources. */
-  public List<String> lost() {
-    return lost;
-  }
-
   /**
    * Returns the nodes that do not follow and are not known to be down, however long ago they were
    * lost.

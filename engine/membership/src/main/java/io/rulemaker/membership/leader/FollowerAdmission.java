@@ -104,7 +104,7 @@ public final class FollowerAdmission {
     }
     JoinEvaluation joining =
         new JoinEvaluation(
-            self, disk, quorum, replica, term, committed.version(), assumesNodesDown, node, vote);
+            disk, quorum, replica, term, committed.version(), assumesNodesDown, node, vote);
     if (joining.lacksStatus()) {
       term.heartbeats().invite(node, vote.instance());
       return;

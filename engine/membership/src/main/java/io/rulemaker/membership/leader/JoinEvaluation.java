@@ -5,7 +5,6 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.election.Takeover;
 import io.rulemaker.membership.lease.Term;
@@ -22,7 +21,6 @@ import java.util.List;
  *     startup-fencing=false}
  */
 record JoinEvaluation(
-    LocalNode self,
     Disk disk,
     Quorum quorum,
     StatusReplica replica,

@@ -19,7 +19,6 @@ import java.util.List;
  * @param explicit true for configured constraints
  * @param interleaved whether each instance of the dependent is paired with one of the primary
  * @param rules the rules that decided how the colocation applies
- * @param sequence its creation number; among otherwise equal colocations, the newest sorts first
  */
 public record Colocation(
     String id,
@@ -32,8 +31,7 @@ public record Colocation(
     boolean influence,
     boolean explicit,
     boolean interleaved,
-    List<Derivation> rules,
-    int sequence) {
+    List<Derivation> rules) {
 
   /** Returns whether the score is INFINITY or -INFINITY. */
   public boolean mandatory() {

@@ -80,8 +80,7 @@ public final class ColocationLists {
             influence,
             false,
             false,
-            List.of(rules),
-            cluster.colocations.size()));
+            List.of(rules)));
   }
 
   /** Inserts a colocation into a sorted list, before any elements that compare equal. */

@@ -272,8 +272,7 @@ final class ConclusionApplier {
         true,
         dependent.hasInstances()
             && policies.askOne(Phase.RELATE, setting, Interleave.class) != null,
-        rules,
-        cluster.colocations.size());
+        rules);
   }
 
   /** Requests the fencing required by the loss of a ticket (T-4). */
