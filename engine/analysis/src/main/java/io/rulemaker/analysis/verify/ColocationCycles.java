@@ -1,7 +1,6 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
@@ -9,7 +8,6 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -20,66 +18,32 @@ import java.util.Set;
 final class ColocationCycles {
 
   private final Cluster cluster;
-  private final ResourceNames names;
+
   private final Cycles<String> cycles = new Cycles<>();
 
   private final Map<Cycles.Edge<String>, Element> apart = new HashMap<>();
   private final Set<Group> expandedGroups = new HashSet<>();
 
-  ColocationCycles(Cluster cluster, ResourceNames names) {
+  ColocationCycles(Cluster cluster) {
     this.cluster = cluster;
-    this.names = names;
   }
 
-  void check(Element section) {
-    for (Element colocation : section.children("rsc_colocation")) {
-      if (colocation.has("rsc-role") || colocation.has("with-rsc-role")) {
-        // Role-specific colocations may point in both directions without forming a cycle.
-        continue;
-      }
-      if (colocation.child("resource_set") != null) {
-        addSets(colocation);
-        continue;
-      }
-      for (Resource dependent : names.resources(colocation.get("rsc"))) {
-        for (Resource primary : names.resources(colocation.get("with-rsc"))) {
-          addPair(colocation, score(colocation, 0), dependent, primary);
-        }
-      }
-    }
+  void check() {
+    // Role-specific colocations may point in both directions without forming a cycle.
+    Pair.colocated(cluster).stream()
+        .filter(pair -> pair.leftRole().isEmpty() && pair.rightRole().isEmpty())
+        .forEach(this::add);
     apart.forEach(this::checkContradiction);
     cycles.find().forEach(this::report);
   }
 
-  private int score(Element element, int absent) {
-    String text = element.get("score");
-    return text == null ? absent : cluster.options().score(text).orElse(0);
-  }
-
-  /**
-   * Adds the colocations of sequential sets, in which each member depends on its predecessor
-   * (PL-23).
-   */
-  private void addSets(Element colocation) {
-    for (Element set : names.sets(colocation)) {
-      if (set.has("role") || Booleans.isFalse(set.get("sequential"))) {
-        continue;
-      }
-      List<Resource> members = names.members(set);
-      int score = score(set, score(colocation, 0));
-      for (int i = 1; i < members.size(); i++) {
-        addPair(colocation, score, members.get(i), members.get(i - 1));
-      }
-    }
-  }
-
-  private void addPair(Element colocation, int score, Resource dependent, Resource primary) {
-    String from = first(dependent);
-    String to = last(primary);
-    if (score >= Score.INFINITY) {
-      cycles.add(from, to, colocation);
-    } else if (score <= -Score.INFINITY) {
-      apart.putIfAbsent(new Cycles.Edge<>(from, to), colocation);
+  private void add(Pair colocation) {
+    String from = first(colocation.left());
+    String to = last(colocation.right());
+    if (colocation.score() >= Score.INFINITY) {
+      cycles.add(from, to, colocation.constraint());
+    } else if (colocation.score() <= -Score.INFINITY) {
+      apart.putIfAbsent(new Cycles.Edge<>(from, to), colocation.constraint());
     }
   }
 

@@ -71,16 +71,16 @@ public final class ConfigurationVerifier {
     new ResourceCheck(cluster, options).check();
     new UtilizationCheck(cluster).check();
     Element constraints = cluster.document.configuration("constraints");
-    ResourceNames names = new ResourceNames(cluster);
+
     if (configuration != null) {
-      new ExecutorCheck(cluster, names).check(configuration);
+      new ExecutorCheck(cluster).check(configuration);
     }
-    new PlacementCheck(cluster, names).check(constraints);
+    new PlacementCheck(cluster).check(constraints);
     if (constraints != null) {
-      new ConstraintCheck(cluster, names).check(constraints);
-      new OrderCycles(cluster, names).check(constraints);
-      new ColocationCycles(cluster, names).check(constraints);
-      new RelationCheck(cluster, names).check(constraints);
+      new ConstraintCheck(cluster).check(constraints);
+      new OrderCycles(cluster).check();
+      new ColocationCycles(cluster).check();
+      new RelationCheck(cluster).check();
       new AttributeCheck(cluster).check(constraints);
     }
     return cluster;

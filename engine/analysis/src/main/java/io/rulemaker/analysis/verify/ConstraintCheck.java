@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ResourcePattern;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Checks each constraint for references to missing elements and for missing or invalid attributes.
  */
-record ConstraintCheck(Cluster cluster, ResourceNames names) {
+record ConstraintCheck(Cluster cluster) {
   private static final String ACTIONS = "start stop promote demote";
 
   void check(Element constraints) {
@@ -104,9 +105,7 @@ record ConstraintCheck(Cluster cluster, ResourceNames names) {
         cluster.error(
             colocation, "resource '" + rsc + "' is colocated with itself", "remove the constraint");
       }
-      if (rsc != null
-          && names.isTemplateOrTag(rsc)
-          && names.isTemplateOrTag(colocation.get("with-rsc", ""))) {
+      if (cluster.isTemplateOrTag(rsc) && cluster.isTemplateOrTag(colocation.get("with-rsc"))) {
         cluster.error(
             colocation,
             "both sides are templates or tags; the constraint is ignored",
@@ -277,10 +276,13 @@ record ConstraintCheck(Cluster cluster, ResourceNames names) {
   }
 
   private void checkExists(Element where, String name) {
-    if (name == null || names.known(name) || cluster.executorConnections.containsKey(name)) {
+    if (name == null
+        || cluster.resource(name) != null
+        || cluster.isTemplateOrTag(name)
+        || cluster.executorConnections.containsKey(name)) {
       return;
     }
-    Resource collective = names.collectiveOf(name);
+    Resource collective = ResourceNames.target(cluster, name);
     if (collective != null) {
       cluster.warn(
           where,

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Reports the configuration that has no effect because an {@code ocf:pacemaker:remote} resource
  * only defines an executor. Does not apply to the remote nodes of a recorded Pacemaker cluster.
  */
-record ExecutorCheck(Cluster cluster, ResourceNames names) {
+record ExecutorCheck(Cluster cluster) {
   private static final Set<String> TRANSLATED = Set.of("target-role", "is-managed", "maintenance");
   private static final String NEVER_RUN = "'%s' defines an executor and is never run, so ";
 
@@ -54,9 +54,10 @@ record ExecutorCheck(Cluster cluster, ResourceNames names) {
   private Stream<String> references(Element constraint) {
     return Stream.concat(
             Stream.of("rsc", "with-rsc", "first", "then").map(constraint::get),
-            names.sets(constraint).stream()
-                .flatMap(set -> set.children("resource_ref").stream())
-                .map(Element::id))
+            new ConstraintReferences(cluster)
+                .sets(constraint).stream()
+                    .flatMap(set -> set.children("resource_ref").stream())
+                    .map(Element::id))
         .filter(Objects::nonNull)
         .flatMap(
             id ->

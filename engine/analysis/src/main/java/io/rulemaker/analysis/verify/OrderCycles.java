@@ -23,99 +23,33 @@ final class OrderCycles {
   private record Event(String resource, String action, boolean end) {}
 
   private final Cluster cluster;
-  private final ResourceNames names;
+
   private final Cycles<Event> cycles = new Cycles<>();
 
   private final Set<Resource> expanded = new HashSet<>();
 
-  OrderCycles(Cluster cluster, ResourceNames names) {
+  OrderCycles(Cluster cluster) {
     this.cluster = cluster;
-    this.names = names;
   }
 
-  void check(Element section) {
-    for (Element order : section.children("rsc_order")) {
-      boolean symmetrical = !order.has("symmetrical") || Booleans.isTrue(order.get("symmetrical"));
-      if (!isMandatory(cluster, order) || !symmetrical) {
-        continue;
-      }
-      if (order.child("resource_set") == null) {
-        addSimple(order);
-      } else {
-        addSets(order);
+  void check() {
+    for (Pair order : Pair.ordered(cluster)) {
+      if (order.score() > 0 && !Booleans.isFalse(order.constraint().get("symmetrical"))) {
+        add(order.constraint(), order.left(), order.leftRole(), order.right(), order.rightRole());
       }
     }
     cycles.find().forEach(this::report);
   }
 
-  /** Returns whether an ordering is mandatory, based on its kind or, if it has none, its score. */
-  static boolean isMandatory(Cluster cluster, Element order) {
-    String kind = order.get("kind");
-    if (kind != null) {
-      return kind.equalsIgnoreCase("Mandatory");
-    }
-    String score = order.get("score");
-    return score == null || cluster.options().score(score).orElse(0) != 0;
-  }
-
-  private void addSimple(Element order) {
-    String firstAction = order.get("first-action", "start");
-    String thenAction = order.get("then-action", firstAction);
-    for (Resource first : names.resources(order.get("first"))) {
-      for (Resource then : names.resources(order.get("then"))) {
-        addOrdering(order, first, firstAction, then, thenAction);
-      }
-    }
-  }
-
-  private void addSets(Element order) {
-    Element previous = null;
-    for (Element set : names.sets(order)) {
-      List<Resource> members = names.members(set);
-      boolean sequential = !set.has("sequential") || Booleans.isTrue(set.get("sequential"));
-      for (int i = 1; sequential && i < members.size(); i++) {
-        String action = set.get("action", "start");
-        addOrdering(order, members.get(i - 1), action, members.get(i), action);
-      }
-      if (previous != null && !Booleans.isFalse(previous.get("require-all"))) {
-        addAdjacentSetEdges(order, previous, set);
-      }
-      previous = set;
-    }
-  }
-
-  private void addAdjacentSetEdges(Element order, Element previous, Element set) {
-    List<Resource> firsts = names.members(previous);
-    if (Booleans.isTrue(previous.get("sequential")) && !firsts.isEmpty()) {
-      firsts = firsts.subList(firsts.size() - 1, firsts.size());
-    }
-    List<Resource> thens = names.members(set);
-    if (Booleans.isTrue(set.get("sequential")) && !thens.isEmpty()) {
-      thens = thens.subList(0, 1);
-    }
-    // Connect the sets through one extra event, so that sets of m and n members need m + n edges
-    // rather than m * n.
-    Event between = new Event(order.id() + "/" + previous.id(), "", false);
-    for (Resource first : firsts) {
-      addEdge(order, event(first, previous.get("action", "start"), true), between);
-    }
-    for (Resource then : thens) {
-      addEdge(order, between, event(then, set.get("action", "start"), false));
-    }
-  }
-
-  private void addOrdering(
+  private void add(
       Element order, Resource first, String firstAction, Resource then, String thenAction) {
     if (isDown(firstAction) && isDown(thenAction)) {
-      addOrdering(order, then, inverse(thenAction), first, inverse(firstAction));
-      return;
-    }
-    addEdge(order, event(first, firstAction, true), event(then, thenAction, false));
-  }
-
-  private void addEdge(Element order, Event first, Event then) {
-    if (first != null && then != null) {
-      cycles.add(first, then, order);
+      add(order, then, inverse(thenAction), first, inverse(firstAction));
+    } else if (!isDown(firstAction) && !isDown(thenAction)) {
+      addStructuralEdges(first.rootIncludingBundle());
+      addStructuralEdges(then.rootIncludingBundle());
+      cycles.add(
+          new Event(first.id, firstAction, true), new Event(then.id, thenAction, false), order);
     }
   }
 
@@ -125,18 +59,6 @@ final class OrderCycles {
 
   private static String inverse(String action) {
     return action.equals("stop") ? "start" : "promote";
-  }
-
-  /**
-   * Creates the graph vertex for the beginning or end of an action, and adds the edges implied by
-   * the resource's structure. Returns null for a stop or demote.
-   */
-  private Event event(Resource resource, String action, boolean end) {
-    if (isDown(action)) {
-      return null;
-    }
-    addStructuralEdges(resource.rootIncludingBundle());
-    return new Event(resource.id, action, end);
   }
 
   /**
@@ -177,7 +99,6 @@ final class OrderCycles {
     List<String> resources =
         constraints.keySet().stream()
             .flatMap(edge -> Stream.of(edge.from(), edge.to()))
-            .filter(event -> !event.action().isEmpty())
             .map(Event::resource)
             .distinct()
             .toList();

@@ -19,14 +19,14 @@ import java.util.Set;
 /** Checks that each resource is allowed to run on some node and that each node can be fenced. */
 final class PlacementCheck {
   private final Cluster cluster;
-  private final ResourceNames names;
+  private final ConstraintReferences names;
   private final Map<Resource, Map<String, Element>> required = new HashMap<>();
   private final Map<Resource, Map<String, Element>> banned = new HashMap<>();
   private final Set<Resource> allowed = new HashSet<>();
 
-  PlacementCheck(Cluster cluster, ResourceNames names) {
+  PlacementCheck(Cluster cluster) {
     this.cluster = cluster;
-    this.names = names;
+    this.names = new ConstraintReferences(cluster);
   }
 
   void check(Element constraints) {

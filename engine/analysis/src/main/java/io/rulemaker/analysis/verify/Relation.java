@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.verify;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
@@ -31,18 +30,12 @@ public record Relation(Kind kind, String resource, String constraint) {
    * @param cluster a cluster whose configuration has been read
    */
   public static List<Relation> of(Cluster cluster, Resource resource) {
-    Element section = cluster.document.configuration("constraints");
     List<Relation> relations = new ArrayList<>();
-    if (section == null) {
-      return relations;
-    }
-    ResourceNames names = new ResourceNames(cluster);
-    for (Pair pair : Pair.colocated(names, section)) {
-      boolean apart = pair.constraint().get("score", "").startsWith("-");
-      Kind kind = apart ? Kind.APART : Kind.WITH;
+    for (Pair pair : Pair.colocated(cluster)) {
+      Kind kind = pair.score() < 0 ? Kind.APART : Kind.WITH;
       add(relations, resource, pair, kind, kind);
     }
-    for (Pair pair : Pair.ordered(names, section)) {
+    for (Pair pair : Pair.ordered(cluster)) {
       add(relations, resource, pair, Kind.BEFORE, Kind.AFTER);
     }
     return relations;

@@ -29,21 +29,17 @@ final class RelationCheck {
   private static final Set<String> START_ACTIONS = Set.of("", "start", "promote");
 
   private final Cluster cluster;
-  private final ResourceNames names;
+
   private final Map<Resource, Resource> together = new HashMap<>();
 
-  RelationCheck(Cluster cluster, ResourceNames names) {
+  RelationCheck(Cluster cluster) {
     this.cluster = cluster;
-    this.names = names;
   }
 
-  void check(Element section) {
-    List<Pair> orders =
-        Pair.ordered(names, section).stream()
-            .filter(order -> OrderCycles.isMandatory(cluster, order.constraint()))
-            .toList();
+  void check() {
+    List<Pair> orders = Pair.ordered(cluster).stream().filter(pair -> pair.score() > 0).toList();
     List<Pair> colocations =
-        Pair.colocated(names, section).stream().filter(this::isPositiveColocation).toList();
+        Pair.colocated(cluster).stream().filter(pair -> pair.score() > 0).toList();
     colocations.forEach(
         pair -> together.put(representative(pair.left()), representative(pair.right())));
     for (Pair order : orders) {
@@ -52,25 +48,7 @@ final class RelationCheck {
     }
     checkStopOrderedFirst(orders);
     colocations.forEach(colocation -> checkPromotion(colocation, orders));
-    colocations.stream()
-        .map(RelationCheck::dependentFirst)
-        .forEach(this::checkCloneFollowsSingleResource);
-  }
-
-  /**
-   * Returns a colocation with its dependent on the left. Within a set, each member depends on the
-   * previous one, whereas a set depends on the next set.
-   */
-  private static Pair dependentFirst(Pair pair) {
-    boolean inOneSet =
-        pair.constraint().children("resource_set").stream()
-            .anyMatch(
-                set ->
-                    set.child("resource_ref", "id", pair.left().id) != null
-                        && set.child("resource_ref", "id", pair.right().id) != null);
-    return inOneSet
-        ? new Pair(pair.constraint(), pair.right(), pair.rightRole(), pair.left(), pair.leftRole())
-        : pair;
+    colocations.forEach(this::checkCloneFollowsSingleResource);
   }
 
   /** Warns about a clone whose instances must all run on the node of one resource. */
@@ -87,7 +65,7 @@ final class RelationCheck {
         && onOneNode
         && Role.parse(colocation.leftRole()).orElse(Role.UNKNOWN) != Role.PROMOTED
         && constraint.get("node-attribute", "#uname").equals("#uname")
-        && cluster.options().score(constraint.get("score")).orElse(0) >= Score.INFINITY) {
+        && colocation.score() >= Score.INFINITY) {
       cluster.warn(
           constraint,
           "the colocation limits clone '%s' to %s, on the node of '%s'"
@@ -101,11 +79,6 @@ final class RelationCheck {
               ? "remove the role, or do not clone the dependent resource"
               : "reverse it: " + colocation.right().id + " with " + clone.id);
     }
-  }
-
-  private boolean isPositiveColocation(Pair colocation) {
-    Element constraint = colocation.constraint();
-    return cluster.options().score(constraint.get("score", "INFINITY")).orElse(0) > 0;
   }
 
   /**
