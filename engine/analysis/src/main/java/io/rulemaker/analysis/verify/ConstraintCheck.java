@@ -9,14 +9,13 @@ import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ResourcePattern;
 import java.util.List;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.Objects;
 
 /**
- * Checks each constraint for references to missing elements and for missing or invalid attributes.
+ * Checks each constraint for references to missing elements and for missing or conflicting
+ * attributes.
  */
 record ConstraintCheck(Cluster cluster) {
-  private static final String ACTIONS = "start stop promote demote";
 
   void check(Element constraints) {
     for (Element constraint : constraints.children()) {
@@ -38,11 +37,9 @@ record ConstraintCheck(Cluster cluster) {
     String pattern = location.get("rsc-pattern");
     if (pattern != null) {
       checkPattern(location, pattern);
-    } else if (!checkSets(location, this::checkPlacementSet)) {
+    } else if (!checkSets(location)) {
       checkResource(location, "rsc");
     }
-    checkRole(location, "role");
-    checkOneOf(location, "resource-discovery", "always never exclusive");
     List<Element> rules = location.children("rule");
     if (rules.isEmpty()) {
       checkNode(location);
@@ -51,20 +48,12 @@ record ConstraintCheck(Cluster cluster) {
       }
       checkScore(location);
     }
-    for (Element written : rules) {
-      Element rule = cluster.document.resolve(written);
-      if (rule == null) {
-        cluster.error(
-            location,
-            "rule '" + written.get("id-ref") + "' does not exist",
-            "specify an existing rule");
-        continue;
-      }
+    for (Element rule :
+        rules.stream().map(cluster.document::resolve).filter(Objects::nonNull).toList()) {
       if (!rule.has("score") && !rule.has("score-attribute")) {
         cluster.error(rule, "the rule has no score; using 0", "add a score or a score-attribute");
       }
       checkScore(rule);
-      checkRole(rule, "role");
     }
   }
 
@@ -97,7 +86,7 @@ record ConstraintCheck(Cluster cluster) {
   }
 
   private void checkColocation(Element colocation) {
-    if (!checkSets(colocation, this::checkPlacementSet)) {
+    if (!checkSets(colocation)) {
       checkResource(colocation, "rsc");
       checkResource(colocation, "with-rsc");
       String rsc = colocation.get("rsc");
@@ -117,15 +106,12 @@ record ConstraintCheck(Cluster cluster) {
           colocation, "the constraint has no effect because it has no score", "add a score");
     }
     checkScore(colocation);
-    checkRole(colocation, "rsc-role");
-    checkRole(colocation, "with-rsc-role");
     checkPromotedRole(colocation, "rsc", "rsc-role");
     checkPromotedRole(colocation, "with-rsc", "with-rsc-role");
-    checkBoolean(colocation, "influence");
   }
 
   private void checkOrder(Element order) {
-    if (!checkSets(order, this::checkOrderingSet)) {
+    if (!checkSets(order)) {
       checkResource(order, "first");
       checkResource(order, "then");
       String first = order.get("first");
@@ -138,11 +124,7 @@ record ConstraintCheck(Cluster cluster) {
       checkPromoteAction(order, "first", "first-action");
       checkPromoteAction(order, "then", "then-action");
     }
-    checkOneOf(order, "kind", "Optional Mandatory Serialize");
-    checkOneOf(order, "first-action", ACTIONS);
-    checkOneOf(order, "then-action", ACTIONS);
     checkScore(order);
-    checkBoolean(order, "symmetrical");
     if ("serialize".equalsIgnoreCase(order.get("kind"))
         && Booleans.isTrue(order.get("symmetrical"))) {
       cluster.error(order, "kind 'Serialize' cannot be symmetrical", "set symmetrical=false");
@@ -197,11 +179,9 @@ record ConstraintCheck(Cluster cluster) {
     } else {
       checkTicketState(constraint, ticket);
     }
-    if (!checkSets(constraint, this::checkPlacementSet)) {
+    if (!checkSets(constraint)) {
       checkResource(constraint, "rsc");
     }
-    checkRole(constraint, "rsc-role");
-    checkOneOf(constraint, "loss-policy", "stop demote fence freeze");
     if ("fence".equalsIgnoreCase(constraint.get("loss-policy"))
         && !cluster.options().fencingEnabled) {
       cluster.error(
@@ -233,37 +213,16 @@ record ConstraintCheck(Cluster cluster) {
   }
 
   /** Checks the resource sets of a constraint. Returns true if the constraint has any sets. */
-  private boolean checkSets(Element constraint, Consumer<Element> details) {
-    for (Element written : constraint.children("resource_set")) {
-      Element set = cluster.document.resolve(written);
-      if (set == null) {
-        cluster.error(
-            constraint,
-            "set '" + written.get("id-ref") + "' does not exist",
-            "specify an existing set");
-        continue;
-      }
+  private boolean checkSets(Element constraint) {
+    for (Element set : new ConstraintReferences(cluster).sets(constraint)) {
       if (set.child("resource_ref") == null) {
         cluster.error(
             set, "the set contains no resources", "add a resource_ref, or remove the set");
       }
       set.children("resource_ref").forEach(reference -> checkExists(set, reference.id()));
-      checkBoolean(set, "sequential");
-      checkBoolean(set, "require-all");
       checkScore(set);
-      details.accept(set);
     }
     return constraint.child("resource_set") != null;
-  }
-
-  private void checkPlacementSet(Element set) {
-    checkRole(set, "role");
-  }
-
-  private void checkOrderingSet(Element set) {
-    checkOneOf(set, "action", ACTIONS);
-    checkOneOf(set, "kind", "Optional Mandatory Serialize");
-    checkBoolean(set, "symmetrical");
   }
 
   private void checkResource(Element constraint, String attribute) {
@@ -304,30 +263,6 @@ record ConstraintCheck(Cluster cluster) {
       cluster.error(element, "invalid score '" + score + "'", remedy);
     } else if (score != null && score.matches("\\s*[+-]?\\d+[^\\d].*")) {
       cluster.warn(element, "only the leading digits of score '" + score + "' are used", remedy);
-    }
-  }
-
-  private void checkBoolean(Element element, String attribute) {
-    String text = element.get(attribute);
-    if (text != null && Booleans.parse(text).isEmpty()) {
-      cluster.error(element, attribute + " '" + text + "' is not a boolean", "use true or false");
-    }
-  }
-
-  private void checkRole(Element element, String attribute) {
-    String text = element.get(attribute);
-    if (text != null && Role.parse(text).isEmpty()) {
-      cluster.error(
-          element,
-          attribute + " '" + text + "' is not a valid role",
-          "use Started, Stopped, Promoted or Unpromoted");
-    }
-  }
-
-  private void checkOneOf(Element element, String attribute, String allowed) {
-    String text = element.get(attribute);
-    if (text != null && Stream.of(allowed.split(" ")).noneMatch(text::equalsIgnoreCase)) {
-      cluster.error(element, "unknown " + attribute + " '" + text + "'", "use one of " + allowed);
     }
   }
 }

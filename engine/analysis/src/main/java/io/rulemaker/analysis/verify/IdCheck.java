@@ -67,13 +67,10 @@ final class IdCheck {
     }
   }
 
-  /** Rules and resource sets are checked with their constraints. */
   private void checkReference(Element element) {
     String id = element.get("id-ref");
-    if (id != null
-        && !element.is("rule")
-        && !element.is("resource_set")
-        && cluster.document.resolve(element) == null) {
+    if (id != null && cluster.document.resolve(element) == null) {
+
       cluster.error(
           ancestorWithId(element),
           "id-ref '%s' does not name a <%s>; the reference is ignored"

@@ -117,8 +117,6 @@ record OptionCheck(Cluster cluster, boolean guesses) {
       warn(option, NO_EFFECT + " here", "move it to " + otherSection);
     } else if (OptionNames.CLUSTER.contains(option.name)) {
       warn(option, NO_EFFECT + " here", Place.CLUSTER.remedy);
-    } else if (option.name.equals("on-fail")) {
-      ResourceCheck.checkOnFail(cluster, option.owner, option.value);
     } else {
       checkSpelling(option, place);
     }

@@ -10,28 +10,14 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.model.Role;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
 /** Checks operations, meta-attributes and agents of resources. */
 final class ResourceCheck {
-  private static final List<String> ON_FAIL =
-      List.of(
-          "block",
-          "demote",
-          "fence",
-          "ignore",
-          "migrate",
-          "nothing",
-          "restart",
-          "restart-container",
-          "standby",
-          "stop");
 
   /** The standard operation names, used to detect misspellings. */
   private static final List<String> OPERATIONS =
@@ -124,29 +110,8 @@ final class ResourceCheck {
       // Agents may define custom operations, so report only likely misspellings.
       SpellingSuggester.suggest(name, OPERATIONS)
           .ifPresent(remedy -> cluster.warn(xml, "unknown operation name '" + name + "'", remedy));
-      if (operation.role() != null && Role.parse(operation.role()).isEmpty()) {
-        cluster.error(
-            xml,
-            "invalid role '" + operation.role() + "'",
-            "use Started, Stopped, Promoted or Unpromoted");
-      }
-      checkOnFail(cluster, xml, xml.get("on-fail"));
-      String enabled = xml.get("enabled");
-      if (enabled != null && Booleans.parse(enabled).isEmpty()) {
-        cluster.error(xml, "enabled '" + enabled + "' is not a boolean", "use true or false");
-      }
       // Called for its side effect of reporting invalid timeouts, delays and on-fail values.
       OperationSettings.meta(cluster, primitive, operation, name, operation.intervalMs());
-    }
-  }
-
-  /** Reports an unknown {@code on-fail} value; null is valid. */
-  static void checkOnFail(Cluster cluster, Element where, String value) {
-    if (value != null && !ON_FAIL.contains(value.toLowerCase(Locale.ROOT))) {
-      cluster.error(
-          where,
-          "on-fail '" + value + "' is unknown; the default applies",
-          "use one of " + String.join(" ", ON_FAIL));
     }
   }
 

@@ -10,13 +10,14 @@ import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Compares a configuration with the {@link KnownSettings}, and reports everything in it that the
@@ -73,7 +74,7 @@ record SettingCheck(Cluster cluster) {
     }
     Map<String, String> types = KnownSettings.attributes(element.name());
     if (types.containsKey(name)) {
-      checkValue(element, name, value, types.get(name));
+      checkValue(element, name, value, types.get(name), "");
     } else {
       reportUnknown(element, subject, SpellingSuggester.suggest(name, List.copyOf(types.keySet())));
     }
@@ -95,7 +96,8 @@ record SettingCheck(Cluster cluster) {
         } else if (!value.equalsIgnoreCase("#default")
             && !reportIfIgnored(owner, List.of(place), subject, name, value)) {
           String label = place.equals("property") ? "option " + name : name;
-          checkValue(owner, label, value, KnownSettings.typeOf(place, name));
+          checkValue(
+              owner, label, value, KnownSettings.typeOf(place, name), "; the default applies");
           String current = place.equals("meta") ? FORMER_NAMES.getOrDefault(name, name) : name;
           if (!value.equals(values.computeIfAbsent(current, first -> value))) {
             cluster.warn(
@@ -141,7 +143,7 @@ record SettingCheck(Cluster cluster) {
         : !harmless.isEmpty() && harmless.equalsIgnoreCase(value);
   }
 
-  private void checkValue(Element owner, String label, String value, String type) {
+  private void checkValue(Element owner, String label, String value, String type, String effect) {
     String expected =
         switch (type) {
           case "" -> null;
@@ -149,15 +151,17 @@ record SettingCheck(Cluster cluster) {
           case "duration" ->
               Durations.interval(value).isPresent() ? null : "a duration such as 60s";
           case "integer" -> Integers.parse(value).isPresent() ? null : "an integer";
+          case "role" ->
+              Role.parse(value).isPresent() ? null : "Started, Stopped, Promoted or Unpromoted";
           case "score" -> Score.parse(value).isPresent() ? null : "an integer or INFINITY";
           case "percentage" -> value.matches("\\s*\\d{1,3}\\s*%?") ? null : "a value such as 50%";
           default ->
-              List.of(type.split(",")).contains(value.toLowerCase(Locale.ROOT))
+              Stream.of(type.split(",")).anyMatch(value::equalsIgnoreCase)
                   ? null
-                  : type.replace(",", " or ");
+                  : "one of " + type.replace(",", ", ");
         };
     if (expected != null) {
-      String message = label + " '" + value + "' is invalid; the default applies";
+      String message = label + " '" + value + "' is invalid" + effect;
       report(Severity.ERROR, owner, message, "use " + expected);
     }
   }

@@ -262,11 +262,11 @@ class ConfigurationVerifierTest {
     for (String expected :
         List.of(
             "<op id=\"m2\"> duplicate operation 'monitor' of a with interval 10000 ms",
-            "<op id=\"m2\"> invalid role 'Boss'",
-            "<op id=\"s1\"> on-fail 'panic' is unknown",
+            "<op id=\"m2\"> role 'Boss' is invalid",
+            "<op id=\"s1\"> on-fail 'panic' is invalid",
             "<op id=\"s1\"> start: timeout 'soon' is invalid",
             "<op id=\"s2\"> stop: on-fail 'standby' is invalid",
-            "<op id=\"s2\"> enabled 'perhaps' is not a boolean",
+            "<op id=\"s2\"> enabled 'perhaps' is invalid",
             "<op id=\"m3\"> invalid interval 'often'")) {
       assertTrue(found.contains(expected), () -> expected + " not in " + found);
     }
@@ -333,7 +333,7 @@ class ConfigurationVerifierTest {
     String found = ConfigurationVerifier.verify(cib).toString();
     assertTrue(found.contains("ticket 'T' has never been granted"), found);
     assertTrue(found.contains("the attribute rsc is missing"), found);
-    assertTrue(found.contains("rsc-role 'Boss' is not a valid role"), found);
+    assertTrue(found.contains("rsc-role 'Boss' is invalid"), found);
     assertEquals(List.of(), ofConstraints(ticket));
   }
 
@@ -363,12 +363,12 @@ class ConfigurationVerifierTest {
 
   @Test
   void reportsInvalidConstraintAttributeValues() {
-    assertOnly("unknown kind 'foo'", ofConstraints(order("o", "a", "b", "kind='foo'")));
+    assertOnly("kind 'foo' is invalid", ofConstraints(order("o", "a", "b", "kind='foo'")));
     assertOnly(
-        "unknown first-action 'fly'",
+        "first-action 'fly' is invalid",
         ofConstraints(order("o", "a", "b", "first-action='fly' then-action='start'")));
     assertOnly(
-        "symmetrical 'maybe' is not a boolean",
+        "symmetrical 'maybe' is invalid",
         ofConstraints(order("o", "a", "b", "symmetrical='maybe'")));
     assertOnly(
         "cannot be symmetrical",
@@ -452,6 +452,33 @@ class ConfigurationVerifierTest {
         "form a cycle",
         ofConstraints(
             colocation("c1", "g1", "a", "INFINITY"), colocation("c2", "a", "g", "INFINITY")));
+  }
+
+  @Test
+  void readsResourceSetsLikeTheScheduler() {
+    String set = "<resource_set id='s-%1$s' %2$s><resource_ref id='%1$s'/>%3$s</resource_set>";
+    String aAndB = set.formatted("a", "%s", "<resource_ref id='b'/>");
+    String colocation = "<rsc_colocation id='c1' score='INFINITY'>%s</rsc_colocation>";
+    assertOnly(
+        "'a' must run apart from 'c', but 'c1' requires them to run together",
+        ofConstraints(
+            colocation.formatted(aAndB.formatted("") + set.formatted("c", "", "")),
+            colocation("c2", "a", "c", "-INFINITY")));
+    assertEquals(
+        List.of(),
+        ofConstraints(
+            "<rsc_order id='o1'>" + aAndB.formatted("kind='Optional'") + "</rsc_order>",
+            order("o2", "b", "a")));
+  }
+
+  @Test
+  void reportsDanglingReferenceToRuleOrSet() {
+    assertOnly(
+        "id-ref 'x' does not name a <rule>",
+        ofConstraints("<rsc_location id='l' rsc='a'><rule id-ref='x'/></rsc_location>"));
+    assertOnly(
+        "id-ref 'x' does not name a <resource_set>",
+        ofConstraints("<rsc_order id='o'><resource_set id-ref='x'/></rsc_order>"));
   }
 
   /** In POSIX syntax, {@code [[:lower:]]} is a character class; in java.util.regex it is not. */

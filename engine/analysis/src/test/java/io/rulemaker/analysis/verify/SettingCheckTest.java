@@ -51,7 +51,7 @@ class SettingCheckTest {
           primitive x Dummy op monitor interval=9 start-delay=soon | ERROR | 'soon' is invalid
           primitive x Dummy op monitor interval=9 op_params timeout=9 | WARNING | 'timeout' has no
           primitive x nagios:check op monitor interval=9 | ERROR | unsupported class
-          primitive x stonith:fence_x pcmk_host_check=static | ERROR | use static-list or
+          primitive x stonith:fence_x pcmk_host_check=static | ERROR | use one of static-list,
           location l a role=Promoted rule 5: #uname eq n1 | WARNING | set it on each rule
           location l a resource-discovry=never 5: n1 | ERROR | did you mean resource-discovery?
           location l a rule 5: date spec moon=4 | ERROR | attribute 'moon' is not supported
