@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Determines the consequences of a simulated failure for the services of a cluster.
@@ -22,26 +21,11 @@ import java.util.stream.Collectors;
  * @param fencingMs the duration of a fencing operation
  */
 record Consequences(
-    Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks, long fencingMs) {
-
-  /** Returns the forecast for a failure to which the cluster does not react. */
-  FailureForecast unhandled(FailureCase failure, String advice) {
-    Map<Boolean, List<String>> gone =
-        failure.failed().stream()
-            .filter(services::containsKey)
-            .sorted()
-            .collect(Collectors.partitioningBy(name -> services.get(name).size() == 1));
-    return new FailureForecast(
-        failure.name(),
-        gone.get(true),
-        Map.of(),
-        List.of(),
-        gone.get(false),
-        List.of(),
-        List.of(),
-        null,
-        advice);
-  }
+    Cluster cluster,
+    Map<String, Set<String>> services,
+    ServiceFailures serviceFailures,
+    List<List<String>> disks,
+    long fencingMs) {
 
   /**
    * Builds a forecast by comparing the locations of services before and after a failure.
@@ -61,7 +45,15 @@ record Consequences(
     Map<String, Long> downtime = new TreeMap<>();
     for (String name : affected) {
       Set<String> before = services.get(name);
-      Set<String> then = after.getOrDefault(name, Set.of());
+      Set<String> then = new TreeSet<>(after.getOrDefault(name, Set.of()));
+      if (failure.failed().contains(name)) {
+        // A failure to which the cluster does not react lasts, unless something else causes a
+        // restart.
+        serviceFailures
+            .nodeIfUnhandled(name)
+            .filter(node -> !simulation.wasStoppedOn(name, node))
+            .ifPresent(then::remove);
+      }
       boolean nodeLost = before.stream().anyMatch(failure.nodes()::contains);
       boolean lost = nodeLost || failure.failed().contains(name);
 
@@ -110,7 +102,7 @@ record Consequences(
     }
   }
 
-  /** Returns advice for the failure of the only link or for an unfenceable node; otherwise null. */
+  /** Returns a remedy that is not a command; null if none is known. */
   private String advice(FailureCase failure, FailureSimulation simulation) {
     if (failure.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
       return "give each member an address in a second network; see 'More than one link'"
@@ -120,7 +112,7 @@ record Consequences(
       return new FenceRace(cluster).remedy(fencingMs);
     }
     if (simulation.unfenceable().isEmpty()) {
-      return null;
+      return serviceFailures.adviceIfUnhandled(failure.failed());
     }
     String node = simulation.unfenceable().iterator().next();
     return node + ": " + new FenceDeviceCoverage(cluster).remedy(cluster.nodes.named(node));

@@ -19,7 +19,6 @@ import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,8 +26,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Determines which failures a cluster survives by simulating each one on a copy, using the real
@@ -88,7 +85,8 @@ public final class FailureReport {
     this.serviceFailures = new ServiceFailures(cluster, services);
     this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
     List<List<String>> disks = SharedDisks.of(cluster);
-    this.consequences = new Consequences(cluster, services, disks, runtimeFacts.fencingMs());
+    this.consequences =
+        new Consequences(cluster, services, serviceFailures, disks, runtimeFacts.fencingMs());
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }
@@ -190,33 +188,12 @@ public final class FailureReport {
 
   /** Returns the forecasts for all pairs of failures, most severe first, without remedies. */
   public List<FailureForecast> pairs() {
-    List<SimulatedFailure> singles = simulatedFailures();
-    Stream<FailureForecast> pairs =
-        IntStream.range(0, singles.size())
-            .parallel()
-            .boxed()
-            .flatMap(
-                i ->
-                    singles.subList(i + 1, singles.size()).stream()
-                        .map(second -> both(singles.get(i), second)));
-    return Stream.concat(pairs, scenarios.doubleFailures().stream().map(this::forecast))
-        .sorted()
-        .toList();
-  }
-
-  /**
-   * Returns the forecast for two simultaneous failures. Independent failures are not simulated
-   * again; their separate forecasts are combined.
-   */
-  FailureForecast both(SimulatedFailure first, SimulatedFailure second) {
-    return first.isIndependentOf(second)
-        ? first.forecast().and(second.forecast())
-        : forecast(first.failure().and(second.failure()));
-  }
-
-  /** Returns every single failure with its simulated result. */
-  List<SimulatedFailure> simulatedFailures() {
-    return scenarios.all().parallelStream().map(this::simulate).toList();
+    List<FailureCase> singles = scenarios.all();
+    List<FailureCase> pairs = new ArrayList<>(scenarios.doubleFailures());
+    for (int i = 0; i < singles.size(); i++) {
+      singles.subList(i + 1, singles.size()).stream().map(singles.get(i)::and).forEach(pairs::add);
+    }
+    return pairs.parallelStream().map(this::forecast).sorted().toList();
   }
 
   /** Simulates the failures in parallel, each on its own copy of the cluster. */
@@ -270,20 +247,16 @@ public final class FailureReport {
     }
   }
 
-  private FailureForecast forecast(FailureCase failure) {
-    return simulate(failure).forecast();
-  }
-
   /**
    * Simulates a failure. If the lost nodes might still be running in another partition, also
    * simulates that partition.
    */
-  SimulatedFailure simulate(FailureCase failure) {
-    SimulatedFailure simulated = simulateAffectedParts(failure);
+  private FailureForecast forecast(FailureCase failure) {
+    FailureForecast forecast = simulateAffectedParts(failure);
     return votes
         .fromOtherPartition(failure)
-        .map(other -> simulated.mergePartition(simulateAffectedParts(other)))
-        .orElse(simulated);
+        .map(other -> forecast.withMultipleActive(simulateAffectedParts(other).multipleActive()))
+        .orElse(forecast);
   }
 
   /**
@@ -291,13 +264,7 @@ public final class FailureReport {
    * node is fenced, the other parts on that node are affected too, so the simulation is repeated
    * with them.
    */
-  private SimulatedFailure simulateAffectedParts(FailureCase failure) {
-    Optional<String> advice = serviceFailures.adviceIfUnhandled(failure.failed());
-    if (failure.nodes().isEmpty() && failure.affectedNodes().isEmpty() && advice.isPresent()) {
-      Set<String> affected = parts.partsAffectedBy(failure);
-      return new SimulatedFailure(
-          failure, consequences.unhandled(failure, advice.get()), affected, Set.of(), Set.of());
-    }
+  private FailureForecast simulateAffectedParts(FailureCase failure) {
     boolean quorate = votes.isQuorate(failure.nodes());
     Set<String> affected = new TreeSet<>(quorate ? parts.partsAffectedBy(failure) : parts.all());
     while (true) {
@@ -309,15 +276,7 @@ public final class FailureReport {
       Map<String, Set<String>> after =
           simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
       if (!affected.addAll(parts.on(simulation.fenced()))) {
-        FailureForecast forecast =
-            consequences.of(failure, simulation, parts.services(affected), after);
-        Set<String> gone = new HashSet<>(failure.nodes());
-        gone.addAll(failure.affectedNodes());
-        gone.addAll(simulation.fenced());
-        if (!simulation.fenced().isEmpty()) {
-          affected.addAll(parts.devices());
-        }
-        return new SimulatedFailure(failure, forecast, affected, gone, simulation.needed());
+        return consequences.of(failure, simulation, parts.services(affected), after);
       }
     }
   }

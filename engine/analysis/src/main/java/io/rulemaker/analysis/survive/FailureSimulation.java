@@ -50,7 +50,7 @@ final class FailureSimulation implements SimulationListener {
   private final Map<String, Double> additionalDowntime = new HashMap<>();
 
   private final Set<String> stoppedOn = new HashSet<>();
-  private final Set<String> needed = new HashSet<>();
+
   private final Map<String, Double> fenced = new HashMap<>();
   private final Set<String> unfenceable = new TreeSet<>();
   private FailureCase failure = FailureCase.NOTHING;
@@ -222,9 +222,7 @@ final class FailureSimulation implements SimulationListener {
       }
     } else if (action.isResourceOperation() && action.primitive() != null) {
       String name = service(action);
-      if (!action.is(Task.STOP)) {
-        needed.add(action.node());
-      }
+
       switch (action.type()) {
         case STOP -> stops(name, action.node(), begin);
         case DEMOTE -> stops(ServiceLocations.promoted(name), action.node(), begin);
@@ -258,11 +256,6 @@ final class FailureSimulation implements SimulationListener {
   /** Returns the nodes whose fencing was requested, even if it cannot succeed. */
   Set<String> fenced() {
     return FailureCase.union(fenced.keySet(), unfenceable);
-  }
-
-  /** Returns the nodes that ran actions other than stops. */
-  Set<String> needed() {
-    return needed;
   }
 
   /** Returns the nodes that had to be fenced but that no device can fence. */

@@ -10,15 +10,12 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Partitions the resources of a cluster into parts that are not connected by any constraint. A
@@ -37,13 +34,8 @@ final class IndependentParts {
   private final Set<String> devices = new HashSet<>();
   private final Set<String> all = new TreeSet<>();
 
-  /**
-   * The children of the {@code <resources>} and {@code <constraints>} elements, grouped by part.
-   */
-  private final Map<Element, Members> members = new HashMap<>();
-
-  /** The {@code <lrm_resource>} elements of each {@code <node_state>}, grouped by part. */
-  private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
+  /** The part of each top-level resource, constraint and resource history in the CIB. */
+  private final Map<Element, String> owners = new HashMap<>();
 
   /**
    * Computes the parts of a cluster.
@@ -87,18 +79,15 @@ final class IndependentParts {
       String part = part(name.split(" ")[0]);
       services.computeIfAbsent(part, key -> new ArrayList<>()).add(name);
     }
-    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      histories.put(
-          state,
-          state.descendants("lrm_resource").stream()
-              .collect(Collectors.groupingBy(this::partOfHistory)));
+    for (Element history : cib.getOrCreateChild("status").descendants("lrm_resource")) {
+      owners.put(history, part(singlePart ? "" : InstanceIds.stripInstanceNumber(history.id())));
+    }
+    configuration.childrenOf("resources").forEach(top -> owners.put(top, part(top.id())));
+    for (Element constraint : configuration.childrenOf("constraints")) {
+      named(constraint).stream().findFirst().ifPresent(id -> owners.put(constraint, part(id)));
     }
     // Compress all paths now, so that concurrent lookups only read the map.
     List.copyOf(parents.keySet()).forEach(this::part);
-    for (String section : List.of("resources", "constraints")) {
-      Element element = configuration.getOrCreateChild(section);
-      members.put(element, membersOf(element));
-    }
   }
 
   /** Returns whether any resource may affect any other, so that all of them form a single part. */
@@ -118,10 +107,6 @@ final class IndependentParts {
   private static boolean isOnFailStandby(Element element) {
     return "standby".equals(element.get("on-fail"))
         || "on-fail".equals(element.get("name")) && "standby".equals(element.get("value"));
-  }
-
-  private String partOfHistory(Element history) {
-    return part(singlePart ? "" : InstanceIds.stripInstanceNumber(history.id()));
   }
 
   /**
@@ -202,10 +187,6 @@ final class IndependentParts {
     return parts;
   }
 
-  Set<String> devices() {
-    return devices;
-  }
-
   Set<String> all() {
     return all;
   }
@@ -220,67 +201,15 @@ final class IndependentParts {
 
   /** Returns a copy of the CIB that contains only the given parts and the fence devices. */
   Element excerpt(Set<String> parts) {
-    Set<String> retained = new HashSet<>(parts);
-    retained.addAll(devices);
-    Element excerpt = cib.copyWithoutChildren();
-    for (Element section : cib.children()) {
-      Element copy = excerpt.add(section.copyWithoutChildren());
-      for (Element child : section.children()) {
-        if (members.containsKey(child)) {
-          Element sectionCopy = copy.add(child.copyWithoutChildren());
-          members.get(child).of(retained).forEach(one -> sectionCopy.add(one.copy()));
-        } else {
-          copy.add(child.is("node_state") ? state(child, retained) : child.copy());
-        }
-      }
-    }
-    return excerpt;
+    return copy(cib, FailureCase.union(parts, devices));
   }
 
-  /**
-   * Groups the elements of a section by part. An element that names no resource is in every part.
-   */
-  private Members membersOf(Element section) {
-    Members members = new Members(new HashMap<>(), new HashMap<>());
-    for (Element element : section.children()) {
-      List<String> names =
-          resourceId(element) == null && !element.is("template")
-              ? named(element)
-              : List.of(element.id());
-      String part = names.isEmpty() ? Members.EVERY_PART : part(names.get(0));
-      members.byPart().computeIfAbsent(part, key -> new ArrayList<>()).add(element);
-      members.places().put(element, members.places().size());
-    }
-    return members;
-  }
-
-  /**
-   * The elements of a section, grouped by part.
-   *
-   * @param places the position of each element in the section
-   */
-  private record Members(Map<String, List<Element>> byPart, Map<Element, Integer> places) {
-    static final String EVERY_PART = "*";
-
-    /** Returns the elements of the given parts in their original order. */
-    List<Element> of(Set<String> parts) {
-      return Stream.concat(Stream.of(EVERY_PART), parts.stream())
-          .flatMap(part -> byPart.getOrDefault(part, List.of()).stream())
-          .sorted(Comparator.comparing(places::get))
-          .toList();
-    }
-  }
-
-  private Element state(Element state, Set<String> retained) {
-    Element copy = state.copyWithoutChildren();
-    for (Element child : state.children()) {
-      if (child.is("lrm")) {
-        Element resources = copy.add(child.copyWithoutChildren()).add(new Element("lrm_resources"));
-        Map<String, List<Element>> ofNode = histories.get(state);
-        retained.forEach(
-            part -> ofNode.getOrDefault(part, List.of()).forEach(one -> resources.add(one.copy())));
-      } else {
-        copy.add(child.copy());
+  private Element copy(Element element, Set<String> retained) {
+    Element copy = element.copyWithoutChildren();
+    for (Element child : element.children()) {
+      String part = owners.get(child);
+      if (part == null || retained.contains(part)) {
+        copy.add(copy(child, retained));
       }
     }
     return copy;

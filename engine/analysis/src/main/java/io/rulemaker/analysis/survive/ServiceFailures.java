@@ -110,16 +110,24 @@ final class ServiceFailures {
     return unmonitored;
   }
 
-  /** Returns advice if the cluster reacts to the failure of none of these services. */
-  Optional<String> adviceIfUnhandled(Collection<String> failed) {
-    List<String> names = failed.stream().map(each -> each.split(" ")[0]).toList();
-    if (names.isEmpty() || names.stream().anyMatch(this::isHandled)) {
-      return Optional.empty();
+  /** Returns advice if the cluster does not react to one of the failed services; otherwise null. */
+  String adviceIfUnhandled(Collection<String> failed) {
+    if (failed.stream().allMatch(this::isHandled)) {
+      return null;
     }
-    return Optional.of(
-        names.stream().anyMatch(unmonitored::containsKey)
-            ? "add a monitor operation, because this failure is not detected"
-            : "remove on-fail=ignore from the monitor, because this failure is not recovered");
+    return failed.stream().anyMatch(unmonitored::containsKey)
+        ? "add a monitor operation, because this failure is not detected"
+        : "remove on-fail=ignore from the monitor, because this failure is not recovered";
+  }
+
+  /** Returns the node on which a service or its promoted role fails without any reaction. */
+  Optional<String> nodeIfUnhandled(String service) {
+    String name = service.split(" ")[0];
+    return isHandled(name) ? Optional.empty() : Optional.of(nodeOf(name));
+  }
+
+  private String nodeOf(String service) {
+    return running.get(service).seen.activeOn.get(0).name;
   }
 
   private boolean isHandled(String service) {
@@ -149,7 +157,9 @@ final class ServiceFailures {
         "resource " + service + " fails once",
         withPromotedRole(service),
         Set.of(),
-        (cib, request) -> fail(service, cib, request));
+        isHandled(service)
+            ? (cib, request) -> fail(service, cib, request)
+            : FailureCase.NOTHING.effect());
   }
 
   private static Set<String> withPromotedRole(String service) {
@@ -163,7 +173,7 @@ final class ServiceFailures {
   private FailureCase permanentFailure(String service) {
     boolean remote =
         cluster.nodes.stream().anyMatch(node -> node.remote && node.name.equals(service));
-    String node = running.get(service).seen.activeOn.get(0).name;
+    String node = nodeOf(service);
     return new FailureCase(
         remote
             ? "node " + service + " loses power"
@@ -191,8 +201,7 @@ final class ServiceFailures {
         Set.of(EstimatedDurations.key(service, "stop")),
         (cib, request) -> {
           fail(service, cib, request);
-          String node = running.get(service).seen.activeOn.get(0).name;
-          request.failingOperations().add(service + "_stop_0@" + node + "=1");
+          request.failingOperations().add(service + "_stop_0@" + nodeOf(service) + "=1");
         });
   }
 
@@ -206,7 +215,7 @@ final class ServiceFailures {
     if (node.remote) {
       addRemoteNode(cib, node);
     }
-    String monitor = primitive.historyId() + "_monitor_" + intervals.getOrDefault(service, "10000");
+    String monitor = primitive.historyId() + "_monitor_" + intervals.get(service);
     request.injections().operations().add(monitor + "@" + node.name + "=7");
   }
 

@@ -166,36 +166,22 @@ class FailureReportTest {
     assertEquals(List.of("web"), both.stopped());
   }
 
-  /**
-   * Forecasts for independent failures are combined rather than simulated, and must match a full
-   * simulation.
-   */
   @Test
-  void combinedPairForecastsMatchFullSimulation() throws CibException {
+  void undetectedFailureLastsUnlessSecondFailureRestartsService() throws CibException {
     String text =
         FENCED
             + """
-              primitive db ocf:heartbeat:Dummy op monitor interval=10s meta migration-threshold=1
-              primitive vip ocf:heartbeat:Dummy op monitor interval=10s
-              colocation together inf: vip db
-              order first inf: db vip
-              location l db 100: n1
-              location m web 100: n2
-              """;
-    FailureReport report = report(text, 2);
-    List<SimulatedFailure> singles = report.simulatedFailures();
-    for (SimulatedFailure one : singles) {
-      for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
-        FailureForecast combined = report.both(one, other);
-        FailureForecast simulated = report.simulate(one.failure().and(other.failure())).forecast();
-        assertEquals(simulated.stopped(), combined.stopped(), combined.failure());
-        assertEquals(simulated.multipleActive(), combined.multipleActive(), combined.failure());
-        assertEquals(
-            simulated.downtimeSeconds().keySet(),
-            combined.downtimeSeconds().keySet(),
-            combined.failure());
-      }
-    }
+            primitive ip ocf:heartbeat:Dummy
+            location l ip 100: n1
+            location m web 100: n2
+            """;
+    List<FailureForecast> pairs = report(text, 2).pairs();
+    String failure = "node %s loses power, and resource ip fails once";
+    assertEquals(List.of(), of(pairs, failure.formatted("n1")).stopped());
+    assertEquals(List.of("ip"), of(pairs, failure.formatted("n2")).stopped());
+    FailureForecast both = of(pairs, "resource ip fails once, and resource web fails once");
+    assertEquals(List.of("ip"), both.stopped());
+    assertEquals(Set.of("web"), both.downtimeSeconds().keySet());
   }
 
   @Test

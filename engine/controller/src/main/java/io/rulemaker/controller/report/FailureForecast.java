@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -66,22 +65,6 @@ public record FailureForecast(
         advice);
   }
 
-  /** Returns the combined consequences of two simultaneous, independent failures. */
-  public FailureForecast and(FailureForecast other) {
-    Map<String, Long> downtime = new TreeMap<>(downtimeSeconds);
-    downtime.putAll(other.downtimeSeconds);
-    return new FailureForecast(
-        failure + ", and " + other.failure,
-        both(stopped, other.stopped),
-        downtime,
-        both(restarted, other.restarted),
-        both(degraded, other.degraded),
-        both(multipleActive, other.multipleActive),
-        both(unfenceable, other.unfenceable),
-        null,
-        null);
-  }
-
   /**
    * Returns the stopped and multiple-active services that {@code other} does not already predict. A
    * service that stops in {@code other} is omitted from both lists.
@@ -112,10 +95,6 @@ public record FailureForecast(
         unfenceable,
         null,
         advice);
-  }
-
-  private static List<String> both(List<String> left, List<String> right) {
-    return right.isEmpty() ? left : Stream.concat(left.stream(), right.stream()).sorted().toList();
   }
 
   private long totalDowntimeSeconds() {
