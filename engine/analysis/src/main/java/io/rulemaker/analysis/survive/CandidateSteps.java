@@ -74,7 +74,7 @@ final class CandidateSteps {
       }
       List<Step> steps = new ArrayList<>();
       if (id.startsWith("cli-ban-") || id.startsWith("cli-prefer-")) {
-        steps.add(new Step("resource clear " + resource.id, edit -> edit.clear(resource.id, null)));
+        steps.add(Step.clear(resource.id));
       } else if (isStaticBan(location)) {
         deletions.add(new Step("configure delete " + id, edit -> edit.delete(id)));
       } else if (nodes.size() == 1) {
@@ -158,9 +158,7 @@ final class CandidateSteps {
     related.forEach(top -> addResourceSteps(top, steps));
     for (String property : List.of("maintenance-mode", "stop-all-resources")) {
       if (Booleans.isTrue(cluster.options().texts.get(property))) {
-        steps.add(
-            new Step(
-                "property set " + property + "=false", edit -> edit.property(property, "false")));
+        steps.add(Step.property(property, "false"));
       }
     }
     return steps;
@@ -172,17 +170,8 @@ final class CandidateSteps {
       steps.add(
           new Step(
               "resource cleanup --node " + name, null, new Event.HistoryCleared(null, name, true)));
-    } else if (node.standby()) {
-      steps.add(
-          new Step(
-              "node online " + name,
-              edit -> edit.nodeAttribute(name, "standby", null),
-              new Event.AttributeChanged(name, "standby", null)));
     }
-    if (node.maintenance()) {
-      steps.add(
-          new Step("node ready " + name, edit -> edit.nodeAttribute(name, "maintenance", null)));
-    }
+    steps.addAll(Step.returnToService(node));
   }
 
   private void addResourceSteps(Resource top, List<Step> steps) {
@@ -196,10 +185,7 @@ final class CandidateSteps {
       steps.add(new Step("resource manage " + id, edit -> edit.request(id, "is-managed", "true")));
     }
     if (Booleans.isTrue(top.config.meta("maintenance"))) {
-      steps.add(
-          new Step(
-              "resource meta " + id + " maintenance=false",
-              edit -> edit.meta(id, "maintenance", "false")));
+      steps.add(Step.meta(id, "maintenance", "false"));
     }
   }
 

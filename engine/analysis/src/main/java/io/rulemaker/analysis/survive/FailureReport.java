@@ -198,8 +198,8 @@ public final class FailureReport {
 
   /** Simulates the failures in parallel, each on its own copy of the cluster. */
   private List<FailureForecast> forecasts(List<FailureCase> failureCases) {
-    List<Remedy> remedies = Remedy.of(cluster, serviceFailures.unmonitored());
-    Map<Remedy.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
+    Remedies remedies = new Remedies(cluster, serviceFailures.unmonitored());
+    Map<Step.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
     return failureCases.parallelStream()
         .map(
             failure -> {
@@ -215,22 +215,20 @@ public final class FailureReport {
   private String remedy(
       FailureCase failure,
       FailureForecast baseline,
-      List<Remedy> remedies,
-      Map<Remedy.Change, Optional<FailureReport>> remediedReports) {
-    for (Remedy remedy : remedies) {
-      if (remedy.concerns(failure)) {
-        Optional<FailureReport> report =
-            remediedReports.computeIfAbsent(remedy.change(), this::after);
-        if (report.isPresent() && report.get().forecast(failure).isBetterThan(baseline)) {
-          return remedy.command();
-        }
+      Remedies remedies,
+      Map<Step.Change, Optional<FailureReport>> remediedReports) {
+    for (Step remedy : remedies.of(failure)) {
+      Optional<FailureReport> report =
+          remediedReports.computeIfAbsent(remedy.change(), this::after);
+      if (report.isPresent() && report.get().forecast(failure).isBetterThan(baseline)) {
+        return remedy.command();
       }
     }
     return null;
   }
 
   /** Returns the report for the cluster with a remedy applied; empty if it cannot be applied. */
-  private Optional<FailureReport> after(Remedy.Change change) {
+  private Optional<FailureReport> after(Step.Change change) {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
     try {
       change.apply(edit);
