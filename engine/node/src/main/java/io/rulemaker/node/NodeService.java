@@ -159,8 +159,6 @@ public final class NodeService {
             config.data().resolve("incidents"),
             config.lossDetectionMs(),
             loop,
-            decisions.requests(),
-            decisions::userPolicies,
             clocks.wall(),
             new EventDispatcher(integrations, alerts, loop::leads));
     this.storageProbe =

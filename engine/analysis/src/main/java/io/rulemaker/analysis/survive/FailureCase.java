@@ -69,11 +69,6 @@ record FailureCase(
     return new FailureCase(name, Set.of(), failed, Set.of(), hanging, Set.of(), effect);
   }
 
-  /** Returns whether no further action fails during the recovery. */
-  boolean isSimple() {
-    return broken.isEmpty() && hanging.isEmpty();
-  }
-
   /** Creates a scenario in which this failure and {@code other} occur simultaneously. */
   FailureCase and(FailureCase other) {
     return new FailureCase(

@@ -109,26 +109,6 @@ public final class FailureReport {
         .toList();
   }
 
-  /** Returns the forecasts for all single failures, most severe first. */
-  public List<FailureForecast> singles() {
-    return forecasts(scenarios.all());
-  }
-
-  /**
-   * Returns the forecast for a power failure of the named node or a failure of the named resource;
-   * empty if the name is unknown.
-   */
-  public Optional<FailureForecast> single(String subject) {
-    List<FailureCase> found =
-        scenarios.all().stream()
-            .filter(failure -> failure.isSimple())
-            .filter(
-                failure ->
-                    failure.nodes().equals(Set.of(subject)) || failure.failed().contains(subject))
-            .toList();
-    return forecasts(found).stream().findFirst();
-  }
-
   /**
    * The failures that a configuration change has made worse.
    *
@@ -196,11 +176,14 @@ public final class FailureReport {
     return pairs.parallelStream().map(this::forecast).sorted().toList();
   }
 
-  /** Simulates the failures in parallel, each on its own copy of the cluster. */
-  private List<FailureForecast> forecasts(List<FailureCase> failureCases) {
+  /**
+   * Returns the forecasts for all single failures, most severe first. The failures are simulated in
+   * parallel, each on its own copy of the cluster.
+   */
+  public List<FailureForecast> singles() {
     Remedies remedies = new Remedies(cluster, serviceFailures.unmonitored());
     Map<Step.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
-    return failureCases.parallelStream()
+    return scenarios.all().parallelStream()
         .map(
             failure -> {
               FailureForecast forecast = forecast(failure);

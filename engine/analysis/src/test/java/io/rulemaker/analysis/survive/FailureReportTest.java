@@ -9,6 +9,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.rules.PolicySet;
 import java.util.List;
@@ -73,6 +74,10 @@ class FailureReportTest {
     assertEquals("node n1 loses power", failure.failure());
     assertEquals(List.of("web"), failure.stopped());
     assertEquals("resource clear web", failure.remedy());
+    ResilienceSummary summary = report(FENCED + bans + "primitive ip Dummy\n").summary();
+    assertEquals("resource clear web", summary.remedyFor("n1"));
+    assertEquals("configure monitor ip 11s", summary.remedyFor("ip"));
+    assertNull(summary.remedyFor("n2"));
   }
 
   @Test

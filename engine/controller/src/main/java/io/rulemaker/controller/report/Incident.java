@@ -56,7 +56,7 @@ public record Incident(
     outages = Require.all(outages, "outages");
     unknown = Require.all(unknown, "unknown");
     decisions = Require.all(decisions, "decisions");
-    blocker = blocker == null ? "" : blocker; // Incidents saved by older versions have no blocker.
+    Require.present(blocker, "blocker");
   }
 
   /**

@@ -74,6 +74,20 @@ public record ResilienceSummary(
   }
 
   /**
+   * Returns a command that would reduce the impact if the named node loses power or the named
+   * resource fails; null if none is known.
+   */
+  public String remedyFor(String subject) {
+    Set<String> names =
+        Set.of("node " + subject + " loses power", "resource " + subject + " fails once");
+    return forecasts.stream()
+        .filter(each -> names.contains(each.failure()))
+        .findFirst()
+        .map(FailureForecast::remedy)
+        .orElse(null);
+  }
+
+  /**
    * Returns this summary with its verdict adjusted to the current, possibly newer, cluster state.
    */
   public ResilienceSummary asOf(Element cib, boolean quorate) {

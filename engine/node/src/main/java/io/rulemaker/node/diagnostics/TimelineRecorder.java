@@ -1,21 +1,20 @@
 package io.rulemaker.node.diagnostics;
 
-import io.rulemaker.admin.analysis.Analyzer;
+import io.rulemaker.admin.analysis.Survival;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.host.ThreadPriority;
-import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,7 +27,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +48,7 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private final IncidentStore store;
   private final MemberClient member;
-  private final IncidentRemedies remedies;
+
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
@@ -69,8 +67,11 @@ public final class TimelineRecorder implements AutoCloseable {
   /** The final reports of the last split that could not be saved yet. */
   private final Queue<Incidents> unsaved = new ArrayDeque<>();
 
-  /** The CIB from when the cluster was last idle, before the current incident. */
-  private Element lastIdleCib;
+  /** The leader's failure analysis from when the cluster was last idle; null if it is unknown. */
+  private ResilienceSummary forecasts;
+
+  /** When the failure analysis was last found unfinished in this idle period; 0 if it was not. */
+  private long askedMs;
 
   /**
    * Whether incidents have already been reported for the current idle period. Reset by each new
@@ -92,16 +93,11 @@ public final class TimelineRecorder implements AutoCloseable {
 
   /** Creates a recorder that stores incidents in a directory; the loss detection time is in ms. */
   public TimelineRecorder(
-      Path directory,
-      long detectionMs,
-      MemberClient member,
-      Analyzer analyzer,
-      Supplier<List<PolicySource>> policies,
-      Clock clock,
-      Listener listener) {
+      Path directory, long detectionMs, MemberClient member, Clock clock, Listener listener) {
+
     this.store = new IncidentStore(directory);
     this.member = member;
-    this.remedies = new IncidentRemedies(analyzer, policies);
+
     this.clock = clock;
     this.listener = listener;
     this.timeline = new TimelineBuilder(detectionMs);
@@ -210,7 +206,10 @@ public final class TimelineRecorder implements AutoCloseable {
         Thread.sleep(POLL_INTERVAL_MS);
         return;
       }
-      idleReported &= term == page.term() && page.lines().isEmpty();
+      if (term != page.term() || !page.lines().isEmpty()) {
+        idleReported = false;
+        askedMs = 0;
+      }
       term = page.term();
       lastStep = page.last();
       long number = lastStep - page.lines().size();
@@ -231,7 +230,9 @@ public final class TimelineRecorder implements AutoCloseable {
         checkpointIfDue();
       }
       if (page.lines().isEmpty()) {
-        if (page.settled() && !idleReported) {
+        if (page.settled()
+            && !idleReported
+            && Math.abs(clock.nowMs() - askedMs) >= Incident.QUIET_MS) {
           reportIncidents();
         }
         Thread.sleep(POLL_INTERVAL_MS);
@@ -256,17 +257,17 @@ public final class TimelineRecorder implements AutoCloseable {
       if ((incident.ongoing() ? past.toMs() : incident.toMs()) > quietMs) {
         return;
       }
-      boolean reported = ongoing.containsKey(incident.id());
-      Incident report = reported ? incident : remedies.addTo(incident, lastIdleCib).orElse(null);
-      if (report == null) {
-        return; // Try again after the next poll.
-      }
-      publish(reportOf(now, report));
+      boolean addsRemedy = forecasts != null && !ongoing.containsKey(incident.id());
+      String remedy = addsRemedy ? forecasts.remedyFor(incident.subject()) : incident.remedy();
+      publish(reportOf(now, incident.withRemedy(remedy)));
     }
     if (past.toMs() <= quietMs
         && member.await(new Command.Query(), RESPONSE_TIMEOUT_MS) instanceof Reply.State state) {
-      lastIdleCib = state.cib();
-      idleReported = true;
+      ResilienceSummary summary = Survival.summary(state);
+      idleReported =
+          summary != null && summary.basis().equals(ResilienceSummary.basisOf(state.cib()));
+      forecasts = idleReported ? summary : null;
+      askedMs = idleReported ? 0 : clock.nowMs();
     }
   }
 

@@ -6,15 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.FakeCluster;
-import io.rulemaker.admin.analysis.Analysis;
-import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Controller;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.controller.report.Incident.Interruption;
 import io.rulemaker.controller.report.Incidents;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.report.SurvivalVerdict;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.fixtures.GoldenFile;
@@ -64,16 +66,12 @@ class TimelineRecorderTest {
         }
       };
 
-  private Analyzer analyzer = Analyzer.IN_PROCESS;
-
   private TimelineRecorder timelineRecorder() {
     return new TimelineRecorder(
         directory.resolve("incidents"),
         1_000,
         (command, answer) ->
             answer.accept(command instanceof Command.GetRecording ? next() : cluster.ask(command)),
-        analyzer,
-        List::of,
         () -> nowMs,
         listener);
   }
@@ -115,35 +113,49 @@ class TimelineRecorderTest {
     assertEquals(List.of(resolved), incidents(timelineRecorder(), null).incidents());
   }
 
-  /** The state of services is unknown for any time that the recorder does not observe. */
   @Test
   @Tag("system")
-  void keepsRecordingWhileSuggestedFixIsComputed() throws Exception {
-    Semaphore started = new Semaphore(0);
-    Semaphore finished = new Semaphore(0);
-    analyzer =
-        new Analyzer() {
-          @Override
-          public <R> R run(Analysis<R> analysis) {
-            started.release();
-            finished.acquireUninterruptibly();
-            return analysis.run();
-          }
-        };
+  void suggestsRemedyFromAnalysisThatPrecededFailure() throws Exception {
     lines.add(segmentStart(BEGIN_MS));
     try (TimelineRecorder recorder = timelineRecorder()) {
       recorder.start();
-      polls.acquire(3); // The recorder has seen the idle cluster.
+      polls.acquire(3); // The recorder has seen the idle cluster, but no analysis of it yet.
+      synchronized (this) {
+        cluster.findings = new Reply.Findings(null, summaryWithRemedy("node online n2"));
+        nowMs += Incident.QUIET_MS;
+        polls.drainPermits();
+      }
+      polls.acquire(2);
       lines.add(lossOfN1());
-      started.acquire();
-      polls.drainPermits();
-      assertTrue(polls.tryAcquire(2, 20, TimeUnit.SECONDS), "the recorder has stopped polling");
-
-      finished.release();
       while (notifications.stream().noneMatch(each -> each.startsWith("n1 was lost:"))) {
         Thread.sleep(20);
       }
+      assertEquals("node online n2", incidents(recorder, null).incidents().get(0).remedy());
     }
+  }
+
+  private ResilienceSummary summaryWithRemedy(String remedy) {
+    List<String> none = List.of();
+    FailureForecast forecast =
+        new FailureForecast(
+            "node n1 loses power",
+            List.of("apache"),
+            Map.of(),
+            none,
+            none,
+            none,
+            none,
+            remedy,
+            null);
+    return new ResilienceSummary(
+        "0.1",
+        ResilienceSummary.basisOf(cluster.cib),
+        SurvivalVerdict.no(""),
+        RuntimeFacts.UNKNOWN,
+        1,
+        1,
+        none,
+        List.of(forecast));
   }
 
   @Test
