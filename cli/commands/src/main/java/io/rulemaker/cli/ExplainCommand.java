@@ -4,7 +4,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.analysis.explain.ActionExplanation;
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.ExplanationText;
@@ -62,15 +61,14 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CibException {
     Element cib = input.read();
-    ExplainedDecision explained = ExplainedDecision.of(cib, input.policies(), input.now(cib));
-    Decision decision = explained.decision();
+    Explainer explainer = Explainer.of(cib, input.policies(), input.now(cib));
+    Decision decision = explainer.decision();
     EffectivePolicies.warnings(decision.cluster()).forEach(input.output.console::error);
-    Explainer explainer = explained.explainer();
-    Resource resource = explained.find(subject);
+    Resource resource = explainer.find(subject);
     if (resource == null) {
       explainAction(explainer);
     } else if (nodeName != null) {
-      explainNode(decision, explainer, resource);
+      explainNode(explainer, resource);
     } else {
       ResourceExplanation explanation = explainer.resource(resource);
       List<String> commands = Suggestion.find(decision.cluster(), resource, null);
@@ -91,7 +89,8 @@ final class ExplainCommand implements Callable<Integer> {
     input.output.list(actions, action -> String.join("\n", ExplanationText.of(action)));
   }
 
-  private void explainNode(Decision decision, Explainer explainer, Resource resource) {
+  private void explainNode(Explainer explainer, Resource resource) {
+    Decision decision = explainer.decision();
     Node node = decision.cluster().nodes.named(nodeName);
     if (node == null) {
       throw NOT_FOUND.exception(

@@ -12,8 +12,8 @@ import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.ResourceExplanation;
 import io.rulemaker.analysis.survive.Suggestion;
 import io.rulemaker.analysis.verify.Relation;
@@ -78,16 +78,16 @@ public final class SchedulerQueries {
   }
 
   private static Explanation explain(Element cib, PolicySet policies, String id) {
-    ExplainedDecision explained = ExplainedDecision.of(cib, policies, Cibs.nowSeconds());
-    Resource resource = explained.find(id);
+    Explainer explainer = Explainer.of(cib, policies, Cibs.nowSeconds());
+    Resource resource = explainer.find(id);
     if (resource == null) {
       throw new AdminException(NOT_FOUND, "Resource '%s' does not exist.", id);
     }
-    Cluster cluster = explained.decision().cluster();
-    ResourceExplanation placement = explained.explainer().resource(resource);
+    Cluster cluster = explainer.decision().cluster();
+    ResourceExplanation placement = explainer.resource(resource);
     Map<String, List<String>> obstacles = new LinkedHashMap<>();
     for (Node node : cluster.nodes) {
-      obstacles.put(node.name, explained.explainer().obstacles(resource, node));
+      obstacles.put(node.name, explainer.obstacles(resource, node));
     }
     obstacles.values().removeIf(List::isEmpty);
     return new Explanation(

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.Standing;
 import io.rulemaker.analysis.simulate.EffectiveTime;
 import io.rulemaker.analysis.simulate.Simulation;
@@ -52,11 +52,11 @@ class ExplainedClustersTest {
       cib.getOrCreateChild("status");
       SchemaUpgrade.upgrade(cib, line -> {});
       Simulated simulated = Simulated.of(cib.copy(), each.time());
-      ExplainedDecision explained = ExplainedDecision.of(cib, PolicySet.builtIn(), simulated.now);
-      FenceDeviceCoverage reach = new FenceDeviceCoverage(explained.decision().cluster());
+      Explainer explainer = Explainer.of(cib, PolicySet.builtIn(), simulated.now);
+      FenceDeviceCoverage reach = new FenceDeviceCoverage(explainer.decision().cluster());
       Set<String> fencedGuests = new TreeSet<>();
       boolean unfenced = false;
-      for (TransitionSummary.Fencing fencing : explained.decision().summary().fencings()) {
+      for (TransitionSummary.Fencing fencing : explainer.decision().summary().fencings()) {
         unfenced |= reach.isUnfenceable(fencing.node());
         if (fencing.node().isGuest()) {
           fencedGuests.add(fencing.node().name);
@@ -66,13 +66,13 @@ class ExplainedClustersTest {
         continue; // Skip the case: simulated fencing succeeds even without a suitable device.
       }
       Map<String, Set<String>> reported = new TreeMap<>();
-      for (Resource resource : explained.decision().cluster().resources) {
+      for (Resource resource : explainer.decision().cluster().resources) {
         if (isLeftPending(resource)) {
           continue;
         }
         Set<String> nodes = reported.computeIfAbsent(resource.id, id -> new TreeSet<>());
-        for (Node node : explained.decision().cluster().nodes) {
-          Standing standing = explained.explainer().on(resource, node);
+        for (Node node : explainer.decision().cluster().nodes) {
+          Standing standing = explainer.on(resource, node);
           assertTrue(standing.runs() || !standing.points().isEmpty(), resource + " on " + node);
           if (standing.runs()) {
             nodes.add(node.name);

@@ -7,7 +7,7 @@ import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.ActiveNodes;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitText;
@@ -98,19 +98,19 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
   }
 
   private List<String> violations(Reply.State state) {
-    ExplainedDecision explained =
-        ExplainedDecision.of(
+    Explainer explainer =
+        Explainer.of(
             Cibs.upgraded(state.cib()), EffectivePolicies.of(state.policies()), Cibs.nowSeconds());
     List<String> unmet = new ArrayList<>();
     for (String id : resources) {
-      Resource resource = explained.find(id);
+      Resource resource = explainer.find(id);
       if (resource != null) {
-        unmet.add(describeDeviation(explained, resource));
+        unmet.add(describeDeviation(explainer, resource));
       }
     }
     if (unmet.stream().allMatch(Objects::isNull)) {
-      locations.forEach(constraint -> unmet.add(describeMisplacement(explained, constraint)));
-      Cluster cluster = explained.decision().cluster();
+      locations.forEach(constraint -> unmet.add(describeMisplacement(explainer, constraint)));
+      Cluster cluster = explainer.decision().cluster();
       nodes.forEach(node -> unmet.add(describeRemainingResources(cluster, node)));
     }
     unmet.removeIf(Objects::isNull);
@@ -118,33 +118,33 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
   }
 
   /** Describes how a resource deviates from its expected state; returns null if it does not. */
-  private static String describeDeviation(ExplainedDecision explained, Resource resource) {
+  private static String describeDeviation(Explainer explainer, Resource resource) {
     List<String> active = new ArrayList<>(ActiveNodes.of(resource).keySet());
     if (resource.seen.removed() || shouldBeStopped(resource)) {
       return active.isEmpty()
           ? null
           : "%s should be stopped but is running on %s%s"
-              .formatted(resource.id, active, why(explained, resource, null));
+              .formatted(resource.id, active, why(explainer, resource, null));
     }
-    boolean runs = runs(resource) && !hasFailedElsewhere(explained, resource, active);
+    boolean runs = runs(resource) && !hasFailedElsewhere(explainer, resource, active);
     if (runs || !resource.config.managed()) {
-      return describeWrongRole(explained, resource);
+      return describeWrongRole(explainer, resource);
     }
     String what = active.isEmpty() ? " is not running" : " is only partially running, on " + active;
-    return resource.id + what + why(explained, resource, null);
+    return resource.id + what + why(explainer, resource, null);
   }
 
   /** Describes a requested promotion or demotion that has not happened; otherwise returns null. */
-  private static String describeWrongRole(ExplainedDecision explained, Resource resource) {
+  private static String describeWrongRole(Explainer explainer, Resource resource) {
     List<String> promoted = ActiveNodes.promotedOn(resource.top());
     for (Primitive instance : resource.primitives()) {
       // The scheduler treats Promoted like Started (CF-42), so requestedRole() does not report it.
       Role target = Role.parse(instance.config.meta("target-role")).orElse(Role.STARTED);
       if (target == Role.PROMOTED && instance.config.promotable() && promoted.isEmpty()) {
-        return resource.id + " is not promoted" + why(explained, resource, null);
+        return resource.id + " is not promoted" + why(explainer, resource, null);
       }
       if (target == Role.UNPROMOTED && instance.role() == Role.PROMOTED) {
-        return resource.id + " is still promoted on " + promoted + why(explained, resource, null);
+        return resource.id + " is still promoted on " + promoted + why(explainer, resource, null);
       }
     }
     return null;
@@ -152,8 +152,8 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
 
   /** Returns whether a clone has failed on an online node where no instance is now active. */
   private static boolean hasFailedElsewhere(
-      ExplainedDecision explained, Resource resource, List<String> active) {
-    Cluster cluster = explained.decision().cluster();
+      Explainer explainer, Resource resource, List<String> active) {
+    Cluster cluster = explainer.decision().cluster();
     return resource instanceof Clone
         && failures(cluster, resource).stream()
             .map(failed -> cluster.nodes.named(failed.node()))
@@ -190,10 +190,10 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
    * Describes how a resource violates a mandatory (INFINITY or -INFINITY) location constraint;
    * returns null if it does not.
    */
-  private static String describeMisplacement(ExplainedDecision explained, Element constraint) {
-    Resource resource = constraint.has("rsc") ? explained.find(constraint.get("rsc")) : null;
+  private static String describeMisplacement(Explainer explainer, Element constraint) {
+    Resource resource = constraint.has("rsc") ? explainer.find(constraint.get("rsc")) : null;
     LocationPreference preference =
-        explained.decision().cluster().locations.stream()
+        explainer.decision().cluster().locations.stream()
             .filter(each -> each.id().equals(constraint.id()))
             .findFirst()
             .orElse(null);
@@ -205,7 +205,7 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
     List<Node> banned = nodesWithScore(preference, -Score.INFINITY).filter(runsThere).toList();
     if (!banned.isEmpty()) {
       String runs = promoted ? " is promoted on " : " is running on ";
-      return resource.id + runs + banned.get(0).name + why(explained, resource, null);
+      return resource.id + runs + banned.get(0).name + why(explainer, resource, null);
     }
     List<Node> wanted = nodesWithScore(preference, Score.INFINITY).toList();
     return wanted.isEmpty() || wanted.stream().anyMatch(runsThere)
@@ -213,7 +213,7 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
         : resource.id
             + " is not on "
             + wanted.get(0).name
-            + why(explained, resource, wanted.get(0));
+            + why(explainer, resource, wanted.get(0));
   }
 
   private static Stream<Node> nodesWithScore(LocationPreference preference, int score) {
@@ -232,16 +232,16 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
    * Returns a clause that explains the state of a resource: its failed operations if there are any,
    * otherwise the scheduler's explanation.
    */
-  private static String why(ExplainedDecision explained, Resource resource, Node place) {
-    List<String> reasons = describe(failures(explained.decision().cluster(), resource));
+  private static String why(Explainer explainer, Resource resource, Node place) {
+    List<String> reasons = describe(failures(explainer.decision().cluster(), resource));
     if (reasons.isEmpty() && place != null) {
-      reasons.addAll(explained.explainer().obstacles(resource, place));
+      reasons.addAll(explainer.obstacles(resource, place));
     }
     if (reasons.isEmpty()) {
-      reasons.addAll(explained.explainer().resource(resource).conditions());
+      reasons.addAll(explainer.resource(resource).conditions());
     }
     if (reasons.isEmpty()) {
-      reasons.add(explained.explainer().resource(resource).decision());
+      reasons.add(explainer.resource(resource).decision());
     }
     reasons.removeIf(String::isEmpty);
     String hint = " (see 'rulemaker explain " + resource.id + "')";

@@ -2,19 +2,25 @@ package io.rulemaker.analysis.explain;
 
 import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Holder;
 import io.rulemaker.rules.BuiltInChange;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Justification;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.summary.OutOfService;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,13 +45,37 @@ public final class Explainer {
     this.rules = new FiredRules(cluster);
   }
 
+  /** Runs the scheduler on a CIB of the latest schema, and records the reasons for its decision. */
+  public static Explainer of(Element cib, PolicySet policies, long nowSeconds) {
+    PlacementReasons recording = new PlacementReasons();
+    Scheduler scheduler = new Scheduler(policies);
+    Cluster cluster = scheduler.observe(new ClusterSnapshot(cib, nowSeconds), recording);
+    return new Explainer(scheduler.decide(cluster, ScoreListener.NONE), recording);
+  }
+
+  public Decision decision() {
+    return decision;
+  }
+
+  /** Returns the resource with an ID, or null. A cloned resource stands for its clone or bundle. */
+  public Resource find(String id) {
+    return ResourceNames.target(cluster, id);
+  }
+
+  /** Returns a sentence for each effect of the decision that has a reason to report. */
+  public List<String> describeEffects() {
+    return ExplainedEffect.of(decision, this).stream()
+        .flatMap(effect -> effect.sentence().stream())
+        .toList();
+  }
+
   /** Explains why a resource runs, or will run, on its nodes. */
   public ResourceExplanation resource(Resource resource) {
     return resource(resource, true);
   }
 
   private ResourceExplanation resource(Resource resource, boolean asked) {
-    Reason.Choice choice = choice(resource);
+    Reason.Choice choice = recording.last(resource, Reason.Choice.class);
     List<String> holders = describeHolders(resource);
     String obstacle = obstacle(resource, choice, asked);
     return new ResourceExplanation(
@@ -209,7 +239,8 @@ public final class Explainer {
         .flatMap(
             dependent ->
                 recording.of(dependent, Reason.Contribution.class).stream()
-                    .map(reason -> contribution(dependent, reason, node))
+                    .filter(own -> own.node() == node && !own.set())
+                    .map(own -> contribution(dependent, own))
                     .filter(own -> own != null && own.score() > 0 == passedOn.score() > 0)
                     .max(Comparator.comparingInt(own -> Math.abs(own.score())))
                     .map(
@@ -278,7 +309,7 @@ public final class Explainer {
           .filter(point -> notes.stream().noneMatch(point::contains))
           .forEach(notes::add);
     }
-    Reason.Choice choice = choice(resource);
+    Reason.Choice choice = recording.last(resource, Reason.Choice.class);
     if (asked && isBlockedOnChosenNode(resource, choice)) {
       on(resource, choice.node()).points().stream()
           .filter(point -> notes.stream().noneMatch(point::contains))
@@ -323,8 +354,8 @@ public final class Explainer {
 
   /** Returns the contributions to a node's score, oldest first, omitting those with no effect. */
   private List<Contribution> contributions(Resource resource, Node node) {
-    return recording.of(resource).stream()
-        .map(reason -> contribution(resource, reason, node))
+    return recording.scores(resource, node).stream()
+        .map(change -> contribution(resource, change))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -336,21 +367,18 @@ public final class Explainer {
         .toList();
   }
 
-  private Contribution contribution(Resource resource, Reason reason, Node node) {
-    if (reason instanceof Reason.Contribution c && c.node() == node && c.score() != 0) {
-      return contribution(resource, node, c.score(), false, c.source());
+  private Contribution contribution(Resource resource, Reason.ScoreChange change) {
+    if (change instanceof Reason.Contribution c && (c.set() || c.score() != 0)) {
+      return contribution(resource, c.node(), c.score(), c.set(), c.source());
     }
-    if (reason instanceof Reason.Replacement r && r.node() == node) {
-      return contribution(resource, node, r.score(), true, r.source());
-    }
-    if (reason instanceof Reason.Colocated c && c.node() == node && c.before() != c.after()) {
+    if (change instanceof Reason.Colocated c && c.before() != c.after()) {
       String preference = c.after() > c.before() ? " prefers this node" : " avoids this node";
       String text =
           c.fromDependent()
               ? "dependent resource " + c.other() + preference
               : "colocation with " + c.other();
       List<String> cited = c.by().rules().stream().map(Derivation::toString).toList();
-      return new Contribution(c.change(), false, ScoreSources.name(c.by()), text, cited);
+      return new Contribution(c.score(), false, ScoreSources.name(c.by()), text, cited);
     }
     return null;
   }
@@ -392,11 +420,5 @@ public final class Explainer {
         Comparator.comparing(NodeExplanation::chosen, Comparator.reverseOrder())
             .thenComparing(NodeExplanation::score, Comparator.reverseOrder()));
     return list;
-  }
-
-  /** Returns the last node choice recorded for a resource, or null if there is none. */
-  private Reason.Choice choice(Resource resource) {
-    List<Reason.Choice> choices = recording.of(resource, Reason.Choice.class);
-    return choices.isEmpty() ? null : choices.get(choices.size() - 1);
   }
 }

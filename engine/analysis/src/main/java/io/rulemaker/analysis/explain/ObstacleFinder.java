@@ -48,7 +48,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     if (part == null) {
       String number = resource instanceof Bundle ? "replicas" : "clone-max";
       if (obstacle.isEmpty()) {
-        addLocationBans(resource, node, obstacles);
+        recording.scores(resource, node).forEach(each -> addBan(resource, each, obstacles));
         obstacles.add(
             "all instances that " + number + " of " + resource.id + " allows run on other nodes");
       }
@@ -72,15 +72,6 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
         if (obstacles.isEmpty() && start.reason() != null) {
           obstacles.add("its start is blocked: " + start.reason());
         }
-      }
-    }
-  }
-
-  /** Adds the location constraints that ban a clone or bundle as a whole from a node. */
-  private void addLocationBans(Resource resource, Node node, Set<String> obstacles) {
-    for (Reason reason : recording.of(resource)) {
-      if (reason instanceof Reason.Contribution c && c.node() == node) {
-        addBan(resource, node, c.score(), c.source(), obstacles);
       }
     }
   }
@@ -176,24 +167,21 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
       addShortfall(resource, node, obstacles);
       return;
     }
-    for (Reason reason : recording.of(resource)) {
-      if (reason instanceof Reason.Colocated c && c.node() == node && c.vetoes()) {
+    for (Reason.ScoreChange change : recording.scores(resource, node)) {
+      if (change instanceof Reason.Colocated c && c.vetoes()) {
         addColocation(c, node, visited, obstacles);
-      } else if (reason instanceof Reason.Contribution c && c.node() == node) {
-        addBan(resource, node, c.score(), c.source(), obstacles);
-      } else if (reason instanceof Reason.Replacement r && r.node() == node) {
-        addBan(resource, node, r.score(), r.source(), obstacles);
       }
+      addBan(resource, change, obstacles);
     }
   }
 
-  private void addBan(
-      Resource resource, Node node, int score, String source, Set<String> obstacles) {
+  private void addBan(Resource resource, Reason.ScoreChange change, Set<String> obstacles) {
     // Skip bans that come from target-role or from another obstacle; those are reported separately.
-    if (score <= -Score.INFINITY
-        && !source.equals("target-role")
-        && !ScoreSources.isConsequence(source)) {
-      obstacles.add(new BanExplainer(cluster).sentence(resource, node, source));
+    if (change instanceof Reason.Contribution
+        && change.score() <= -Score.INFINITY
+        && !change.source().equals("target-role")
+        && !ScoreSources.isConsequence(change.source())) {
+      obstacles.add(new BanExplainer(cluster).sentence(resource, change.node(), change.source()));
     }
   }
 

@@ -68,13 +68,26 @@ public final class PlacementReasons implements PlacementRecorder {
     return of(resource).stream().filter(type::isInstance).map(type::cast).toList();
   }
 
+  /** Returns the last reason of one type for a resource, or null if there is none. */
+  <T extends Reason> T last(Resource resource, Class<T> type) {
+    List<T> all = of(resource, type);
+    return all.isEmpty() ? null : all.get(all.size() - 1);
+  }
+
+  /** Returns the changes of a resource's score on a node, oldest first. */
+  List<Reason.ScoreChange> scores(Resource resource, Node node) {
+    return of(resource, Reason.ScoreChange.class).stream()
+        .filter(each -> each.node() == node)
+        .toList();
+  }
+
   @Override
   public void contributed(Resource resource, Node node, int score, String source) {
     add(
         resource,
         beingPromoted.contains(resource)
             ? new Reason.PromotionContribution(node, score, source)
-            : new Reason.Contribution(node, score, source));
+            : new Reason.Contribution(node, score, source, /* set= */ false));
   }
 
   @Override
@@ -95,7 +108,7 @@ public final class PlacementReasons implements PlacementRecorder {
 
   @Override
   public void replaced(Resource resource, Node node, int score, String source) {
-    add(resource, new Reason.Replacement(node, score, source));
+    add(resource, new Reason.Contribution(node, score, source, /* set= */ true));
   }
 
   @Override

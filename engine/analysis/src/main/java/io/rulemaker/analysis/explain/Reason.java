@@ -8,18 +8,25 @@ import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 /** One step in the placement of a resource. Steps are recorded in the order they occur. */
 public sealed interface Reason {
 
+  /** A change of the resource's score on a node; -INFINITY is a ban. */
+  sealed interface ScoreChange extends Reason {
+    Node node();
+
+    int score();
+
+    /** Returns a constraint's id, a policy, or a name such as {@code stickiness}. */
+    String source();
+  }
+
   /**
-   * The resource's score on a node was increased or decreased; -INFINITY is a ban.
+   * A score was added to a node's score.
    *
-   * @param source a constraint's id, a policy, or a name such as {@code stickiness}
+   * @param set whether it overwrote the node's score instead
    */
-  record Contribution(Node node, int score, String source) implements Reason {}
+  record Contribution(Node node, int score, String source, boolean set) implements ScoreChange {}
 
   /** The promotion score of an instance on a node changed. Its placement is not affected. */
   record PromotionContribution(Node node, int score, String source) implements Reason {}
-
-  /** A node's score was overwritten. */
-  record Replacement(Node node, int score, String source) implements Reason {}
 
   /**
    * A colocation changed the score of a node.
@@ -28,14 +35,19 @@ public sealed interface Reason {
    *     comes from the primary's assignment
    */
   record Colocated(Node node, Colocation by, int before, int after, boolean fromDependent)
-      implements Reason {
+      implements ScoreChange {
     /** Returns the id of the other resource in the colocation. */
     String other() {
       return fromDependent ? by.dependent().id : by.primary().id;
     }
 
-    /** Returns the score that the colocation added. */
-    int change() {
+    @Override
+    public String source() {
+      return by.id();
+    }
+
+    @Override
+    public int score() {
       return Math.abs(after) >= Score.INFINITY ? after : after - before;
     }
 

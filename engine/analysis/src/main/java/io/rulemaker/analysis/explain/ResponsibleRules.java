@@ -60,7 +60,7 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording, TransitionO
     rules.addAll(new RoleChangeExplainer(cluster, recording, outcome).decidingRules(resource));
     for (Reason.Colocated c : recording.of(resource, Reason.Colocated.class)) {
       boolean matters =
-          c.change() > 0 ? c.node() == node : !resource.seen.active() || leaves(resource, c.node());
+          c.score() > 0 ? c.node() == node : !resource.seen.active() || leaves(resource, c.node());
       if (matters && !c.fromDependent()) {
         c.by().primary().primitives().forEach(each -> addPlacingRules(each, visited, rules));
       }
@@ -87,12 +87,8 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording, TransitionO
   private Stream<String> evictions(Resource resource) {
     List<String> sources = new ArrayList<>();
     for (Reason reason : recording.of(resource)) {
-      if (reason instanceof Reason.Contribution c && c.score() < 0 && leaves(resource, c.node())) {
+      if (reason instanceof Reason.ScoreChange c && c.score() < 0 && leaves(resource, c.node())) {
         sources.add(c.source());
-      } else if (reason instanceof Reason.Colocated c
-          && c.change() < 0
-          && leaves(resource, c.node())) {
-        sources.add(c.by().id());
       } else if (reason instanceof Reason.PromotionContribution c && c.score() < 0) {
         if (isDemoted(resource) && resource.seen.activeOn.contains(c.node())) {
           sources.add(c.source());

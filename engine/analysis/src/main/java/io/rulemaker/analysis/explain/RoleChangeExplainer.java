@@ -102,7 +102,6 @@ record RoleChangeExplainer(Cluster cluster, PlacementReasons recording, Transiti
 
   /** Returns the last decision about the promotion of an instance, or null if there is none. */
   private Reason.Promotion promotion(Resource instance) {
-    List<Reason.Promotion> all = recording.of(instance, Reason.Promotion.class);
-    return all.isEmpty() ? null : all.get(all.size() - 1);
+    return recording.last(instance, Reason.Promotion.class);
   }
 }

@@ -74,15 +74,7 @@ final class ScoreComparison {
   }
 
   private void addPlacement(Resource resource, Node node, long sign) {
-    for (Reason reason : recording.of(resource)) {
-      if (reason instanceof Reason.Contribution c && c.node() == node) {
-        add(c.source(), sign * c.score());
-      } else if (reason instanceof Reason.Replacement r && r.node() == node) {
-        add(r.source(), sign * r.score());
-      } else if (reason instanceof Reason.Colocated c && c.node() == node) {
-        add(c.by().id(), sign * c.change());
-      }
-    }
+    recording.scores(resource, node).forEach(each -> add(each.source(), sign * each.score()));
   }
 
   /** Adds what the clone scores on an instance's node, and what only counts for promotion. */

@@ -1,8 +1,6 @@
 package io.rulemaker.analysis.survive;
 
-import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.analysis.explain.Explainer;
-import io.rulemaker.analysis.explain.PlacementReasons;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Controller;
@@ -16,7 +14,6 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.math.BigDecimal;
@@ -87,8 +84,10 @@ public final class ChangeSimulation {
       simulation.fence(fencing.request().target());
     }
     record(event, policies);
+    Explainer explainer = Explainer.of(cib, policies, now);
+    reasons.addAll(explainer.describeEffects());
+    clearFailCounts(explainer.decision());
     Scheduler scheduler = new Scheduler(policies);
-    clearFailCounts(explain(scheduler));
     Cluster observed = scheduler.observe(new ClusterSnapshot(cib, now));
     after = simulation.run(new SchedulerSession(scheduler), cib, observed, FailureCase.NOTHING);
   }
@@ -147,16 +146,6 @@ public final class ChangeSimulation {
   private void record(Event event, PolicySet policies) {
     new Controller(snapshot -> null, policies, new Controller.Identity("rehearsal", "-", 1), cib)
         .step(event, now * 1000);
-  }
-
-  private Decision explain(Scheduler scheduler) {
-    PlacementReasons recording = new PlacementReasons();
-    Cluster cluster = scheduler.observe(new ClusterSnapshot(cib, now), recording);
-    Decision decision = scheduler.decide(cluster, ScoreListener.NONE);
-    ExplainedEffect.of(decision, new Explainer(decision, recording)).stream()
-        .flatMap(why -> why.sentence().stream())
-        .forEach(reasons::add);
-    return decision;
   }
 
   /**

@@ -4,15 +4,13 @@ import io.rulemaker.admin.analysis.Analysis;
 import io.rulemaker.admin.analysis.Analyzer;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.admin.common.ExplainedDecision;
-import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Recording.Decided;
 import io.rulemaker.rules.PolicySource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,14 +77,11 @@ public final class Reasons {
     @Override
     public List<String> run() {
       long now = Long.parseLong(cib.get("execution-date", "0"));
-      ExplainedDecision explained = ExplainedDecision.of(cib, EffectivePolicies.of(policies), now);
-      if (!explained.decision().summary().lines().equals(summary)) {
+      Explainer explainer = Explainer.of(cib, EffectivePolicies.of(policies), now);
+      if (!explainer.decision().summary().lines().equals(summary)) {
         return List.of();
       }
-      return ExplainedEffect.of(explained.decision(), explained.explainer()).stream()
-          .map(ExplainedEffect::sentence)
-          .flatMap(Optional::stream)
-          .toList();
+      return explainer.describeEffects();
     }
   }
 }

@@ -12,9 +12,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.rulemaker.admin.FakeCluster;
 import io.rulemaker.admin.analysis.Analyzer;
-import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.admin.status.Progress;
+import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -292,10 +292,7 @@ class IntegrationsTest {
         .set("in_ccm", "false");
     reasons.addInput(12, before);
     List<String> actions =
-        ExplainedDecision.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000)
-            .decision()
-            .summary()
-            .lines();
+        Explainer.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000).decision().summary().lines();
     Element graph = new Element("transition_graph");
     Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), actions, graph);
     Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
