@@ -119,7 +119,11 @@ public final class Suggestion {
   }
 
   private boolean works(List<Step> steps) {
-    return simulate(steps).filter(this::isReached).filter(this::isSafe).isPresent();
+    return simulate(steps)
+        .filter(this::isReached)
+        .filter(this::startsMissingInstances)
+        .filter(this::isSafe)
+        .isPresent();
   }
 
   /** Returns the outcome of the steps; empty if one of them would be rejected. */
@@ -148,6 +152,18 @@ public final class Suggestion {
     return goal.stream()
         .map(outcome::nodesOf)
         .allMatch(nodes -> node == null ? !nodes.isEmpty() : nodes.contains(node.name));
+  }
+
+  /**
+   * Returns whether each goal service that had a stopped instance runs on more nodes. Moving an
+   * active instance would leave the cause in place.
+   */
+  private boolean startsMissingInstances(Outcome outcome) {
+    return unchanged.cluster().primitives().stream()
+        .filter(instance -> !instance.seen.active() && !instance.seen.removed())
+        .map(instance -> InstanceIds.stripInstanceNumber(instance.id))
+        .filter(goal::contains)
+        .allMatch(name -> outcome.nodesOf(name).size() > unchanged.nodesOf(name).size());
   }
 
   /**
