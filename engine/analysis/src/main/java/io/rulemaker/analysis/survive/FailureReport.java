@@ -1,5 +1,6 @@
 package io.rulemaker.analysis.survive;
 
+import java.util.HashMap;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
@@ -18,7 +19,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,10 @@ public final class FailureReport {
   private final SurvivingVotes votes;
   private final ServiceFailures serviceFailures;
   private final FailureScenarios scenarios;
+
+  /** The single failures by name, for comparisons with another report. */
+private final Map<String, FailureCase> failures = new HashMap<>();
+
   private final IndependentParts parts;
   private final Consequences consequences;
   private final String version;
@@ -84,6 +89,7 @@ public final class FailureReport {
     this.votes = new SurvivingVotes(cluster, runtimeFacts.quorum());
     this.serviceFailures = new ServiceFailures(cluster, services);
     this.scenarios = new FailureScenarios(cluster, runtimeFacts, votes, serviceFailures);
+    scenarios.all().forEach(failure -> failures.put(failure.name(), failure));
     List<List<String>> disks = SharedDisks.of(cluster);
     this.consequences =
         new Consequences(cluster, services, serviceFailures, disks, runtimeFacts.fencingMs());
@@ -127,8 +133,7 @@ public final class FailureReport {
    *     failures are skipped
    */
   public Regressions findRegressions(FailureReport before, int limit, BooleanSupplier inTime) {
-    Map<String, FailureCase> known = new HashMap<>();
-    before.scenarios.all().forEach(failure -> known.put(failure.name(), failure));
+
     List<FailureForecast> worse = new ArrayList<>();
     int simulated = 0;
     for (FailureCase failure : scenarios.all()) {
@@ -139,20 +144,20 @@ public final class FailureReport {
         if (simulated++ == limit) {
           return new Regressions(worse, false);
         }
-        regression(failure, before, known).ifPresent(worse::add);
+        regression(failure, before).ifPresent(worse::add);
       }
     }
     return new Regressions(worse, true);
   }
 
-  private Optional<FailureForecast> regression(
-      FailureCase failure, FailureReport before, Map<String, FailureCase> known) {
+  private Optional<FailureForecast> regression(FailureCase failure, FailureReport before) {
     FailureForecast now = forecast(failure);
     if (now.survived()) {
       return Optional.empty();
     }
-    FailureForecast then = before.forecast(known.getOrDefault(now.failure(), FailureCase.NOTHING));
-    return Optional.of(now.restrictedToServices(before.services.keySet()).beyond(then))
+    FailureForecast then =
+        before.forecast(before.failures.getOrDefault(now.failure(), FailureCase.NOTHING));
+    return Optional.of(now.beyond(then, before.services.keySet()))
         .filter(added -> !added.survived());
   }
 
@@ -203,11 +208,16 @@ public final class FailureReport {
     for (Step remedy : remedies.of(failure)) {
       Optional<FailureReport> report =
           remediedReports.computeIfAbsent(remedy.change(), this::after);
-      if (report.isPresent() && report.get().forecast(failure).isBetterThan(baseline)) {
+      if (report.isPresent() && report.get().forecastAgain(failure).isBetterThan(baseline)) {
         return remedy.command();
       }
     }
     return null;
+  }
+
+  /** Simulates a failure from another report. A new monitor changes how it is injected. */
+  private FailureForecast forecastAgain(FailureCase failure) {
+    return forecast(failure.failed().isEmpty() ? failure : failures.getOrDefault(failure.name(), failure));
   }
 
   /** Returns the report for the cluster with a remedy applied; empty if it cannot be applied. */

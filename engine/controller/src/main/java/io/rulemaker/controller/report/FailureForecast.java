@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -66,32 +67,21 @@ public record FailureForecast(
   }
 
   /**
-   * Returns the stopped and multiple-active services that {@code other} does not already predict. A
-   * service that stops in {@code other} is omitted from both lists.
+   * Returns those of the given services that stop or are multiple active, unless {@code other}
+   * already predicts that. A service that stops in {@code other} is omitted from both lists.
    */
-  public FailureForecast beyond(FailureForecast other) {
-    return withImpact(
-        stopped.stream().filter(each -> !other.stopped.contains(each)).toList(),
-        multipleActive.stream()
-            .filter(each -> !other.multipleActive.contains(each) && !other.stopped.contains(each))
-            .toList());
-  }
-
-  /** Returns only the impact on the given services. */
-  public FailureForecast restrictedToServices(Set<String> services) {
-    return withImpact(
-        stopped.stream().filter(services::contains).toList(),
-        multipleActive.stream().filter(services::contains).toList());
-  }
-
-  private FailureForecast withImpact(List<String> stopping, List<String> multipleActive) {
+  public FailureForecast beyond(FailureForecast other, Set<String> services) {
+    Predicate<String> isNew = each -> services.contains(each) && !other.stopped.contains(each);
     return new FailureForecast(
         failure,
-        stopping,
+        stopped.stream().filter(isNew).toList(),
         Map.of(),
         List.of(),
         List.of(),
-        multipleActive,
+        multipleActive.stream()
+            .filter(isNew)
+            .filter(each -> !other.multipleActive.contains(each))
+            .toList(),
         unfenceable,
         null,
         advice);
