@@ -149,8 +149,8 @@ record BanExplainer(Cluster cluster) {
     Set<String> names = new TreeSet<>();
     for (Element constraint : constraints("rsc_ticket")) {
       Set<String> bound = new HashSet<>();
-      bound.add(constraint.get("rsc"));
-      constraint.descendants("resource_ref").forEach(ref -> bound.add(ref.id()));
+      bound.add(constraint.get("rsc", ""));
+      constraint.descendants("resource_ref").forEach(ref -> bound.add(ref.get("id", "")));
       if (bound.stream().anyMatch(id -> FiredRules.concerns(id, resource))) {
         names.add("'" + constraint.get("ticket") + "'");
       }

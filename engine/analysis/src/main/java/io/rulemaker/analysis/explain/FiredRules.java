@@ -12,6 +12,7 @@ import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceNames;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -92,11 +93,6 @@ record FiredRules(Cluster cluster) {
 
   /** Returns whether an id names the resource or one of its ancestors. */
   static boolean concerns(String id, Resource resource) {
-    for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
-      if (ancestor.id.equals(id)) {
-        return true;
-      }
-    }
-    return false;
+    return resource.id.equals(id) || ResourceNames.enclosing(resource).contains(id);
   }
 }

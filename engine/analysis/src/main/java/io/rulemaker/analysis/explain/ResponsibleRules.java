@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.explain;
 
-import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.act.QuorumVerdict;
 import io.rulemaker.rules.demand.CapacityDemand;
@@ -108,16 +107,17 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording, TransitionO
 
   private boolean interrupts(Object conclusion, Resource resource) {
     if (conclusion instanceof OnFailDemand demand) {
-      return resource.hasFailed() && names(demand.resource(), resource);
+      return resource.hasFailed() && FiredRules.concerns(demand.resource(), resource);
     }
     if (conclusion instanceof FailureLimit limit) {
-      return resource.hasFailed() && names(limit.resource(), resource);
+      return resource.hasFailed() && FiredRules.concerns(limit.resource(), resource);
     }
     if (conclusion instanceof CapacityDemand demand) {
-      return names(demand.resource(), resource) && lacksCapacity(resource);
+      return FiredRules.concerns(demand.resource(), resource) && lacksCapacity(resource);
     }
     if (conclusion instanceof OrderDemand order) {
-      return names(order.then(), resource) && followsInterruption(resource, order.first());
+      return FiredRules.concerns(order.then(), resource)
+          && followsInterruption(resource, order.first());
     }
     if (conclusion instanceof FailureReaction) {
       return resource.hasFailed() || resource.seen.activeOn.stream().anyMatch(Node::standbyOnFail);
@@ -142,11 +142,6 @@ record ResponsibleRules(Cluster cluster, PlacementReasons recording, TransitionO
         && ResourceNames.resolve(cluster, first).stream()
             .flatMap(each -> each.primitives().stream())
             .anyMatch(each -> each.hasFailed() || changes(each));
-  }
-
-  private static boolean names(String id, Resource resource) {
-    return id.equals(InstanceIds.stripInstanceNumber(resource.id))
-        || FiredRules.concerns(id, resource);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.survive;
 
-import java.util.HashMap;
 import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibVersion;
@@ -19,7 +18,7 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +50,7 @@ public final class FailureReport {
   private final FailureScenarios scenarios;
 
   /** The single failures by name, for comparisons with another report. */
-private final Map<String, FailureCase> failures = new HashMap<>();
+  private final Map<String, FailureCase> failures = new HashMap<>();
 
   private final IndependentParts parts;
   private final Consequences consequences;
@@ -217,7 +216,8 @@ private final Map<String, FailureCase> failures = new HashMap<>();
 
   /** Simulates a failure from another report. A new monitor changes how it is injected. */
   private FailureForecast forecastAgain(FailureCase failure) {
-    return forecast(failure.failed().isEmpty() ? failure : failures.getOrDefault(failure.name(), failure));
+    return forecast(
+        failure.failed().isEmpty() ? failure : failures.getOrDefault(failure.name(), failure));
   }
 
   /** Returns the report for the cluster with a remedy applied; empty if it cannot be applied. */

@@ -50,7 +50,6 @@ final class FailureSimulation implements SimulationListener {
   private final Map<String, Double> additionalDowntime = new HashMap<>();
 
   private final Set<String> stoppedOn = new HashSet<>();
-
   private final Map<String, Double> fenced = new HashMap<>();
   private final Set<String> unfenceable = new TreeSet<>();
   private FailureCase failure = FailureCase.NOTHING;

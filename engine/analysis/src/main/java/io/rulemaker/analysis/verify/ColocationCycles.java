@@ -18,7 +18,6 @@ import java.util.Set;
 final class ColocationCycles {
 
   private final Cluster cluster;
-
   private final Cycles<String> cycles = new Cycles<>();
 
   private final Map<Cycles.Edge<String>, Element> apart = new HashMap<>();

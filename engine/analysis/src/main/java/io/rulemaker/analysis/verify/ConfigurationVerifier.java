@@ -71,7 +71,6 @@ public final class ConfigurationVerifier {
     new ResourceCheck(cluster, options).check();
     new UtilizationCheck(cluster).check();
     Element constraints = cluster.document.configuration("constraints");
-
     if (configuration != null) {
       new ExecutorCheck(cluster).check(configuration);
     }

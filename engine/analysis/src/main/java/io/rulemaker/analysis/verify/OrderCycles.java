@@ -23,7 +23,6 @@ final class OrderCycles {
   private record Event(String resource, String action, boolean end) {}
 
   private final Cluster cluster;
-
   private final Cycles<Event> cycles = new Cycles<>();
 
   private final Set<Resource> expanded = new HashSet<>();

@@ -29,7 +29,6 @@ final class RelationCheck {
   private static final Set<String> START_ACTIONS = Set.of("", "start", "promote");
 
   private final Cluster cluster;
-
   private final Map<Resource, Resource> together = new HashMap<>();
 
   RelationCheck(Cluster cluster) {

@@ -48,7 +48,6 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private final IncidentStore store;
   private final MemberClient member;
-
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
@@ -97,7 +96,6 @@ public final class TimelineRecorder implements AutoCloseable {
 
     this.store = new IncidentStore(directory);
     this.member = member;
-
     this.clock = clock;
     this.listener = listener;
     this.timeline = new TimelineBuilder(detectionMs);
