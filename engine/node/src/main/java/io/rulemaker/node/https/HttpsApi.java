@@ -56,11 +56,7 @@ record HttpsApi(
     router.get(V1 + "/openapi.json", VIEWER, HttpsApi::openApi);
     router.get(V1 + "/events", VIEWER, new StatusStream(this::visibleState));
     query(router, V1 + "/resources/{resource}/explanation", VIEWER, this::explain);
-    query(
-        router,
-        V1 + "/resilience",
-        VIEWER,
-        http -> visibleState(http.user()).queries(http.user().caller()).resilience());
+    query(router, V1 + "/resilience", VIEWER, http -> scheduler(http).resilience());
     query(router, V1 + "/timeline", VIEWER, this::timeline);
     query(router, V1 + "/incidents/{incident}", VIEWER, this::timeline);
     query(
@@ -84,23 +80,13 @@ record HttpsApi(
     router.get(path, role, http -> http.sendJson(query.apply(http)));
   }
 
-  /**
-   * Returns the state that a user may see. The viewer role alone grants read access to the status.
-   */
+  /** Returns the state as filtered by the user's ACLs, whatever the user's role. */
   private StateCache visibleState(User user) {
-    return user.role() == VIEWER ? cache : cache.restrictedTo(user.name(), member);
+    return cache.restrictedTo(user.name(), member);
   }
 
-  /**
-   * A custom policy can copy any parameter into a conclusion, so ACLs then apply to viewers too.
-   */
   private SchedulerQueries scheduler(Exchange http) {
-    User user = http.user();
-    StateCache state =
-        cache.state().policies().isEmpty()
-            ? visibleState(user)
-            : cache.restrictedTo(user.name(), member);
-    return state.queries(user.caller());
+    return visibleState(http.user()).queries(http.user().caller());
   }
 
   private void status(Exchange http) throws IOException {
@@ -130,10 +116,9 @@ record HttpsApi(
    * names no incident.
    */
   private JsonNode timeline(Exchange http) {
-    String restricted = http.user().role() == VIEWER ? null : http.user().name();
-    Admin admin = new Admin(member.forUser(restricted).connection(), http.user().caller());
     JsonNode history =
-        Exchange.JSON.valueToTree(admin.history().incidents(http.pathParameter("incident")));
+        Exchange.JSON.valueToTree(
+            admin(http.user()).history().incidents(http.pathParameter("incident")));
     for (JsonNode event : history.at("/timeline/events")) {
       // Agent output can contain resource parameters, which viewers must not read.
       if (http.user().role() == VIEWER && event.path("kind").asText().equals("FAILURE")) {

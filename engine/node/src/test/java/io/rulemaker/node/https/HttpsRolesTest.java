@@ -14,12 +14,17 @@ import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.node.request.AccessGate;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.policy.PolicyRecord;
 import java.net.Socket;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -219,8 +224,54 @@ class HttpsRolesTest extends HttpsTest {
     for (String path : List.of("/status", "/policies", "/timeline", "/resources/db/explanation")) {
       assertEquals(403, getAs(operator, path).statusCode(), path);
     }
-    assertEquals(200, get("/api/v1/status").statusCode());
-    assertEquals(200, get("/api/v1/resources/db/explanation").statusCode());
+  }
+
+  @Test
+  void viewerWithoutPermissionsReadsNothing() throws Exception {
+    enableAcls();
+
+    for (String path :
+        List.of(
+            "/metrics",
+            "/api/v1/status",
+            "/api/v1/policies",
+            "/api/v1/resilience",
+            "/api/v1/timeline",
+            "/api/v1/incidents/1",
+            "/api/v1/resources/db/explanation")) {
+      assertEquals(403, get(path).statusCode(), path);
+    }
+    assertEquals("event: unavailable", firstStateEvent().get(0));
+  }
+
+  @Test
+  void viewerReadsOnlyWhatAclsPermit() throws Exception {
+    enableAcls();
+    Element acls = configuration().child("acls");
+    acls.add("acl_target", "vera").add("role", "limited");
+    Element hidden = configuration().child("resources").add("primitive", "payroll");
+    hidden.set("class", "ocf").set("provider", "heartbeat").set("type", "Dummy");
+    Element denial = acls.child("acl_role").add("acl_permission", "p4");
+    denial.set("kind", "deny").set("reference", "payroll");
+    new PolicyRecord(
+            List.of(), PolicyRecord.NONE.report(), "hunter2 is not a number", new TreeMap<>())
+        .writeTo(cluster.cib);
+
+    for (String body :
+        List.of(get("/metrics").body(), get("/api/v1/status").body(), firstStateEvent().get(1))) {
+      assertTrue(body.contains("apache"), body);
+      assertFalse(body.contains("payroll") || body.contains("hunter2"), body);
+    }
+    assertEquals(404, get("/api/v1/resources/payroll/explanation").statusCode());
+  }
+
+  /** Returns the name and the data of the first event that follows the viewer's identity. */
+  private List<String> firstStateEvent() throws Exception {
+    HttpRequest request =
+        request("/api/v1/events").header("Authorization", basic("vera", verasToken)).build();
+    try (Stream<String> lines = client().send(request, BodyHandlers.ofLines()).body()) {
+      return lines.filter(line -> line.matches("(event|data): .*")).skip(2).limit(2).toList();
+    }
   }
 
   @Test
