@@ -9,6 +9,7 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.rules.PolicySource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The replies to clients. */
 public sealed interface Reply extends Message {
@@ -32,6 +33,11 @@ public sealed interface Reply extends Message {
 
     public Done(String text) {
       this(text, List.of());
+    }
+
+    /** Returns a copy with additional warnings. */
+    public Done withWarnings(List<String> more) {
+      return new Done(text, Stream.concat(warnings.stream(), more.stream()).toList());
     }
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.controller.acl;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.cib.value.SecretReference;
 import io.rulemaker.controller.acl.AclPermission.Kind;
 import java.util.ArrayList;
@@ -18,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Detects privilege escalation through elements that a user is allowed to write. A change escalates
- * if it modifies, enables or disables the ACLs, requests fencing or shutdown, or refers to a secret
- * or a hidden element and could thereby reveal its content.
+ * if it modifies, enables or disables the ACLs, configures an integration, requests fencing or
+ * shutdown, or refers to a secret or a hidden element and could thereby reveal its content.
  */
 final class AclEscalationCheck {
   /** Options and attributes that are equivalent to commands that restricted users may not run. */
@@ -45,8 +46,13 @@ final class AclEscalationCheck {
 
   /** Returns the path of the first element that would escalate the user's privileges, or null. */
   String findEscalation() {
-    if (!same(aclSections(before), aclSections(after))) {
+    if (!same(sections(before, "acls"), sections(after, "acls"))) {
       return "/cib/configuration/acls";
+    }
+    // The cluster keeps its integrations if a configuration omits the section.
+    if (!sections(after, Integration.SECTION).isEmpty()
+        && !same(integrations(before), integrations(after))) {
+      return "/cib/configuration/" + Integration.SECTION;
     }
     List<String> commands = commands(after);
     if (!commands(before).equals(commands)) {
@@ -71,9 +77,13 @@ final class AclEscalationCheck {
     return found[0];
   }
 
-  private static List<Element> aclSections(Element cib) {
+  private static List<Element> sections(Element cib, String name) {
     Element configuration = cib.child("configuration");
-    return configuration == null ? List.of() : configuration.children("acls");
+    return configuration == null ? List.of() : configuration.children(name);
+  }
+
+  private static List<Element> integrations(Element cib) {
+    return cib.child("configuration").childrenOf(Integration.SECTION);
   }
 
   /**

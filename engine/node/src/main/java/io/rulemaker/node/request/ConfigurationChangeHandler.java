@@ -89,7 +89,7 @@ record ConfigurationChangeHandler(MemberClient member, Worker worker) {
     }
     String warning = "The change was applied without a trial run: " + failure.getMessage();
     LOG.warn("{}", warning);
-    return new Reply.Done(done.text(), List.of(warning));
+    return done.withWarnings(List.of(warning));
   }
 
   private static Reply rejection(Throwable failure) {

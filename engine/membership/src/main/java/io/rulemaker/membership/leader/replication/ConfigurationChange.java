@@ -7,6 +7,7 @@ import io.rulemaker.controller.Members;
 import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -56,6 +57,9 @@ final class ConfigurationChange {
 
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */
   Element cib;
+
+  /** The warnings for the client; set by {@link DocumentBuilder}. */
+  List<String> warnings = List.of();
 
   ConfigurationChange(Element configuration, String what, Consumer<Reply> client) {
     this.configuration = configuration;

@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.IntegrationCredentials;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.UnconfirmedChange;
@@ -137,6 +138,7 @@ record DocumentBuilder(
     former.detach();
     Element configuration = change.cib.insert(0, change.configuration.copy());
     ConfiguredPolicies.keep(former, configuration);
+    change.warnings = IntegrationCredentials.discardRedirected(former, configuration);
     housekeeping.complete(configuration);
     CibVersion next =
         change.insteadOf == null

@@ -396,7 +396,8 @@ public final class Replication {
     }
     String text = "the configuration is version " + CibVersion.of(change.cib).configuration();
     return new Commit(
-        events, change.client == null ? null : () -> change.reply(new Reply.Done(text)));
+        events,
+        change.client == null ? null : () -> change.reply(new Reply.Done(text, change.warnings)));
   }
 
   public void startNext() {
