@@ -189,7 +189,7 @@ public final class OperationRunner {
     OperationRequest requested = action.request();
     if (started.isUndefinedAndInactive(requested)) {
       OperationResult absent =
-          OperationResult.done(requested.probes() ? ExitCode.NOT_RUNNING : ExitCode.OK);
+          OperationResult.done(requested.is(Task.MONITOR) ? ExitCode.NOT_RUNNING : ExitCode.OK);
       started.recordResult(requested, absent);
       outbox.add(() -> locked(() -> whenDone.accept(action, absent)));
       return;

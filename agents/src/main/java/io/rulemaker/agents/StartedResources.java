@@ -28,10 +28,6 @@ final class StartedResources {
   private static final Set<Task> TASKS_USING_START_PARAMETERS =
       Set.of(Task.STOP, Task.DEMOTE, Task.NOTIFY, Task.MIGRATE_TO);
 
-  /** Parameters that belong to an operation rather than to its resource. */
-  private static final Set<String> OPERATION_PARAMETERS =
-      Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
-
   /** Meta attributes that agents use to detect that they are running a clone instance. */
   private static final Set<String> CLONE_META_ATTRIBUTES =
       Set.of(
@@ -49,7 +45,8 @@ final class StartedResources {
 
   /**
    * The last inconclusive operation, such as a failed probe, of each resource that was not started
-   * here. Its parameters may be wrong, so they are used only for a probe that has none.
+   * here. Its parameters may be wrong, so they are used only for a probe that has none, and in
+   * place of withheld ones.
    */
   private final Map<String, OperationRequest> suspected = new HashMap<>();
 
@@ -96,14 +93,16 @@ final class StartedResources {
   /** Returns the request whose parameters apply to the running instance; null if there is none. */
   private OperationRequest knownRequest(OperationRequest requested) {
     OperationRequest known = started.get(requested.resource());
-    return known == null && requested.probes() && requested.lacksDefinition()
+    return known == null
+            && (requested.withholdsParameters()
+                || (requested.probes() && requested.lacksDefinition()))
         ? suspected.get(requested.resource())
         : known;
   }
 
   private static Map<String, String> resourceParameters(OperationRequest request) {
     Map<String, String> parameters = new HashMap<>(request.parameters());
-    parameters.keySet().removeAll(OPERATION_PARAMETERS);
+    parameters.keySet().removeAll(OperationRequest.OPERATION_PARAMETERS);
     return parameters;
   }
 
@@ -124,7 +123,7 @@ final class StartedResources {
       return requested;
     }
     Map<String, String> parameters = new HashMap<>(requested.parameters());
-    parameters.keySet().retainAll(OPERATION_PARAMETERS);
+    parameters.keySet().retainAll(OperationRequest.OPERATION_PARAMETERS);
     parameters.putAll(resourceParameters(known));
     parameters.computeIfAbsent("crm_feature_set", known.parameters()::get);
     Map<String, String> meta = new HashMap<>(requested.meta());

@@ -112,6 +112,19 @@ class StartedResourcesTest {
   }
 
   @Test
+  void stopsWithParametersOfFailedProbeIfTheyAreWithheld() {
+    up.add("IPaddr2 10.0.0.1");
+    failing.put("monitor", ExitCode.ERROR);
+    dispatch("monitor", ADDRESS, ip(1));
+
+    dispatch(
+        new OperationRequest("vip", ADDRESS, "stop", 0, "n1", ip(1), Map.of(), 20_000, 0)
+            .withParametersWithheld());
+
+    assertEquals(Set.of(), up);
+  }
+
+  @Test
   void callsAgentOfDeletedResourceOnlyWhileItIsActive() {
     dispatch("start", ADDRESS, ip(1));
     OperationRequest stop =

@@ -13,6 +13,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.policy.PolicyReport;
 import io.rulemaker.scheduler.summary.OperatorHints;
 import io.rulemaker.scheduler.transition.TransitionGraph;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The part of a {@link Decision} that a leader needs to execute it. Unlike a decision, a plan has
@@ -42,6 +44,8 @@ import java.util.Set;
  *     node
  * @param unfencedResources the ids of the primitives that may start before lost nodes are fenced,
  *     because of their {@code requires} setting; empty if fencing is disabled
+ * @param parameterReaders for each primitive, the executors that may receive its parameters
+ * @param migratableResources the ids of the primitives that support live migration
  * @param hints the conditions that require an operator, one line each
  */
 public record TransitionPlan(
@@ -59,6 +63,8 @@ public record TransitionPlan(
     Set<String> resourceNames,
     Map<String, Set<String>> activeInstances,
     Set<String> unfencedResources,
+    Map<String, Set<String>> parameterReaders,
+    Set<String> migratableResources,
     List<Problem> problems,
     List<String> hints,
     PolicyReport policies) {
@@ -109,6 +115,11 @@ public record TransitionPlan(
         ActionNames.resourceNames(cluster),
         activeInstances(cluster),
         unfencedResources(cluster),
+        parameterReaders(cluster),
+        cluster.primitives().stream()
+            .filter(primitive -> primitive.config.migratable())
+            .map(primitive -> InstanceIds.stripInstanceNumber(primitive.id))
+            .collect(Collectors.toSet()),
         List.copyOf(cluster.problems),
         OperatorHints.of(cluster),
         PolicyReport.of(cluster));
@@ -144,6 +155,31 @@ public record TransitionPlan(
   /** Returns whether a resource instance may be activated only after lost nodes are fenced. */
   public boolean needsFencing(String instance) {
     return fencingEnabled && !unfencedResources.contains(InstanceIds.stripInstanceNumber(instance));
+  }
+
+  private static Map<String, Set<String>> parameterReaders(Cluster cluster) {
+    Map<String, Set<String>> readers = new HashMap<>();
+    List<Node> executors = cluster.nodes.stream().filter(Node::isExecutor).toList();
+    for (Primitive primitive : cluster.primitives()) {
+      String id = InstanceIds.stripInstanceNumber(primitive.id);
+      for (Node node : executors) {
+        if (!ExecutorScope.excludes(cluster, primitive, node)) {
+          readers.computeIfAbsent(id, any -> new HashSet<>()).add(key(node.name));
+        }
+      }
+    }
+    return readers;
+  }
+
+  /**
+   * Returns whether an executor may receive the parameters of a resource instance.
+   *
+   * @param arriving whether a live migration may have moved the instance to the executor
+   */
+  public boolean mayReceiveParameters(String executor, String instance, boolean arriving) {
+    String id = InstanceIds.stripInstanceNumber(instance);
+    return parameterReaders.getOrDefault(id, Set.of()).contains(key(executor))
+        || (arriving && migratableResources.contains(id));
   }
 
   /** Returns the node with the given name, ignoring case, or null if there is none. */

@@ -39,6 +39,11 @@ public record OperationRequest(
   private static final String LONGEST_TIMEOUT = "longest_timeout";
 
   private static final String DELETED = "resource_deleted";
+  private static final String WITHHELD = "parameters_withheld";
+
+  /** The parameters that belong to an operation rather than to its resource. */
+  public static final Set<String> OPERATION_PARAMETERS =
+      Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
 
   /** The meta-attributes that repeat a field of this record. */
   private static final Set<String> DERIVED_META = Set.of("name", "interval", "timeout");
@@ -87,9 +92,25 @@ public record OperationRequest(
     return withMeta(DELETED, "true");
   }
 
-  /** Returns whether the request was marked by {@link #withoutDefinition}. */
+  /**
+   * Removes the resource's parameters, if it has any. The node uses those that it last received for
+   * the instance.
+   */
+  public OperationRequest withParametersWithheld() {
+    Map<String, String> kept = new TreeMap<>(parameters);
+    return kept.keySet().retainAll(OPERATION_PARAMETERS)
+        ? with(agent, kept, meta).withMeta(WITHHELD, "true")
+        : this;
+  }
+
+  /** Returns whether {@link #withParametersWithheld} has removed parameters. */
+  public boolean withholdsParameters() {
+    return meta.containsKey(WITHHELD);
+  }
+
+  /** Returns whether the node must supply the parameters of the resource. */
   public boolean lacksDefinition() {
-    return meta.containsKey(DELETED);
+    return meta.containsKey(DELETED) || withholdsParameters();
   }
 
   private OperationRequest withMeta(String name, String value) {

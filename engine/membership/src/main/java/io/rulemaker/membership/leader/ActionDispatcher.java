@@ -105,8 +105,22 @@ final class ActionDispatcher {
     if (node.equals(self.name())) {
       localActions.perform(action);
     } else {
-      out.send(node, action);
+      out.send(node, view.isMember(node) ? action : forExecutor(action));
     }
+  }
+
+  /**
+   * Withholds the parameters of a resource that may not run on an executor. It still stops and
+   * probes what it holds, with the parameters that it received earlier. It has received none for an
+   * instance that arrives by live migration.
+   */
+  private PerformOperation forExecutor(PerformOperation action) {
+    String resource = action.request().resource();
+    boolean arriving = guard.isArriving(action.node(), resource);
+    return control.controller().decision().mayReceiveParameters(action.node(), resource, arriving)
+        ? action
+        : new PerformOperation(
+            action.key(), action.term(), action.node(), action.request().withParametersWithheld());
   }
 
   /** Returns the holders because of which an action is unsafe now. */

@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
@@ -31,7 +32,9 @@ final class PrimitiveProbes {
    * Returns true if a probe was created.
    */
   boolean probe(Primitive resource, Node node) {
-    if (resource.seen.knownOn(node) || isExempt(resource, node)) {
+    if (resource.seen.knownOn(node)
+        || isExempt(resource, node)
+        || ExecutorScope.withholds(cluster, resource, node)) {
       return false;
     }
     if (node.isGuest()) {

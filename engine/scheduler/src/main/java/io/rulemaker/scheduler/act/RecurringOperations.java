@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ExecutorScope;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
@@ -102,7 +103,9 @@ final class RecurringOperations {
       }
     } else if (resource.isUnique()) {
       for (Node node : cluster.nodes) {
-        scheduleForStoppedRole(operation, key, node);
+        if (!ExecutorScope.withholds(cluster, resource, node)) {
+          scheduleForStoppedRole(operation, key, node);
+        }
       }
     }
   }

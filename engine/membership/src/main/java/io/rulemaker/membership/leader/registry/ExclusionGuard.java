@@ -86,7 +86,7 @@ public final class ExclusionGuard {
     } else {
       put(node, new NodeRecord(Contact.ADMITTED, instance, lastReport, new Holdings(holds)));
       holds.stream()
-          .filter(hold -> hold.migrationTarget() != null)
+          .filter(hold -> hold.migrationTarget() != null && !hold.migrationTarget().equals(node))
           .forEach(hold -> arrivals.add(Holder.connected(hold.migrationTarget(), hold.resource())));
       arrivals.removeIf(this::isMigrationOver);
     }
@@ -175,7 +175,13 @@ public final class ExclusionGuard {
   public static Optional<Holder> arrivalOf(OperationRequest request) {
     return Optional.ofNullable(request.meta().get("migrate_target"))
         .filter(target -> request.is(Task.MIGRATE_TO) && Holdings.concernsService(request))
+        .filter(target -> !target.equals(request.node()))
         .map(target -> Holder.connected(target, request.resource()));
+  }
+
+  /** Returns whether another node may have migrated an instance to a node. */
+  public boolean isArriving(String node, String resource) {
+    return arrivals.contains(Holder.connected(node, resource));
   }
 
   /**
