@@ -40,6 +40,11 @@ final class Addresses {
     return addresses;
   }
 
+  /** Parses and resolves the addresses of another node. */
+  static List<InetSocketAddress> ofNode(String node, List<String> texts) throws LinkException {
+    return parse("address of node '" + node + "'", texts);
+  }
+
   /**
    * Rejects a link on which one node has a loopback address and the other does not, because the two
    * could never connect. This commonly happens with Debian's default /etc/hosts.

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +32,9 @@ final class GuardedServerSocket extends ServerSocket {
 
   private final AtomicLong lastWarningNs = new AtomicLong(System.nanoTime() - WARNING_INTERVAL_NS);
 
-  /** Authenticates the client of a connection, and returns the encrypted socket. */
+  /** Authenticates the client of a connection, and returns the socket if it is for JGroups. */
   interface Handshake {
-    Socket perform(Socket raw) throws IOException;
+    Optional<Socket> perform(Socket raw) throws IOException;
   }
 
   GuardedServerSocket(Handshake handshake, HandshakeLimiter handshakes) throws IOException {
@@ -54,7 +55,7 @@ final class GuardedServerSocket extends ServerSocket {
 
   private void authenticate(Socket raw, HandshakeLimiter.Slot slot) {
     try (slot) {
-      authenticated.add(handshake.perform(raw));
+      handshake.perform(raw).ifPresent(authenticated::add);
       if (isClosed()) {
         closeAll();
       }

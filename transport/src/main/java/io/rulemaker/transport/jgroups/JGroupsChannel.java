@@ -1,31 +1,21 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.cib.value.UnsupportedFormatException;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.transport.LinkSettings;
-import io.rulemaker.transport.MemberChannel;
-import io.rulemaker.transport.identity.KeyExchange;
-import io.rulemaker.transport.identity.MessageAuthenticator;
-import io.rulemaker.transport.identity.NodeIdentity;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.JChannel;
@@ -34,95 +24,61 @@ import org.jgroups.Receiver;
 import org.jgroups.View;
 import org.jgroups.protocols.BasicTCP;
 import org.jgroups.protocols.TCPPING;
-import org.jgroups.util.TimeScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Connects members over JGroups. A broadcast is sent to each member separately, because JGroups
- * does not preserve order between broadcasts and unicast messages.
- */
-public final class JGroupsChannel implements MemberChannel, Receiver {
+/** Connects a member to the other members over JGroups, and accepts the sessions of executors. */
+public final class JGroupsChannel extends DirectChannel implements Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(JGroupsChannel.class);
 
   private static final long LEAVE_TIMEOUT_MS = 2_000;
 
-  private static final long POLL_INTERVAL_MS = 2_000;
-
-  static final String PURPOSE = "jgroups";
-  private static final int MAX_REPORTED_SENDERS = 1_000;
-
-  private final LinkSettings settings;
   private final LinkDirectory directory = new LinkDirectory();
   private final LinkFailures failures = new LinkFailures();
-  private List<InetSocketAddress> addresses = List.of();
-  private volatile JChannel channel;
-  private volatile int lossDetectionMs;
-  private MessageAuthenticator authenticator;
-  private KeyExchange keys;
-  private TlsSockets sockets;
-
-  /** The addresses of the members, by name. */
-  private volatile Map<String, List<String>> peers;
-
-  private final Set<String> rejectedSenders = ConcurrentHashMap.newKeySet();
-  private Consumer<Arrival> arrivalListener;
-  private volatile ViewTracker.Members members = ViewTracker.EMPTY;
   private final ViewTracker tracker = new ViewTracker();
-  private final Map<String, Long> awaitedSinceMs = new HashMap<>();
+  private volatile JChannel channel;
+  private volatile Map<String, Address> members = Map.of();
   private List<PeerLink> connected = List.of();
-  private List<PeerLink> reportedLinks = List.of();
 
   public JGroupsChannel(LinkSettings settings) {
-    this.settings = settings;
-    this.peers = settings.peers();
-    this.lossDetectionMs = settings.lossDetectionMs();
+    super(settings);
   }
 
   @Override
-  public void open(Consumer<Arrival> arrivalListener) throws LinkException {
-    if (settings.lossDetectionMs() < LinkSettings.MIN_FAILURE_TIMEOUT_MS) {
-      throw new LinkException(
-          ("loss-detection of %s ms is below the minimum of %s ms: a busy host would be"
-                  + " declared lost")
-              .formatted(settings.lossDetectionMs(), LinkSettings.MIN_FAILURE_TIMEOUT_MS),
-          null);
-    }
-    addresses = Addresses.parse("address of this node", settings.addresses());
-    Set<InetSocketAddress> peers = new LinkedHashSet<>(Set.of(addresses.get(0)));
-    Set<InetAddress> hosts = new HashSet<>();
-    for (Map.Entry<String, List<String>> peer : settings.peers().entrySet()) {
-      List<InetSocketAddress> theirs = resolve(peer);
-      Addresses.requireSameNetwork(settings.node(), addresses, peer.getKey(), theirs);
-      directory.learn(peer.getKey(), theirs);
-      peers.add(theirs.get(0));
-      theirs.forEach(address -> hosts.add(address.getAddress()));
-    }
-    NodeIdentity identity = NodeIdentity.open(settings.key(), settings.node());
-    authenticator = new MessageAuthenticator(identity);
-    keys = new KeyExchange(identity, authenticator);
-    sockets = new TlsSockets(identity, hosts);
-    this.arrivalListener = arrivalListener;
+  void start(Map<String, List<InetSocketAddress>> configured) throws LinkException {
+    configured.forEach(directory::learn);
+    sockets.setMemberHosts(hosts(configured));
+    sessions.start(/* onMember= */ true);
     try {
       channel =
           JGroupsStack.channel(
-              transport(), peers, settings.peers().keySet(), sockets, lossDetectionMs);
+              transport(),
+              initialHosts(configured),
+              configured.keySet(),
+              sockets,
+              lossDetectionMs());
       channel.setName(settings.node());
       channel.addAddressGenerator(() -> NodeAddress.of(settings.node(), addresses));
       channel.setReceiver(this);
       mergeGrace().setExpiryListener(this::reportMembers);
       channel.connect(settings.cluster());
-      TimeScheduler timer = channel.getProtocolStack().getTransport().getTimer();
-      timer.scheduleWithFixedDelay(
-          this::reportLinks, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-      keys.start(
-          this::announce,
-          sockets::closeRevoked,
-          () -> arrivalListener.accept(new Arrival.Removed()));
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw joinFailure(e);
     }
+  }
+
+  private Set<InetSocketAddress> initialHosts(Map<String, List<InetSocketAddress>> configured) {
+    Set<InetSocketAddress> firsts = new LinkedHashSet<>(Set.of(addresses.get(0)));
+    configured.values().forEach(theirs -> firsts.add(theirs.get(0)));
+    return firsts;
+  }
+
+  private static Set<InetAddress> hosts(Map<String, List<InetSocketAddress>> configured) {
+    return configured.values().stream()
+        .flatMap(List::stream)
+        .map(InetSocketAddress::getAddress)
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -132,46 +88,39 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   @Override
   public void setFailureTimeout(int ms) {
-    lossDetectionMs = ms;
+    super.setFailureTimeout(ms);
     if (channel != null) {
       JGroupsStack.setFailureTimeout(channel, ms);
     }
   }
 
   private synchronized void updatePeers(Map<String, List<String>> others) {
-    Set<InetSocketAddress> initialHosts = new LinkedHashSet<>(Set.of(addresses.get(0)));
-    Set<InetAddress> hosts = new HashSet<>();
+    Map<String, List<InetSocketAddress>> resolved = new LinkedHashMap<>();
     for (Map.Entry<String, List<String>> peer : others.entrySet()) {
       try {
-        List<InetSocketAddress> theirs = resolve(peer);
+        List<InetSocketAddress> theirs = Addresses.ofNode(peer.getKey(), peer.getValue());
         if (!peer.getValue().equals(peers.get(peer.getKey()))) {
           directory.putAddresses(peer.getKey(), theirs);
         }
-        initialHosts.add(theirs.get(0));
-        theirs.forEach(address -> hosts.add(address.getAddress()));
+        resolved.put(peer.getKey(), theirs);
       } catch (LinkException e) {
         LOG.warn("Cannot connect to member '{}': {}", peer.getKey(), e.getMessage());
       }
     }
     peers = Map.copyOf(others);
-    sockets.setMemberHosts(hosts);
+    sockets.setMemberHosts(hosts(resolved));
     TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
-    discovery.setInitialHosts(initialHosts);
+    discovery.setInitialHosts(initialHosts(resolved));
     AdaptiveMerge merge = channel.getProtocolStack().findProtocol(AdaptiveMerge.class);
     merge.setMembers(peers.keySet());
     reportLinks();
-  }
-
-  private static List<InetSocketAddress> resolve(Map.Entry<String, List<String>> peer)
-      throws LinkException {
-    return Addresses.parse("address of node '" + peer.getKey() + "'", peer.getValue());
   }
 
   private BasicTCP transport() {
     return addresses.size() == 1
         ? JGroupsStack.transport(addresses.get(0), failures)
         : JGroupsStack.transport(
-            addresses, directory, failures, lossDetectionMs, this::reportLinks);
+            addresses, directory, failures, lossDetectionMs(), this::reportLinks);
   }
 
   private synchronized void reportLinks(List<LinkFailureDetector.Link> links) {
@@ -193,34 +142,14 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     reportLinks();
   }
 
-  /** Reports the state of the links to all members, connected or not, if any link has changed. */
-  private synchronized void reportLinks() {
-    Set<String> seen = members.addresses().keySet();
-    awaitedSinceMs.keySet().removeAll(seen);
-    List<PeerLink> now = new ArrayList<>(connected);
-    now.removeIf(link -> !seen.contains(link.node()));
-    for (String peer : peers.keySet()) {
-      if (!seen.isEmpty() && !seen.contains(peer)) {
-        now.addAll(awaited(peer));
-      }
-    }
-    now.sort(Comparator.comparing(PeerLink::node).thenComparing(PeerLink::number));
-    if (!now.equals(reportedLinks)) {
-      reportedLinks = now;
-      arrivalListener.accept(new Arrival.Links(now));
-    }
+  @Override
+  List<PeerLink> connectedLinks() {
+    return Stream.concat(connected.stream(), sessions.links().stream()).toList();
   }
 
-  private List<PeerLink> awaited(String peer) {
-    long sinceMs = awaitedSinceMs.computeIfAbsent(peer, name -> System.currentTimeMillis());
-    List<String> configured = peers.get(peer);
-    Address known = directory.identity(peer);
-    return IntStream.range(0, configured.size())
-        .mapToObj(
-            link ->
-                new PeerLink(
-                    peer, link, configured.get(link), false, sinceMs, failures.text(known, link)))
-        .toList();
+  @Override
+  String failure(String member, int link) {
+    return failures.text(directory.identity(member), link);
   }
 
   private LinkException joinFailure(Exception thrown) {
@@ -248,107 +177,51 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   }
 
   private void reportMembers() {
-    synchronized (tracker) {
-      for (ViewTracker.Members seen : tracker.next(mergeGrace().members())) {
-        if (!members.addresses().keySet().containsAll(seen.addresses().keySet())) {
-          keys.requestAnnouncement();
-        }
+    synchronized (viewLock) {
+      for (Map<String, Address> seen : tracker.next(mergeGrace().members())) {
         members = seen;
-        LOG.info("JGroups membership changed; connected nodes: {}", seen.view().members());
-        arrivalListener.accept(new Arrival.View(seen.view()));
+        presenceChanged();
       }
     }
+  }
+
+  @Override
+  List<String> view() {
+    return members.isEmpty()
+        ? List.of()
+        : Stream.concat(members.keySet().stream(), sessions.present().stream()).distinct().toList();
   }
 
   @Override
   public void receive(Message message) {
-    String sender = NodeAddress.name(message.getSrc());
-    try {
-      Frame frame =
-          Frame.read(ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
-      if (frame.isAnnouncement()) {
-        keys.receive(sender, frame.body());
-      } else {
-        receive(sender, frame.tag(), frame.body());
-      }
-    } catch (UnsupportedFormatException e) {
-      if (isFirstRejection(sender)) {
-        LOG.warn("Dropping messages from '{}': {}", sender, e.getMessage());
-      }
-    } catch (BufferUnderflowException e) {
-      reject(sender);
-    }
-  }
-
-  /**
-   * Authenticates the sender of a message, because TLS proves only that it came from some enrolled
-   * node.
-   */
-  private void receive(String sender, byte[] tag, byte[] body) {
-    if (authenticator.isAuthentic(sender, PURPOSE, body, tag)) {
-      arrivalListener.accept(new Arrival.Bytes(sender, body));
-    } else {
-      reject(sender);
-    }
-  }
-
-  private boolean isFirstRejection(String sender) {
-    return rejectedSenders.size() < MAX_REPORTED_SENDERS && rejectedSenders.add(sender);
-  }
-
-  private void reject(String sender) {
-    keys.requestAnnouncement(); // The sender may have missed a renewal.
-    if (isFirstRejection(sender)) {
-      LOG.warn(
-          "Dropping messages that claim to come from '{}' but are not authenticated with its"
-              + " current key",
-          sender);
-    }
+    receive(
+        NodeAddress.name(message.getSrc()),
+        ByteBuffer.wrap(message.getArray(), message.getOffset(), message.getLength()));
   }
 
   @Override
-  public void send(String member, byte[] body) {
-    for (Map.Entry<String, Address> each : members.addresses().entrySet()) {
-      if (member == null || member.equals(each.getKey())) {
-        sendTo(each.getKey(), each.getValue(), body);
-      }
-    }
-  }
-
-  private void sendTo(String name, Address address, byte[] body) {
-    if (name.equals(settings.node())) {
-      arrivalListener.accept(new Arrival.Bytes(name, body));
+  void sendFrame(String node, byte[] frame) {
+    Address address = members.get(node);
+    if (address == null) {
+      sessions.send(node, frame);
       return;
     }
-    authenticator
-        .tag(name, PURPOSE, body)
-        .ifPresent(tag -> sendFrame(name, address, new Frame(tag, body).bytes()));
-  }
-
-  private void announce(byte[] announcement) {
-    byte[] frame = Frame.announcement(announcement).bytes();
-    Map<String, Address> others = new HashMap<>(members.addresses());
-    others.remove(settings.node());
-    others.forEach((name, address) -> sendFrame(name, address, frame));
-  }
-
-  private void sendFrame(String name, Address address, byte[] frame) {
     try {
       channel.send(new BytesMessage(address, frame));
     } catch (Exception e) { // JGroups declares the generic Exception; delivery is best effort.
-      LOG.warn("Dropped a message that could not be sent to node '{}': {}", name, e.getMessage());
+      LOG.warn("Dropped a message that could not be sent to node '{}': {}", node, e.getMessage());
     }
   }
 
   @Override
-  public void close() {
+  void stop() {
+    sessions.close();
     if (channel == null) {
       return;
     }
-    keys.close();
     // Sending the leave message blocks if the buffers of a frozen peer are full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
-    leaving.await(lossDetectionMs + LEAVE_TIMEOUT_MS);
+    leaving.await(lossDetectionMs() + LEAVE_TIMEOUT_MS);
     if (leaving.isAlive()) {
       LOG.warn("Timed out sending the leave message; some members may see this node as failed");
     }

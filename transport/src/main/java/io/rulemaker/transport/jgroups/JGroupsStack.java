@@ -122,8 +122,8 @@ final class JGroupsStack {
   }
 
   /**
-   * Returns the discovery protocol, which finds members at their configured addresses. Executor
-   * addresses are not configured, so members learn them from each other.
+   * Returns the discovery protocol, which finds members at their configured addresses. A member
+   * whose list is outdated learns the other addresses from its peers.
    */
   private static TCPPING discovery(Collection<InetSocketAddress> peers) {
     return new TCPPING()

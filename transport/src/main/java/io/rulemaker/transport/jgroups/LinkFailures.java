@@ -37,7 +37,8 @@ final class LinkFailures {
     return latest.getOrDefault(new LinkId(member, link), "connected, but no traffic received");
   }
 
-  private static String text(Exception thrown) {
+  /** Describes why a connection has failed. */
+  static String text(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException && !isTimeoutError(cause)) {
         return "connection refused: the node service is not listening";

@@ -15,7 +15,7 @@ final class NodeAddress {
 
   /**
    * The key under which a node's link addresses are stored. Other nodes need these addresses to
-   * reach an executor.
+   * reach a member that is not in their list yet.
    */
   private static final String LINKS = "links";
 

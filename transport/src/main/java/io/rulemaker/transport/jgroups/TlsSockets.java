@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
@@ -25,7 +27,10 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.jgroups.util.DefaultSocketFactory;
 
-/** Creates the transport's sockets, on which both ends authenticate with their enrolled keys. */
+/**
+ * Creates the transport's sockets, on which both ends authenticate with their enrolled keys. Only
+ * connections with members reach JGroups, because any participant can exclude others from a view.
+ */
 final class TlsSockets extends DefaultSocketFactory {
   /**
    * The application protocol (ALPN) with which a member tells a client that it was removed. The
@@ -35,37 +40,49 @@ final class TlsSockets extends DefaultSocketFactory {
   private static final String REMOVED = "rulemaker-removed";
 
   /** The TLS handshake timeout in ms, which is sufficient for a LAN. */
-  private static final int HANDSHAKE_TIMEOUT_MS = 2_000;
+  static final int HANDSHAKE_TIMEOUT_MS = 2_000;
 
   /** The timeout for connecting and completing the handshake, in ms. */
   private static final int OUTGOING_TIMEOUT_MS =
       JGroupsStack.CONNECT_TIMEOUT_MS + HANDSHAKE_TIMEOUT_MS;
 
   private final NodeIdentity identity;
-  private final HandshakeLimiter handshakes;
+  private final ExecutorHandler executors;
+  private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
   private final Map<Socket, EnrolledKey> peers = new ConcurrentHashMap<>();
 
-  /** Creates a factory that reserves handshake slots for the member hosts. */
-  TlsSockets(NodeIdentity identity, Set<InetAddress> members) {
-    this.identity = identity;
-    this.handshakes = new HandshakeLimiter(members, HANDSHAKE_TIMEOUT_MS);
+  /** Takes over the connection of an executor, within the time limit of the handshake. */
+  interface ExecutorHandler {
+    void accept(String executor, Socket socket) throws IOException;
   }
 
+  TlsSockets(NodeIdentity identity, ExecutorHandler executors) {
+    this.identity = identity;
+    this.executors = executors;
+  }
+
+  /** Reserves handshake slots for the hosts of the members. */
   void setMemberHosts(Set<InetAddress> members) {
     handshakes.setExpectedHosts(members);
   }
 
-  /**
-   * Creates a socket for an outgoing connection, with a handshake timeout. JGroups has no such
-   * timeout, so a peer that froze or lost power after its kernel accepted the connection, or that
-   * sends one byte per second, would block the thread forever.
-   */
   @Override
   public Socket createSocket(String service) throws IOException {
+    return createSocketTo(null);
+  }
+
+  /**
+   * Creates a socket for a connection to a member, with a handshake timeout. JGroups has no such
+   * timeout, so a peer that froze or lost power after its kernel accepted the connection, or that
+   * sends one byte per second, would block the thread forever.
+   *
+   * @param member the name that the peer must have; null for any member
+   */
+  Socket createSocketTo(String member) throws IOException {
     NodeKey key = identity.key();
     AtomicReference<EnrolledKey> peer = new AtomicReference<>();
     // A new context has no session to resume, so the peer is always checked.
-    SSLContext context = key.tls(chain -> peer.set(identity.admit(chain)));
+    SSLContext context = key.tls(chain -> peer.set(requireMember(identity.admit(chain), member)));
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
     SSLParameters parameters = socket.getSSLParameters();
     Stream<String> ids =
@@ -79,28 +96,46 @@ final class TlsSockets extends DefaultSocketFactory {
         event -> {
           limit.cancel(false);
           peers.put(socket, peer.get());
-          if (REMOVED.equals(socket.getApplicationProtocol()) && peer.get().isMember()) {
+          if (REMOVED.equals(socket.getApplicationProtocol())) {
             identity.markRemoved();
           }
         });
     return socket;
   }
 
+  private static EnrolledKey requireMember(EnrolledKey peer, String name)
+      throws CertificateException {
+    if (!peer.isMember() || (name != null && !name.equals(peer.node()))) {
+      throw new CertificateException(
+          "the host at this address has the key of '" + peer.node() + "'");
+    }
+    return peer;
+  }
+
   private static String id(PublicNodeKey key) {
     return Long.toHexString(key.id());
   }
 
-  /** Performs the handshake of an incoming connection; throws unless the peer is enrolled. */
-  private SSLSocket accept(Socket raw) throws IOException {
+  /**
+   * Performs the handshake of an incoming connection, and returns it if the peer is a member.
+   * Throws unless the peer is enrolled.
+   */
+  private Optional<Socket> accept(Socket raw) throws IOException {
     SSLSocket socket = PeerTls.serverSide(identity.key().tls(identity::admit), raw);
     socket.setHandshakeApplicationProtocolSelector(
         (ignored, offered) -> offered.contains(REMOVED) && namesRemovedKey(offered) ? REMOVED : "");
+    EnrolledKey peer;
     try {
-      peers.put(raw, identity.admit(PeerTls.handshake(socket)));
+      peer = identity.admit(PeerTls.handshake(socket));
     } catch (CertificateException e) {
       throw new SSLException(e.getMessage(), e);
     }
-    return socket;
+    peers.put(raw, peer);
+    if (peer.isMember()) {
+      return Optional.of(socket);
+    }
+    executors.accept(peer.node(), socket);
+    return Optional.empty();
   }
 
   private boolean namesRemovedKey(List<String> ids) {
@@ -125,8 +160,18 @@ final class TlsSockets extends DefaultSocketFactory {
   }
 
   /** Closes a socket on another thread, because closing blocks if the peer is frozen. */
-  private void closeLater(Socket socket) {
-    DaemonThread.begin(() -> close(socket), "link-closing");
+  private static void closeLater(Socket socket) {
+    DaemonThread.begin(() -> HandshakeLimiter.close(socket), "link-closing");
+  }
+
+  /** Closes a socket without blocking, and discards the data that it has not sent. */
+  static void abort(Socket socket) {
+    try {
+      socket.setSoLinger(true, 0);
+      closeLater(socket);
+    } catch (SocketException e) {
+      return; // The socket is closed already.
+    }
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.controller.port.ClusterView;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,30 +11,22 @@ import org.jgroups.Address;
  * without that member, so that the restart is reported as a leave and a join.
  */
 final class ViewTracker {
-  static final Members EMPTY = new Members(new ClusterView(0, List.of()), Map.of());
-
-  record Members(ClusterView view, Map<String, Address> addresses) {}
-
-  private Members latest = EMPTY;
+  private Map<String, Address> latest = Map.of();
 
   /**
    * Converts a new list of JGroups addresses into the views to report, oldest first. There are two
    * views if a member has restarted, otherwise one.
    */
-  synchronized List<Members> next(List<Address> list) {
+  synchronized List<Map<String, Address>> next(List<Address> list) {
     Map<String, Address> now = byName(list);
-    List<Members> views = new ArrayList<>();
     Map<String, Address> unchanged = new LinkedHashMap<>(now);
     unchanged.entrySet().removeIf(this::restarted);
-    if (unchanged.size() < now.size()) {
-      views.add(advance(unchanged));
-    }
-    views.add(advance(now));
-    return views;
+    latest = now;
+    return unchanged.size() < now.size() ? List.of(unchanged, now) : List.of(now);
   }
 
   private boolean restarted(Map.Entry<String, Address> entry) {
-    Address before = latest.addresses().get(entry.getKey());
+    Address before = latest.get(entry.getKey());
     return before != null && !before.equals(entry.getValue());
   }
 
@@ -49,11 +39,5 @@ final class ViewTracker {
       names.put(name, address);
     }
     return names;
-  }
-
-  private Members advance(Map<String, Address> addresses) {
-    long number = latest.view().number() + 1;
-    latest = new Members(new ClusterView(number, List.copyOf(addresses.keySet())), addresses);
-    return latest;
   }
 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests merge announcements. Unless a test specifies otherwise, there are two configured members
- * and an executor that is not in their configuration.
+ * and a new member that is not in their configuration.
  */
 @Tag("system")
 class AdaptiveMergeTest {
@@ -56,7 +55,7 @@ class AdaptiveMergeTest {
 
   private final List<JChannel> nodes = new ArrayList<>();
   private final AtomicInteger probes = new AtomicInteger();
-  private final Gate executor = new Gate();
+  private final Gate newcomer = new Gate();
 
   /** A protocol layer that counts discovery and merge messages and can isolate its node. */
   private final class Gate extends Protocol {
@@ -108,11 +107,11 @@ class AdaptiveMergeTest {
     // Allow for one announcement per member; with a member missing there would be six.
     assertTrue(made <= 30, () -> made + "  discovery messages although no member is missing");
 
-    executor.isolated = true;
+    newcomer.isolated = true;
     await("partitioned views", () -> sizes().equals(List.of(2, 2, 1)));
     // The members stop announcing frequently, because none of their configured peers is missing.
     Thread.sleep(SETTLE_MS);
-    executor.isolated = false;
+    newcomer.isolated = false;
     await("a complete view", () -> sizes().equals(List.of(3, 3, 3)));
   }
 
@@ -159,9 +158,9 @@ class AdaptiveMergeTest {
               }
             });
 
-    executor.isolated = true;
+    newcomer.isolated = true;
     await(
-        "a merge that omits the executor",
+        "a merge that omits the newcomer",
         () -> {
           requestMergeOfOutdatedViews();
           return !connectedWhileOmitted.isEmpty();
@@ -169,7 +168,7 @@ class AdaptiveMergeTest {
 
     assertEquals(3, connectedWhileOmitted.get(0));
     await("the end of the grace period", () -> grace.members().size() == 2);
-    executor.isolated = false;
+    newcomer.isolated = false;
     await("the merge", () -> haveCommonView() && grace.members().size() == 3);
   }
 
@@ -233,7 +232,7 @@ class AdaptiveMergeTest {
     start(3, 2);
   }
 
-  /** Starts nodes, of which the first {@code configured} are members and the rest executors. */
+  /** Starts nodes, of which the first {@code configured} are in the member list. */
   private void start(int running, int configured) throws Exception {
     NodeIdentity key = new TestKeys(dir).identity("a");
     List<InetSocketAddress> addresses = new ArrayList<>();
@@ -246,13 +245,13 @@ class AdaptiveMergeTest {
               JGroupsStack.transport(addresses.get(i), new LinkFailures()),
               addresses.subList(0, configured),
               IntStream.range(0, configured).mapToObj(n -> "n" + n).collect(Collectors.toSet()),
-              new TlsSockets(key, Set.of()),
+              new TlsSockets(key, (node, socket) -> socket.close()),
               LOSS_DETECTION_MS);
       String name = "n" + i;
       channel
           .getProtocolStack()
           .insertProtocol(
-              i == 2 ? executor : new Gate(), ProtocolStack.Position.ABOVE, FanOut.class);
+              i == 2 ? newcomer : new Gate(), ProtocolStack.Position.ABOVE, FanOut.class);
       channel.addAddressGenerator(() -> NodeAddress.of(name, List.of()));
       nodes.add(channel);
       channel.connect("apart");

@@ -26,12 +26,12 @@ class FrameTest {
   @Test
   void readsAndWritesGoldenMessage() throws Exception {
     byte[] body = Bytes.utf8("hello");
-    byte[] tag = authenticator("a").tag("b", JGroupsChannel.PURPOSE, body).orElseThrow();
+    byte[] tag = authenticator("a").tag("b", DirectChannel.PURPOSE, body).orElseThrow();
     MESSAGE.assertMatches(new Frame(tag, body).bytes());
 
     Frame read = Frame.read(ByteBuffer.wrap(MESSAGE.bytes()));
     assertFalse(read.isAnnouncement());
-    assertTrue(authenticator("b").isAuthentic("a", JGroupsChannel.PURPOSE, body, read.tag()));
+    assertTrue(authenticator("b").isAuthentic("a", DirectChannel.PURPOSE, body, read.tag()));
     assertEquals("hello", new String(read.body(), UTF_8));
   }
 

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LossyLinksTest {
   private static final int NODES = 3;
 
-  /** The index of the executor node, which appears only in its own configuration. */
-  private static final int EXECUTOR = 2;
+  /** The index of a new member, which appears only in its own configuration. */
+  private static final int NEWCOMER = 2;
 
   private static final int LOSS_DETECTION_MS = 1_000;
   private static final long TIMEOUT_MS = 60_000;
@@ -64,7 +64,7 @@ class LossyLinksTest {
       LinkDirectory directory = new LinkDirectory();
       List<InetSocketAddress> firsts = new ArrayList<>();
       Set<String> members = new HashSet<>();
-      for (int i = 0; i < (number == EXECUTOR ? addresses.size() : EXECUTOR); i++) {
+      for (int i = 0; i < (number == NEWCOMER ? addresses.size() : NEWCOMER); i++) {
         directory.learn("n" + i, addresses.get(i));
         firsts.add(addresses.get(i).get(0));
         members.add("n" + i);
@@ -88,7 +88,11 @@ class LossyLinksTest {
       transport.setBindAddress(own.get(0).getAddress()).setBindPort(own.get(0).getPort());
       channel =
           JGroupsStack.channel(
-              transport, firsts, members, new TlsSockets(key, Set.of()), LOSS_DETECTION_MS);
+              transport,
+              firsts,
+              members,
+              new TlsSockets(key, (executor, socket) -> socket.close()),
+              LOSS_DETECTION_MS);
       channel.addAddressGenerator(() -> NodeAddress.of("n" + number, own));
       channel.setReceiver(this);
       channel.connect("lossy");
@@ -198,18 +202,18 @@ class LossyLinksTest {
     start(7);
     List<Integer> views = nodes.stream().map(node -> node.views.size()).toList();
     nodes.get(0).cut(link, true);
-    nodes.get(EXECUTOR).cut(link, true);
+    nodes.get(NEWCOMER).cut(link, true);
     await("the link failure", () -> isUp(1, 0, link) == 0 && isUp(2, 0, link) == 0);
-    await("the executor's link failure", () -> isUp(0, 2, link) == 0 && isUp(1, 2, link) == 0);
+    await("the new member's link failure", () -> isUp(0, 2, link) == 0 && isUp(1, 2, link) == 0);
     // Keep the link down while its silent connections are closed and opened several times.
     Thread.sleep(3 * LOSS_DETECTION_MS);
     assertEquals(1, isUp(0, 2, 1 - link));
     nodes.get(0).sendToOthers(1, 4);
     await("the message", () -> nodes.get(2).received.equals(List.of("n0 1")));
     nodes.get(0).cut(link, false);
-    nodes.get(EXECUTOR).cut(link, false);
+    nodes.get(NEWCOMER).cut(link, false);
     await("the link recovery", () -> isUp(1, 0, link) == 1 && isUp(2, 0, link) == 1);
-    await("the executor's link recovery", () -> isUp(0, 2, link) == 1 && isUp(1, 2, link) == 1);
+    await("the new member's link recovery", () -> isUp(0, 2, link) == 1 && isUp(1, 2, link) == 1);
     assertEquals(views, nodes.stream().map(node -> node.views.size()).toList());
   }
 

@@ -19,7 +19,7 @@ final class SingleChannel {
             JGroupsStack.transport(addresses.get(0), new LinkFailures()),
             addresses,
             Set.of("n0"),
-            new TlsSockets(new TestKeys(keys).identity("a"), Set.of()),
+            new TlsSockets(new TestKeys(keys).identity("a"), (executor, socket) -> socket.close()),
             failureTimeoutMs);
     channel.addAddressGenerator(() -> NodeAddress.of("n0", List.of()));
     return channel.connect(cluster);

@@ -2,7 +2,6 @@ package io.rulemaker.transport.jgroups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.controller.port.ClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jgroups.Address;
@@ -16,24 +15,22 @@ class ViewTrackerTest {
     return ExtendedUUID.randomUUID().put("node", name.getBytes(StandardCharsets.UTF_8));
   }
 
-  private List<ClusterView> next(Address... list) {
-    return tracker.next(List.of(list)).stream().map(ViewTracker.Members::view).toList();
+  private List<List<String>> next(Address... list) {
+    return tracker.next(List.of(list)).stream().map(view -> List.copyOf(view.keySet())).toList();
   }
 
   @Test
-  void numbersViewsAndMapsAddressesToNames() {
+  void mapsAddressesToNames() {
     Address a = started("a");
-    assertEquals(List.of(new ClusterView(1, List.of("a"))), next(a));
-    assertEquals(List.of(new ClusterView(2, List.of("a", "b"))), next(a, started("b")));
+    assertEquals(List.of(List.of("a")), next(a));
+    assertEquals(List.of(List.of("a", "b")), next(a, started("b")));
   }
 
   @Test
   void reportsMemberRestartAsLeaveAndJoin() {
     Address a = started("a");
     next(a, started("b"));
-    assertEquals(
-        List.of(new ClusterView(2, List.of("a")), new ClusterView(3, List.of("a", "b"))),
-        next(a, started("b")));
+    assertEquals(List.of(List.of("a"), List.of("a", "b")), next(a, started("b")));
   }
 
   @Test
@@ -42,9 +39,7 @@ class ViewTrackerTest {
     Address b = started("b");
     Address again = started("a");
     next(a, b);
-    assertEquals(
-        List.of(new ClusterView(2, List.of("b")), new ClusterView(3, List.of("b", "a"))),
-        next(a, b, again));
-    assertEquals(List.of(new ClusterView(4, List.of("b", "a"))), next(b, again));
+    assertEquals(List.of(List.of("b"), List.of("b", "a")), next(a, b, again));
+    assertEquals(List.of(List.of("b", "a")), next(b, again));
   }
 }

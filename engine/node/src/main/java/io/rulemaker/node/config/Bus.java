@@ -2,6 +2,7 @@ package io.rulemaker.node.config;
 
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.jgroups.ExecutorChannel;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
@@ -26,14 +27,17 @@ public sealed interface Bus {
   record JGroups() implements Bus {
     @Override
     public MemberChannel channel(NodeConfig config) {
-      return new JGroupsChannel(
+      LinkSettings settings =
           new LinkSettings(
               config.node(),
               config.cluster(),
               config.addresses(),
               config.members(),
               config.key(),
-              config.lossDetectionMs()));
+              config.lossDetectionMs());
+      return config.role().isExecutor()
+          ? new ExecutorChannel(settings)
+          : new JGroupsChannel(settings);
     }
 
     @Override

@@ -1,0 +1,133 @@
+package io.rulemaker.transport.jgroups;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.transport.LinkSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Connects an executor to each member, on each link that both have. The executor accepts no
+ * connections, and its view contains no other executors.
+ */
+public final class ExecutorChannel extends DirectChannel {
+  private static final long RETRY_MS = 250;
+
+  /** The delay after a failed handshake, which costs the member much more than a refusal. */
+  private static final long HANDSHAKE_RETRY_MS = 1_000;
+
+  private record Link(String member, int number) {}
+
+  /** The links that have a thread. */
+  private final Set<Link> served = new HashSet<>();
+
+  private final Map<Link, String> failures = new ConcurrentHashMap<>();
+  private boolean closed;
+
+  /** Creates a channel whose connections originate from the hosts of this node's addresses. */
+  public ExecutorChannel(LinkSettings settings) {
+    super(settings);
+  }
+
+  @Override
+  void start(Map<String, List<InetSocketAddress>> members) {
+    sessions.start(/* onMember= */ false);
+    presenceChanged();
+    know(peers);
+  }
+
+  @Override
+  public void know(Map<String, List<String>> members) {
+    synchronized (served) {
+      peers = Map.copyOf(members);
+      for (String member : peers.keySet()) {
+        for (int number = 0; number < addressesOf(member).size(); number++) {
+          Link link = new Link(member, number);
+          if (served.add(link)) {
+            DaemonThread.begin(() -> maintain(link), "session-reader");
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns the addresses of a member on the links that this node has too. */
+  private List<String> addressesOf(String member) {
+    return peers.getOrDefault(member, List.of()).stream().limit(addresses.size()).toList();
+  }
+
+  private void maintain(Link link) {
+    while (true) {
+      List<String> theirs;
+      synchronized (served) {
+        theirs = addressesOf(link.member());
+        if (closed || link.number() >= theirs.size()) {
+          served.remove(link);
+          return;
+        }
+      }
+      long startNs = System.nanoTime();
+      long intervalNs = TimeUnit.MILLISECONDS.toNanos(connect(link, theirs));
+      LockSupport.parkNanos(startNs + intervalNs - System.nanoTime());
+    }
+  }
+
+  /** Uses one connection until it closes. Returns the minimum time between two attempts, in ms. */
+  private long connect(Link link, List<String> theirs) {
+    boolean reached = false;
+    try (Socket socket = sockets.createSocketTo(link.member())) {
+      InetSocketAddress address = Addresses.ofNode(link.member(), theirs).get(link.number());
+      socket.bind(new InetSocketAddress(addresses.get(link.number()).getAddress(), 0));
+      socket.connect(address, JGroupsStack.CONNECT_TIMEOUT_MS);
+      reached = true;
+      socket.setSoTimeout(TlsSockets.HANDSHAKE_TIMEOUT_MS);
+      List<String> own = addresses.stream().limit(theirs.size()).map(Addresses::text).toList();
+      sessions.connect(link.member(), link.number(), socket, own, theirs);
+      failures.remove(link);
+      return RETRY_MS;
+    } catch (IOException | LinkException e) {
+      failures.put(link, LinkFailures.text(e));
+      return reached ? HANDSHAKE_RETRY_MS : RETRY_MS;
+    }
+  }
+
+  @Override
+  List<String> view() {
+    List<String> nodes = new ArrayList<>(sessions.present());
+    nodes.add(settings.node());
+    return nodes;
+  }
+
+  @Override
+  void sendFrame(String node, byte[] frame) {
+    sessions.send(node, frame);
+  }
+
+  @Override
+  List<PeerLink> connectedLinks() {
+    return sessions.links();
+  }
+
+  @Override
+  String failure(String member, int link) {
+    return failures.getOrDefault(new Link(member, link), "not connected yet");
+  }
+
+  @Override
+  void stop() {
+    synchronized (served) {
+      closed = true;
+    }
+    sessions.close();
+  }
+}

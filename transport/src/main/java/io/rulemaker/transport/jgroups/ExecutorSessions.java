@@ -1,0 +1,165 @@
+package io.rulemaker.transport.jgroups;
+
+import io.rulemaker.cib.value.FormatVersion;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.PeerLink;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The sessions of a member with its executors, or of an executor with the members. Executors are
+ * not part of the JGroups group, whose protocols trust every participant. A session carries nothing
+ * about other nodes, and its peer is the node that TLS has authenticated.
+ *
+ * <p>The executor begins each connection with a request for a session. Only the member ends a
+ * session after a timeout, so an executor that misses a paused member does not appear lost to it.
+ */
+final class ExecutorSessions {
+  private static final FormatVersion FORMAT = new FormatVersion("executor session", 1);
+  private static final String ADDRESSES = "[\\w.:%\\[\\]-]{1,300}(,[\\w.:%\\[\\]-]{1,300}){0,7}";
+  private static final long CHECK_INTERVAL_MS = 100;
+  private static final long LEAVE_TIMEOUT_MS = 1_000;
+
+  private final Map<String, ExecutorSession> sessions = new ConcurrentSkipListMap<>();
+  private final ExecutorSession.Owner owner;
+  private volatile boolean closed;
+
+  ExecutorSessions(ExecutorSession.Owner owner) {
+    this.owner = owner;
+  }
+
+  /** Starts to detect failed peers. */
+  void start(boolean onMember) {
+    DaemonThread.begin(
+        () -> {
+          while (!closed) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MS));
+            sessions.values().forEach(session -> check(session, onMember));
+          }
+        },
+        "session-checker");
+  }
+
+  private void check(ExecutorSession session, boolean onMember) {
+    if (session.hasEnded()) {
+      sessions.remove(session.peer, session);
+    } else if (session.expiresAfter(CHECK_INTERVAL_MS)) {
+      if (onMember) {
+        session.end();
+      } else {
+        session.setPresent(false);
+      }
+    }
+  }
+
+  /**
+   * Requests a session on a new connection of this executor, and serves it until it closes.
+   *
+   * @param own the addresses of this executor, and {@code theirs} those of the member, for each
+   *     link that both have
+   * @throws IOException if the member does not answer the request
+   */
+  void connect(String member, int link, Socket socket, List<String> own, List<String> theirs)
+      throws IOException {
+    ExecutorSession session = sessionWith(member, theirs);
+    DataOutputStream out = new DataOutputStream(socket.getOutputStream());
+    out.writeByte(FORMAT.number());
+    out.writeLong(session.id);
+    out.writeBoolean(session.isEstablished());
+    out.writeByte(link);
+    out.writeUTF(String.join(",", own));
+    if (new DataInputStream(socket.getInputStream()).readBoolean() && !closed) {
+      session.serve(link, socket);
+    } else {
+      session.end();
+    }
+  }
+
+  private synchronized ExecutorSession sessionWith(String member, List<String> addresses) {
+    ExecutorSession known = sessions.get(member);
+    return known != null && !known.hasEnded() && known.linkCount() == addresses.size()
+        ? known
+        : replace(new ExecutorSession(member, new SecureRandom().nextLong(), addresses, owner));
+  }
+
+  /** Answers the request on a new connection from an executor, and serves it on another thread. */
+  void accept(String executor, Socket socket) throws IOException {
+    DataInputStream in = new DataInputStream(socket.getInputStream());
+    FORMAT.check(in.readByte());
+    long id = in.readLong();
+    boolean resumes = in.readBoolean();
+    int link = in.readUnsignedByte();
+    String text = in.readUTF();
+    List<String> addresses = List.of(text.split(","));
+    if (!text.matches(ADDRESSES) || link >= addresses.size()) {
+      throw new ProtocolException("invalid session request");
+    }
+    ExecutorSession session = admit(new ExecutorSession(executor, id, addresses, owner), resumes);
+    new DataOutputStream(socket.getOutputStream()).writeBoolean(session != null);
+    if (session == null) {
+      socket.close();
+    } else {
+      DaemonThread.begin(() -> session.serve(link, socket), "session-reader");
+    }
+  }
+
+  /** Returns the requested session; null if it has ended, so that frames may have been lost. */
+  private synchronized ExecutorSession admit(ExecutorSession requested, boolean resumes) {
+    ExecutorSession known = sessions.get(requested.peer);
+    if (known != null && known.id == requested.id && known.linkCount() == requested.linkCount()) {
+      return known.hasEnded() ? null : known;
+    }
+    return resumes || closed ? null : replace(requested);
+  }
+
+  /** Ends the peer's previous session first, so that a restart is seen as a leave and a join. */
+  private ExecutorSession replace(ExecutorSession session) {
+    ExecutorSession previous = sessions.get(session.peer);
+    if (previous != null) {
+      previous.end();
+    }
+    sessions.put(session.peer, session);
+    return session;
+  }
+
+  /** Returns the names of the present peers, sorted. */
+  List<String> present() {
+    return sessions.values().stream()
+        .filter(ExecutorSession::isPresent)
+        .map(it -> it.peer)
+        .toList();
+  }
+
+  List<PeerLink> links() {
+    return sessions.values().stream().flatMap(session -> session.links().stream()).toList();
+  }
+
+  /** Queues a frame for a peer, or drops it if the peer is absent. */
+  void send(String peer, byte[] frame) {
+    ExecutorSession session = sessions.get(peer);
+    if (session != null) {
+      session.send(frame);
+    }
+  }
+
+  /** Briefly waits until the peers have received all frames, and ends the sessions. */
+  void close() {
+    closed = true;
+    sessions.values().forEach(ExecutorSession::leave);
+    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEAVE_TIMEOUT_MS);
+    while (sessions.values().stream().anyMatch(ExecutorSession::isConnected)
+        && System.nanoTime() - deadlineNs < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+    }
+    sessions.values().forEach(ExecutorSession::end);
+  }
+}
