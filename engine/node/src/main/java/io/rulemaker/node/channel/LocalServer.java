@@ -5,48 +5,53 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.host.ThreadPriority;
 import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.WireFormat;
+import java.io.EOFException;
 import java.io.IOException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
+import java.net.ProtocolException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node service's local socket server, accessible to root and one group. It receives commands
- * and sends replies. A single thread serves all clients with non-blocking I/O. It disconnects
- * clients that send invalid frames (after an error reply) or do not read their replies, and rejects
- * new connections above the connection limit.
+ * The node service's local socket server, accessible to root and one group. Each client has a
+ * thread, which answers one command at a time. It disconnects clients that send invalid frames
+ * (after an error reply) or stall, and rejects new connections above the connection limit.
  */
 public final class LocalServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
 
-  private static final long CHECK_INTERVAL_MS = 1_000;
+  /** The time allowed for sending one frame or reading one reply. */
+  private static final long TRANSFER_TIMEOUT_MS = 120_000;
 
-  /**
-   * The maximum number of buffered request bytes for root. All other users share a second limit of
-   * the same size.
-   */
-  private static final long MAX_BUFFERED_BYTES = LiveClient.FRAME_LIMIT_BYTES;
+  private static final long CLOSE_TIMEOUT_MS = 1_000;
+  private static final int CHUNK_BYTES = 1 << 16;
 
   private final Path path;
   private final MemberAccess members;
   private final String node;
   private final WireFormat wire = new WireFormat();
-  private final Selector selector;
   private final ServerSocketChannel server;
-  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  private final DaemonThread thread;
-  private volatile boolean closed;
+  private final Set<Client> clients = ConcurrentHashMap.newKeySet();
+
+  /** The memory for root's requests, and for those of all other users; one permit is one byte. */
+  private final Semaphore rootMemory = new Semaphore(LiveClient.FRAME_LIMIT_BYTES);
+
+  private final Semaphore userMemory = new Semaphore(LiveClient.FRAME_LIMIT_BYTES);
 
   /** Opens the socket for root and the given group, which may be null. */
   public LocalServer(Path path, String group, String node, MemberAccess members)
@@ -55,154 +60,197 @@ public final class LocalServer implements AutoCloseable {
     this.node = node;
     this.members = members;
     this.server = LocalSockets.listen(path, group);
-    server.configureBlocking(false);
-    this.selector = Selector.open();
-    server.register(selector, SelectionKey.OP_ACCEPT);
-    this.thread = ThreadPriority.computeThread(this::serve, "local-socket");
   }
 
   public void start() {
-    thread.start();
+    // The threads of the clients inherit this priority.
+    ThreadPriority.computeThread(this::listen, "local-socket").start();
   }
 
-  private void serve() {
-    while (!closed) {
+  private void listen() {
+    while (server.isOpen()) {
       try {
-        selector.select(CHECK_INTERVAL_MS);
-        Runnable task;
-        while ((task = tasks.poll()) != null) {
-          task.run();
-        }
-        List<SelectionKey> ready = List.copyOf(selector.selectedKeys());
-        selector.selectedKeys().clear();
-        for (SelectionKey key : ready) {
-          serve(key);
-        }
-        clients().forEach(client -> client.closeIfStalled(System.nanoTime()));
+        admit(server.accept());
       } catch (IOException e) {
-        LOG.error(
-            "I/O error on local socket '{}': {}; continuing to serve clients",
-            path,
-            e.getMessage());
-      } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
-        LOG.error("Internal error on local socket '{}'; continuing to serve clients", path, e);
+        if (server.isOpen()) {
+          LOG.error("Cannot accept a connection on local socket '{}': {}", path, e.getMessage());
+          LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+        }
       }
     }
   }
 
-  private void serve(SelectionKey key) throws IOException {
-    try {
-      if (key.isValid() && key.isAcceptable()) {
-        accept();
-      } else if (key.attachment() instanceof ClientConnection client) {
-        client.onReady();
-      }
-    } catch (RuntimeException | StackOverflowError e) {
-      LOG.error("Internal error while serving a local client; closing its connection", e);
-      if (key.channel() != server) {
-        key.channel().close();
-      }
-    }
-  }
-
-  private void accept() throws IOException {
-    SocketChannel channel = server.accept();
-    if (channel == null) {
-      return;
-    }
+  private void admit(SocketChannel channel) throws IOException {
     try {
       String user = LocalSockets.peerUser(channel);
-      if (!LocalSockets.canAcceptClient(
-          user, clients().stream().map(ClientConnection::user).toList())) {
-        LOG.warn(
-            "Rejected a local connection from user '{}': too many concurrent connections", user);
-        channel.close();
+      if (LocalSockets.canAcceptClient(user, clients.stream().map(each -> each.user).toList())) {
+        Client client = new Client(user, channel);
+        clients.add(client);
+        client.thread.start();
         return;
       }
-      channel.configureBlocking(false);
-      SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-      MemberClient member = members.forUser(user);
-      key.attach(
-          new ClientConnection(
-              user,
-              key,
-              (client, frame) -> handle(client, frame, member),
-              () -> hasBufferCapacity(user)));
+      LOG.warn("Rejected a local connection from user '{}': too many concurrent connections", user);
     } catch (IOException | RuntimeException e) {
-      channel.close();
-      throw new IOException("cannot serve a local client: " + e.getMessage(), e);
+      LOG.error("Cannot serve a client of local socket '{}': {}", path, e.toString());
     }
+    channel.close();
   }
 
-  private List<ClientConnection> clients() {
-    List<ClientConnection> clients = new ArrayList<>();
-    for (SelectionKey key : selector.keys()) {
-      if (key.isValid() && key.attachment() instanceof ClientConnection client) {
-        clients.add(client);
+  private final class Client {
+    private final String user;
+    private final SocketChannel channel;
+    private final Semaphore memory;
+    private final FrameBuffer frames = new FrameBuffer();
+    private final DaemonThread thread = new DaemonThread(this::serve, "local-client");
+
+    /** The reply to the current command; empty if the server is closing. */
+    private final BlockingQueue<Optional<Reply>> replies = new LinkedBlockingQueue<>();
+
+    private int reservedBytes;
+    private Future<?> deadline;
+
+    Client(String user, SocketChannel channel) {
+      this.user = user;
+      this.channel = channel;
+      this.memory = user.equals(LocalSockets.ROOT) ? rootMemory : userMemory;
+    }
+
+    private void serve() {
+      try {
+        MemberClient member = members.forUser(user);
+        while (server.isOpen()) {
+          Envelope request = receive();
+          send(request.number(), execute(member, (Command) request.message()));
+        }
+      } catch (ProtocolException e) {
+        LOG.warn("Closed the local connection of user '{}': {}", user, e.getMessage());
+      } catch (IOException | InterruptedException e) {
+        LOG.debug("Lost the local connection of user '{}': {}", user, e.toString());
+      } catch (RuntimeException | StackOverflowError e) {
+        LOG.error("Internal error while serving local user '{}'; closing the connection", user, e);
+      } finally {
+        clearDeadline();
+        memory.release(reservedBytes);
+        clients.remove(this);
+        disconnect();
       }
     }
-    return clients;
-  }
 
-  private void handle(ClientConnection client, byte[] frame, MemberClient member) {
-    Envelope envelope;
-    try {
-      envelope = wire.readRequest(frame);
-    } catch (WireFormat.WireException e) {
-      client.reject(bytes(e.number(), invalid(e.getMessage())));
-      return;
+    private Reply execute(MemberClient member, Command command)
+        throws EOFException, InterruptedException {
+      try {
+        member.ask(command, reply -> replies.add(Optional.of(reply)));
+      } catch (RuntimeException e) {
+        LOG.error(
+            "Internal error while dispatching a {} command of user '{}'; rejecting the command",
+            command.getClass().getSimpleName(),
+            user,
+            e);
+        return new Reply.Refused(
+            Reply.Kind.INVALID, "internal error, nothing was changed; see the log");
+      }
+      return replies.take().orElseThrow(EOFException::new);
     }
-    long number = envelope.number();
-    if (!(envelope.message() instanceof Command command)) {
-      client.reject(
-          bytes(number, invalid("unexpected message type; the client may be a different version")));
-      return;
-    }
-    try {
-      member.ask(command, reply -> respond(client, number, reply));
-    } catch (RuntimeException e) {
-      LOG.error(
-          "Internal error while dispatching a {} command of user '{}'; rejecting the command",
-          command.getClass().getSimpleName(),
-          client.user(),
-          e);
-      respond(client, number, invalid("internal error, nothing was changed; see the log"));
-    }
-  }
 
-  private void respond(ClientConnection client, long number, Reply reply) {
-    byte[] bytes = bytes(number, reply);
-    tasks.add(() -> client.send(bytes));
-    selector.wakeup();
-  }
-
-  private boolean hasBufferCapacity(String user) {
-    long totalBytes = 0;
-    for (ClientConnection client : clients()) {
-      if (client.user().equals(LocalSockets.ROOT) == user.equals(LocalSockets.ROOT)) {
-        totalBytes += client.bufferedBytes();
+    /** Returns the next command. Answers anything else with an error, and throws. */
+    private Envelope receive() throws IOException {
+      try {
+        Envelope request = wire.readRequest(readFrame());
+        int buffered = Math.toIntExact(frames.bufferedBytes());
+        memory.release(reservedBytes - buffered);
+        reservedBytes = buffered;
+        if (request.message() instanceof Command) {
+          return request;
+        }
+        throw reject(
+            request.number(), "unexpected message type; the client may be a different version");
+      } catch (WireFormat.WireException e) {
+        throw reject(e.number(), e.getMessage());
       }
     }
-    return totalBytes <= MAX_BUFFERED_BYTES;
-  }
 
-  private static Reply invalid(String text) {
-    return new Reply.Refused(Reply.Kind.INVALID, text);
-  }
+    private ProtocolException reject(long number, String reason) throws IOException {
+      send(number, new Reply.Refused(Reply.Kind.INVALID, reason));
+      return new ProtocolException("the client sent an invalid request");
+    }
 
-  private byte[] bytes(long number, Reply reply) {
-    return wire.write(new Envelope(node, number, reply));
+    private byte[] readFrame() throws IOException {
+      ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+      byte[] frame;
+      while ((frame = frames.next()) == null) {
+        if (frames.bufferedBytes() > 0) {
+          setDeadline();
+        }
+        int count = channel.read(chunk.clear());
+        if (count < 0) {
+          throw new EOFException();
+        } else if (!memory.tryAcquire(count)) {
+          throw new ProtocolException("the total size of buffered requests exceeded the limit");
+        }
+        reservedBytes += count;
+        frames.append(chunk.flip());
+      }
+      clearDeadline();
+      return frame;
+    }
+
+    private void send(long number, Reply reply) throws IOException {
+      ByteBuffer bytes = FrameBuffer.terminated(wire.write(new Envelope(node, number, reply)));
+      setDeadline();
+      while (bytes.hasRemaining()) {
+        // The JDK would keep a native buffer of the size of the whole reply for this thread.
+        ByteBuffer chunk = bytes.slice(bytes.position(), Math.min(bytes.remaining(), CHUNK_BYTES));
+        bytes.position(bytes.position() + channel.write(chunk));
+      }
+      clearDeadline();
+    }
+
+    private void setDeadline() {
+      if (deadline == null) {
+        deadline = HandshakeLimiter.after(TRANSFER_TIMEOUT_MS, this::expire);
+      }
+    }
+
+    private void clearDeadline() {
+      if (deadline != null) {
+        deadline.cancel(false);
+        deadline = null;
+      }
+    }
+
+    private void expire() {
+      LOG.warn("Closed the local connection of user '{}': a request or reply took too long", user);
+      disconnect();
+    }
+
+    private void disconnect() {
+      try {
+        channel.close();
+      } catch (IOException e) {
+        LOG.debug("Cannot close the local connection of user '{}': {}", user, e.getMessage());
+      }
+    }
+
+    /** Makes the thread exit once it has sent the reply that it already has. */
+    private void finish() {
+      replies.add(Optional.empty());
+      try {
+        channel.shutdownInput();
+      } catch (IOException e) {
+        disconnect();
+      }
+    }
   }
 
   @Override
   public void close() throws IOException {
-    closed = true;
-    selector.wakeup();
-    thread.await(TimeUnit.SECONDS.toMillis(5));
-    for (SelectionKey key : selector.keys()) {
-      key.channel().close();
+    server.close();
+    clients.forEach(Client::finish);
+    long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_TIMEOUT_MS);
+    for (Client client : clients) {
+      client.thread.await(Math.max(1, TimeUnit.NANOSECONDS.toMillis(untilNs - System.nanoTime())));
+      client.disconnect();
     }
-    selector.close();
     Files.deleteIfExists(path);
   }
 }
