@@ -12,7 +12,7 @@
     </integrations>
     <console port="7801">
       <user id="console-user-alice" name="alice" role="operator">
-        <nvpair id="console-token-alice" name="token-hash" value="pbkdf2-sha256:10000:MDEyMzQ1Njc4OWFiY2RlZg:Ln9pRMzuZqeqeqQSSO9PbZIp+grhjvM67+I6nHGDKhM"/>
+        <nvpair id="console-token-alice" name="token-hash" value="sha256:3d4ee2c2c5688ef85fd7e49d2e45fa8c1a2df490ae0b9e0a119fa9c9e33ba55f"/>
       </user>
     </console>
   </configuration>

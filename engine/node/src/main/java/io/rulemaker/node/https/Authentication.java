@@ -3,9 +3,13 @@ package io.rulemaker.node.https;
 import static org.eclipse.jetty.http.HttpStatus.TOO_MANY_REQUESTS_429;
 import static org.eclipse.jetty.http.HttpStatus.UNAUTHORIZED_401;
 
+import io.rulemaker.cib.integration.ConsoleSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
@@ -17,12 +21,15 @@ final class Authentication {
   private static final String SCHEME = "Basic ";
   private static final int MAX_HEADER_LENGTH = 512;
 
-  private final Users users;
+  private final Supplier<ConsoleSettings> settings;
   private final Sessions sessions;
   private final LoginRateLimiter attempts;
 
-  Authentication(Users users, Sessions sessions, LoginRateLimiter attempts) {
-    this.users = users;
+  /** The users who have logged in. The failed logins of others do not lock them out. */
+  private final Map<String, User> verified = new ConcurrentHashMap<>();
+
+  Authentication(Supplier<ConsoleSettings> settings, Sessions sessions, LoginRateLimiter attempts) {
+    this.settings = settings;
     this.sessions = sessions;
     this.attempts = attempts;
   }
@@ -32,32 +39,34 @@ final class Authentication {
    * failures.
    */
   User authenticate(Request request) {
-    users.reloadIfChanged();
     String header = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     Optional<User> session = header == null ? sessions.userOf(request) : Optional.empty();
-    return session.filter(users::isCurrent).orElseGet(() -> verify(request, credentials(header)));
+    return session
+        .filter(user -> user.account().equals(settings.get().users().get(user.name())))
+        .orElseGet(() -> verify(request, credentials(header)));
   }
 
   private User verify(Request request, String[] credentials) {
     String name = credentials[0];
-    String token = credentials[1];
-    User cached = users.findVerifiedUser(name, token);
-    if (cached != null) {
-      return cached;
-    }
+    ConsoleSettings.Account account = settings.get().users().get(name);
+    Optional<User> known = User.of(name, account);
+    User user = known.filter(each -> each.hasToken(credentials[1])).orElse(null);
     String address = Request.getRemoteAddr(request);
     String client = name + "@" + address;
-    if (!attempts.allowed(client)) {
+    if (!attempts.allowed(client) && (user == null || !user.equals(verified.get(name)))) {
       throw new HttpError(TOO_MANY_REQUESTS_429, "Too many failed logins; try again later.");
     }
-    User user = users.verify(name, token);
     if (user == null) {
       if (attempts.failed(client)) {
-        LOG.warn(
-            "Rejected HTTPS login of '{}' from {}: unknown user or invalid token", name, address);
+        String reason =
+            account != null && known.isEmpty()
+                ? "its entry is invalid; remove it with 'rulemaker cluster user remove'"
+                : "unknown user or invalid token";
+        LOG.warn("Rejected HTTPS login of '{}' from {}: {}", name, address, reason);
       }
       throw new HttpError(UNAUTHORIZED_401, "Unknown user or invalid token.");
     }
+    verified.put(name, user);
     return user;
   }
 

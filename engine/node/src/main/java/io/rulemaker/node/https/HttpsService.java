@@ -117,7 +117,7 @@ public final class HttpsService implements AutoCloseable {
     Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
 
     Sessions sessions = new Sessions(System::nanoTime);
-    Router router = new Router(new Authentication(new Users(console), sessions, logins));
+    Router router = new Router(new Authentication(console, sessions, logins));
     sessions.addRoutes(router);
     StateCache cache = new StateCache(member.forUser(null), analyzer);
     new HttpsApi(node, member, analyzer, cache, tls::expiresAtMs).addRoutes(router);

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class HttpsTest {
 
-  // Shared by all tests, because hashing a token is slow.
   static final String alicesToken = User.newToken();
   static final String verasToken = User.newToken();
   static final User alice = User.make("alice", UserRole.OPERATOR, alicesToken);
