@@ -105,7 +105,7 @@ public final class JoinCommand implements Callable<Integer> {
       names = "--address",
       paramLabel = "HOST:PORT",
       description =
-          "Address on which this node listens. Use it for a node that node.yaml does not"
+          "Address of this node in the cluster. Use it for a node that node.yaml does not"
               + " list, such as an executor. Repeat for each network, in the same order as the"
               + " members' addresses.")
   private List<String> addresses;
