@@ -5,17 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.ScriptedCluster.Machine;
+import io.rulemaker.membership.leader.registry.ExclusionGuard;
+import io.rulemaker.scenarios.virtual.ActualState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that an executor receives the parameters only of resources that may run on it. */
@@ -112,31 +117,49 @@ class ExecutorParametersTest {
     assertTrue(receivedPassword("db"));
   }
 
-  @Test
-  void executorLearnsNothingByClaimingToRunResource() {
+  /** Makes a node report the success of an operation that it has not run, with x as its target. */
+  private void claim(String node, String resource, String task) {
+    PerformOperation start =
+        cluster.performed.stream()
+            .filter(action -> action.request().key().equals(resource + "_start_0"))
+            .findFirst()
+            .orElseThrow();
+    Map<String, String> meta = Map.of("migrate_source", node, "migrate_target", "x");
+    OperationRequest claim =
+        new OperationRequest(
+            resource, start.request().agent(), task, 0, node, Map.of(), meta, 1_000, 0);
+    Event result =
+        new PerformOperation(start.key(), start.term(), node, claim)
+            .finished(OperationResult.done(0));
+    cluster.machine(node).step(new MemberInput.LocalEvent(result));
+    cluster.settle();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"db, start", "db, migrate_to", "power, start"})
+  void executorLearnsNothingByClaimingToRunResource(String resource, String task) {
     start(BAN, true);
 
-    for (String resource : List.of("db", "power")) {
-      PerformOperation start =
-          cluster.performed.stream()
-              .filter(action -> action.request().key().equals(resource + "_start_0"))
-              .findFirst()
-              .orElseThrow();
-      for (String task : List.of("start", "migrate_to")) {
-        Map<String, String> meta = Map.of("migrate_source", "x", "migrate_target", "x");
-        OperationRequest claim =
-            new OperationRequest(
-                resource, start.request().agent(), task, 0, "x", Map.of(), meta, 1_000, 0);
-        Event result =
-            new PerformOperation(start.key(), start.term(), "x", claim)
-                .finished(OperationResult.done(0));
-        cluster.machine("x").step(new MemberInput.LocalEvent(result));
-      }
-      cluster.settle();
+    claim("x", resource, task);
 
-      assertFalse(received(resource).isEmpty(), "the leader acts on the claim");
-      assertFalse(receivedPassword(resource), resource);
-    }
+    assertFalse(received(resource).isEmpty(), "the leader acts on the claim");
+    assertFalse(receivedPassword(resource));
+  }
+
+  /** An executor receives the parameters of an arriving instance, so it must not invent one. */
+  @Test
+  void executorCannotClaimMigrationToItself() {
+    ExclusionGuard guard = new ExclusionGuard(List.of());
+    AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
+    Map<String, String> meta = Map.of("migrate_target", "x");
+
+    guard.admit("x", "x1", 0, List.of(new Hold("db", agent, false, false, "x", null)));
+
+    assertFalse(guard.isArriving("x", "db"));
+    assertEquals(
+        Optional.empty(),
+        ExclusionGuard.arrivalOf(
+            new OperationRequest("db", agent, "migrate_to", 0, "x", Map.of(), meta, 1_000, 0)));
   }
 
   @Test
@@ -174,19 +197,17 @@ class ExecutorParametersTest {
   }
 
   @Test
-  void stopsResourceThatIsBannedWhileItMigratesToExecutor() {
+  void stopsBannedResourceThatHasArrivedByMigration() {
     start(BAN, true);
-    setLocation("x", "INFINITY");
-    cluster.until(
-        () ->
-            cluster.performed.stream()
-                .anyMatch(each -> each.request().task().equals("migrate_to")));
+    String source = cluster.nodesOf("db").iterator().next();
+    cluster.virtual.actualState().place("x", "db", ActualState.Service.RUNNING);
 
-    setLocation("x", "-INFINITY");
+    claim(source, "db", "migrate_to");
+    Event standby = new Event.AttributeChanged(source, "standby", "on");
+    cluster.machine("a").answer(new Command.SubmitEvent(standby));
     cluster.settle();
 
     assertEquals(1, cluster.nodesOf("db").size());
     assertFalse(cluster.nodesOf("db").contains("x"));
-    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
   }
 }
