@@ -395,6 +395,10 @@
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
+          <compilerArgs>
+            <!-- Linking each string concatenation at run time would slow down short commands. -->
+            <arg>-XDstringConcat=inline</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
@@ -458,7 +462,7 @@
             <configuration>
               <!-- Unlike a javac plugin, this compiler is loaded only once for all modules. -->
               <compilerId>javac-with-errorprone</compilerId>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XepDisableAllWarnings</arg>

@@ -158,7 +158,12 @@ final class BuiltInRules {
     }
     return isOverridden(phase)
         ? overridden.computeIfAbsent(phase, each -> overrides.withOverrides(each).build())
-        : UNMODIFIED.computeIfAbsent(phase, BuiltInRules::load);
+        : unmodified(phase);
+  }
+
+  /** Returns the shared knowledge base of the unmodified rules of a phase. */
+  static KieBase unmodified(Phase phase) {
+    return UNMODIFIED.computeIfAbsent(phase, BuiltInRules::load);
   }
 
   /** Builds a new knowledge base from the unmodified rules of a phase. */

@@ -49,6 +49,11 @@ public final class PolicySet {
     return BUILT_IN;
   }
 
+  /** Builds the knowledge base of a phase's built-in rules now, instead of on first use. */
+  public static void preload(Phase phase) {
+    BuiltInRules.unmodified(phase);
+  }
+
   /**
    * Returns the built-in policies combined with the given files, if any.
    *

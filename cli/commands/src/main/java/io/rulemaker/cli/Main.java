@@ -6,6 +6,7 @@ import io.rulemaker.cli.live.CommandFactory;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.cli.node.ToolCommand;
+import io.rulemaker.common.Version;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.process.ConfinedPolicyCompiler;
 import io.rulemaker.tools.common.LocalProcess;
@@ -38,7 +39,7 @@ public final class Main {
   /** Runs a built-in or additional command as the only task of this process. */
   public static void runAndExit(String[] args, Map<String, Class<?>> extraCommands) {
     Console console = Console.standard();
-    ConfinedPolicyCompiler.install(console::warn);
+    startEarly(List.of(args), ConfinedPolicyCompiler.install(console::warn));
     if (args.length > 0 && args[0].equals(ToolCommand.NAME)) {
       System.exit(ToolCommand.run(List.of(args).subList(1, args.length), LocalProcess.current()));
     }
@@ -48,6 +49,15 @@ public final class Main {
       exitCode = ExitCodes.CANNOT_WRITE;
     }
     System.exit(exitCode);
+  }
+
+  /** Starts the slowest part of a command on another core, before its arguments are parsed. */
+  private static void startEarly(List<String> args, ConfinedPolicyCompiler compiler) {
+    if (args.indexOf("replay") == 0) {
+      Preloader.start();
+    } else if (args.indexOf("policy") == 0 && args.indexOf("check") == 1) {
+      compiler.startEarly();
+    }
   }
 
   /** Returns whether standard output is a pipe, whose reader may stop early without an error. */
@@ -101,6 +111,10 @@ public final class Main {
    */
   private static int execute(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
+    if (List.of(args).equals(List.of("--version"))) {
+      console.line(Version.text()); // Initializing picocli would triple the time.
+      return ExitCodes.OK;
+    }
     boolean onFile = args.length > 1 && args[0].equals("-f");
     String[] words = onFile ? Arrays.copyOfRange(args, 2, args.length) : args;
     LiveConnector source = onFile ? LiveConnector.onFile(Path.of(args[1])) : live;

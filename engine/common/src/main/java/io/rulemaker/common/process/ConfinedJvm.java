@@ -39,6 +39,9 @@ public final class ConfinedJvm {
           "-XX:+DisableAttachMechanism",
           "-XX:+DisplayVMOutputToStderr",
           "-Xshare:auto",
+          // Relocating the class data archive would give each process a private copy of it.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
           "-Xlog:disable");
 
   private static final Path THREAD_STAT = Path.of("/proc/thread-self/stat");

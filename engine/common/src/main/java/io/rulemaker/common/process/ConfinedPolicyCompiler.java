@@ -5,7 +5,6 @@ import io.rulemaker.rules.compiler.DiskCache;
 import io.rulemaker.rules.compiler.PolicyArtifact;
 import io.rulemaker.rules.compiler.PolicyCompiler;
 import io.rulemaker.rules.compiler.PolicyCompilers;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -22,11 +21,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Compiles policies in a short-lived {@link ConfinedJvm}, because compiling DRL can run code. The
- * results are as untrusted as the policies; their classes are verified again when they are loaded.
- * Only one compiler process runs at a time.
+ * Compiles policies in a {@link ConfinedJvm}, because compiling DRL can run code. The results are
+ * as untrusted as the policies; their classes are verified again when they are loaded. Only one
+ * compiler process runs at a time, and by default it ends with the call that uses it.
  */
-public final class ConfinedPolicyCompiler implements PolicyCompiler {
+public final class ConfinedPolicyCompiler implements PolicyCompiler, AutoCloseable {
   private static final int HEAP_MB = 384;
   private static final int CPU_LIMIT_SECONDS = 30;
 
@@ -40,6 +39,13 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
   private final int cpuLimitSeconds;
   private final Consumer<String> warnings;
   private final Set<String> reportedGaps = new HashSet<>();
+  private final boolean reusesProcess;
+
+  /** The compiler process, or null if there is none. */
+  private Process process;
+
+  /** Whether the process has compiled a text. */
+  private boolean used;
 
   /**
    * Creates a compiler. No process starts until there is something to compile.
@@ -47,21 +53,36 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
    * @param warnings receives each protection that is unavailable on this host, once
    */
   public ConfinedPolicyCompiler(Consumer<String> warnings) {
-    this(CompilerProcess.class, CPU_LIMIT_SECONDS, warnings);
+    this(CompilerProcess.class, CPU_LIMIT_SECONDS, false, warnings);
   }
 
-  ConfinedPolicyCompiler(Class<?> main, int cpuLimitSeconds, Consumer<String> warnings) {
+  ConfinedPolicyCompiler(
+      Class<?> main, int cpuLimitSeconds, boolean reusesProcess, Consumer<String> warnings) {
     this.main = main;
     this.cpuLimitSeconds = cpuLimitSeconds;
+    this.reusesProcess = reusesProcess;
     this.warnings = warnings;
   }
 
-  /** Makes this process compile all policies in confinement, and cache the results on disk. */
-  public static void install(Consumer<String> warnings) {
-    PolicyCompiler compiler = new ConfinedPolicyCompiler(warnings);
+  /**
+   * Creates a compiler that keeps its process until it is closed, or until all texts together have
+   * reached a limit. Code that ran for one text could falsify the results of later ones, so they
+   * must not be stored where another process can use them.
+   */
+  public static ConfinedPolicyCompiler reusingProcess(Consumer<String> warnings) {
+    return new ConfinedPolicyCompiler(CompilerProcess.class, CPU_LIMIT_SECONDS, true, warnings);
+  }
+
+  /**
+   * Makes this process compile all policies in confinement, and cache the results on disk. Returns
+   * the compiler behind the cache.
+   */
+  public static ConfinedPolicyCompiler install(Consumer<String> warnings) {
+    ConfinedPolicyCompiler compiler = new ConfinedPolicyCompiler(warnings);
     Path cache = cacheDirectory().resolve("policies");
     // A user without a home directory has no cache.
     PolicyCompilers.use(cache.isAbsolute() ? new DiskCache(cache, compiler) : compiler);
+    return compiler;
   }
 
   private static Path cacheDirectory() {
@@ -75,12 +96,51 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
         : Path.of(System.getProperty("user.home"), ".cache/rulemaker");
   }
 
+  /** Starts the process for the next compilation in the background, to shorten its wait. */
+  public void startEarly() {
+    Thread starter = new Thread(this::tryToStart, "compiler-starter");
+    starter.setDaemon(true);
+    starter.start();
+  }
+
+  private synchronized void tryToStart() {
+    try {
+      start();
+    } catch (IOException e) {
+      // Ignored: a compilation tries again, and reports the error.
+    }
+  }
+
+  private void start() throws IOException {
+    if (process == null) {
+      ConfinedProcess started =
+          new ConfinedJvm(main, HEAP_MB)
+              .cpuLimitSeconds(cpuLimitSeconds)
+              .options("-XX:TieredStopAtLevel=1", "-XX:CICompilerCount=1", "-Xms64m")
+              .start();
+      process = started.process();
+      used = false;
+      started.gaps().stream()
+          .filter(reportedGaps::add)
+          .forEach(gap -> warnings.accept("The policy compiler is not fully confined. " + gap));
+    }
+  }
+
+  /** Terminates the process, if there is one. A later compilation starts another. */
+  @Override
+  public synchronized void close() {
+    if (process != null) {
+      process.destroyForcibly();
+      process = null;
+    }
+  }
+
   @Override
   public synchronized List<PolicyArtifact> compile(List<String> texts) {
     List<PolicyArtifact> artifacts = new ArrayList<>();
     try {
-      while (artifacts.size() < texts.size()) {
-        artifacts.addAll(compileSome(texts.subList(artifacts.size(), texts.size())));
+      for (String text : texts) {
+        artifacts.add(compile(text));
       }
       return artifacts;
     } catch (IOException e) {
@@ -91,49 +151,47 @@ public final class ConfinedPolicyCompiler implements PolicyCompiler {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Unavailable("the policy compiler was interrupted; try again", e);
+    } finally {
+      if (!reusesProcess) {
+        close();
+      }
     }
   }
 
-  /** Compiles texts in one process until it fails. Returns at least the first text's artifact. */
-  private List<PolicyArtifact> compileSome(List<String> texts)
-      throws IOException, InterruptedException {
-    ConfinedProcess started =
-        new ConfinedJvm(main, HEAP_MB)
-            .cpuLimitSeconds(cpuLimitSeconds)
-            .options("-XX:TieredStopAtLevel=1", "-Xms64m")
-            .start();
-    Process process = started.process();
-    started.gaps().stream()
-        .filter(reportedGaps::add)
-        .forEach(gap -> warnings.accept("The policy compiler is not fully confined. " + gap));
-    CompletableFuture<Void> deadline =
-        CompletableFuture.runAsync(
-            process.toHandle()::destroyForcibly,
-            CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-    List<PolicyArtifact> artifacts = new ArrayList<>();
-    try {
-      exchange(process, texts, artifacts);
-    } catch (IOException e) {
-      // Reject a text only if it was the first in this process. Otherwise earlier texts may have
-      // used up the CPU or memory limit, so the caller retries it in a new process.
-      if (artifacts.isEmpty()) {
-        artifacts.add(explainFailure(process, e));
+  private PolicyArtifact compile(String text) throws IOException, InterruptedException {
+    start();
+    if (used) {
+      try {
+        return exchange(text);
+      } catch (IOException e) {
+        // Earlier texts may have used up the CPU or memory limit, so retry in a new process.
+        close();
+        start();
       }
+    }
+    used = true;
+    try {
+      return exchange(text);
+    } catch (IOException e) {
+      try {
+        return explainFailure(process, e);
+      } finally {
+        close();
+      }
+    }
+  }
+
+  private PolicyArtifact exchange(String text) throws IOException {
+    CompletableFuture<Void> deadline = new CompletableFuture<>();
+    deadline.thenRun(process.toHandle()::destroyForcibly);
+    deadline.completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    try {
+      CompilerProcess.write(
+          text.getBytes(StandardCharsets.UTF_8), new DataOutputStream(process.getOutputStream()));
+      return PolicyArtifact.fromBytes(
+          CompilerProcess.read(new DataInputStream(process.getInputStream())));
     } finally {
       deadline.cancel(false);
-      process.destroyForcibly();
-    }
-    return artifacts;
-  }
-
-  private static void exchange(Process process, List<String> texts, List<PolicyArtifact> artifacts)
-      throws IOException {
-    DataOutputStream out =
-        new DataOutputStream(new BufferedOutputStream(process.getOutputStream()));
-    DataInputStream in = new DataInputStream(process.getInputStream());
-    for (String text : texts) {
-      CompilerProcess.write(text.getBytes(StandardCharsets.UTF_8), out);
-      artifacts.add(PolicyArtifact.fromBytes(CompilerProcess.read(in)));
     }
   }
 

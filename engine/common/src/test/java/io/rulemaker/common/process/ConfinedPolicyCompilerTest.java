@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.drools.model.codegen.ExecutableModelProject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,11 +46,16 @@ class ConfinedPolicyCompilerTest {
 
   /** A compiler that exceeds a limit or crashes, depending on the policy text. */
   static final class FaultyCompiler {
+    private static int count;
+
     public static void main(String[] arguments) throws IOException {
       CompilerProcess.serve(texts -> List.of(compile(texts.get(0))));
     }
 
     private static PolicyArtifact compile(String text) {
+      if (text.equals("count")) {
+        return PolicyArtifact.rejected(1, String.valueOf(++count));
+      }
       while (text.equals("spin")) {
         Thread.onSpinWait();
       }
@@ -104,7 +110,8 @@ class ConfinedPolicyCompilerTest {
                       .formatted(listener.socket().getLocalPort())));
 
       List<PolicyArtifact> confined =
-          new ConfinedPolicyCompiler(UnguardedCompiler.class, 60, gaps::add).compile(attacks);
+          new ConfinedPolicyCompiler(UnguardedCompiler.class, 60, false, gaps::add)
+              .compile(attacks);
 
       assumeTrue(gaps.isEmpty(), gaps::toString);
       assertEquals(
@@ -122,7 +129,7 @@ class ConfinedPolicyCompilerTest {
   @Test
   void rejectsOnlyThePoliciesThatExceedLimits() {
     List<PolicyArtifact> artifacts =
-        new ConfinedPolicyCompiler(FaultyCompiler.class, 3, gaps::add)
+        new ConfinedPolicyCompiler(FaultyCompiler.class, 3, false, gaps::add)
             .compile(List.of("first", "allocate", "spin", "last"));
     assertEquals("first", message(artifacts.get(0)));
     assertTrue(message(artifacts.get(1)).contains("'memory' limit"), message(artifacts.get(1)));
@@ -132,10 +139,33 @@ class ConfinedPolicyCompilerTest {
 
   @Test
   void reportsCrashAsCompilerFailureNotAsInvalidPolicy() {
-    PolicyCompiler compiler = new ConfinedPolicyCompiler(FaultyCompiler.class, 60, gaps::add);
+    PolicyCompiler compiler =
+        new ConfinedPolicyCompiler(FaultyCompiler.class, 60, false, gaps::add);
     String message =
         assertThrows(PolicyCompiler.Unavailable.class, () -> compiler.compile(List.of("crash")))
             .getMessage();
     assertTrue(message.contains("exit status 1 java.lang.IllegalStateException: broken"), message);
+  }
+
+  private static List<String> messages(PolicyCompiler compiler, String... calls) {
+    return Stream.of(calls).map(text -> message(compiler.compile(List.of(text)).get(0))).toList();
+  }
+
+  @Test
+  void usesNewProcessForEachCallByDefault() {
+    try (var compiler = new ConfinedPolicyCompiler(FaultyCompiler.class, 60, false, gaps::add)) {
+      compiler.startEarly();
+      assertEquals(List.of("1", "1"), messages(compiler, "count", "count"));
+    }
+  }
+
+  @Test
+  void reusesProcessUntilItExceedsALimit() {
+    try (var compiler = new ConfinedPolicyCompiler(FaultyCompiler.class, 60, true, gaps::add)) {
+      List<String> messages = messages(compiler, "count", "count", "allocate", "count");
+      assertEquals(List.of("1", "2"), messages.subList(0, 2));
+      assertTrue(messages.get(2).contains("'memory' limit"), messages.get(2));
+      assertEquals("1", messages.get(3));
+    }
   }
 }

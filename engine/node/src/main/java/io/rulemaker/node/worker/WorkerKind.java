@@ -45,8 +45,6 @@ public enum WorkerKind {
             .wrapper("setsid", "sh", "-c", WRAPPER.formatted(Math.max(0, niceness), policy))
             .startTimeoutMs(startTimeoutMs())
             .niceness(niceness - DECISIONS.niceness);
-    // Relocating the class data archive would give each process a private copy of 30 MB.
-    jvm.options("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
     // Keep the long-running worker's heap small, and limit JIT compilation in the short-lived ones.
     return this == DECISIONS
         ? jvm.options("-Xms16m", "-XX:MinHeapFreeRatio=10", "-XX:MaxHeapFreeRatio=30")
