@@ -131,7 +131,7 @@ final class ExploreCommand implements Callable<Integer> {
     int defaultRuns = time == null ? DEFAULT_RUNS : Integer.MAX_VALUE;
     int maxRuns = runs == null ? defaultRuns : positive("--runs", runs);
     long maxMs = time == null ? Long.MAX_VALUE : Arguments.durationMs("--time", time);
-    ExploreReport.requireWritable(out);
+    ExploreProgress.requireWritable(out);
 
     StartingPoint start = startingPoint();
     PolicySet policies =
@@ -140,7 +140,7 @@ final class ExploreCommand implements Callable<Integer> {
             : input.policies(ScenarioInput.sources(start.scenario()));
     ExploreProgress progress = new ExploreProgress(input.output.console, out, maxRuns, maxMs);
     Explorer.Result result = new Explorer(start, policies, options, progress).search();
-    ExploreReport report = ExploreReport.save(result, seed, out);
+    ExploreReport report = new ExploreReport(seed, result, progress.failures());
     input.output.show(report, report.lines());
     return report.passed() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }

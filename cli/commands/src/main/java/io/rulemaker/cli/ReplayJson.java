@@ -3,6 +3,7 @@ package io.rulemaker.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.replay.CompletedAction;
 import io.rulemaker.scenarios.replay.ReplayListener;
@@ -89,13 +90,8 @@ class ReplayJson implements ReplayListener {
   }
 
   @Override
-  public void checked(int line, String expected, String actual, boolean met) {
-    step.withArray("checks")
-        .addObject()
-        .put("line", line)
-        .put("expected", expected)
-        .put("actual", actual)
-        .put("met", met);
+  public void checked(Check check) {
+    step.withArray("checks").addPOJO(check);
   }
 
   @Override

@@ -91,6 +91,8 @@ class ExploreCommandTest {
   void shrinksSplitBrainToOnePartition() throws IOException {
     assertEquals(1, explore("--json --runs 4 --without wait -x", file("c.crm", UNFENCED)), errors);
     assertTrue(errors.startsWith("Run 1 of 4 "), errors);
+    JsonNode report = new ObjectMapper().readTree(output);
+    assertEquals("false 4", report.get("passed") + " " + report.get("runs"));
     JsonNode failure = reproducedFailure();
     assertEquals("no split brain", failure.get("expected").asText());
     assertTrue(failure.get("steps").toString().matches("..cut: n[12].."), failure.toString());

@@ -5,18 +5,16 @@ import io.rulemaker.analysis.simulate.UnsetAttribute;
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.invariant.ConvergedState;
-import io.rulemaker.scenarios.invariant.Violation;
 import io.rulemaker.scenarios.replay.ScenarioInput;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,14 +44,14 @@ public final class Explorer {
     boolean continues(int completedRuns, int findings);
 
     /** Called before the steps of a new failure are shrunk. */
-    default void shrinking(int run, String expected, int steps) {}
+    void shrinking(int run, String expected, int steps);
 
     /** Called with each finding as soon as it is shrunk. */
-    default void found(Finding finding) {}
+    void found(Finding finding);
   }
 
   /**
-   * The result of a search.
+   * The result of a search, apart from the findings that {@link Progress} has received.
    *
    * @param runs the number of random runs; 0 if the starting point itself fails
    * @param failedRuns the number of those runs that violated an invariant
@@ -70,7 +68,6 @@ public final class Explorer {
       int steps,
       int maxDown,
       Set<String> attributes,
-      List<Finding> findings,
       Map<String, Integer> intendedOutages,
       Set<String> neverRan,
       List<String> unsetAttributes) {}
@@ -82,7 +79,7 @@ public final class Explorer {
   private final Options options;
   private final Progress progress;
   private final SearchSpace space;
-  private final Map<Cause, Finding> findings = new LinkedHashMap<>();
+  private final List<Cause> causes = new ArrayList<>();
 
   /**
    * Creates a search that uses the given policies in place of those of the starting point.
@@ -94,7 +91,7 @@ public final class Explorer {
     this.start = start;
     this.scenario = start.scenario();
     this.policies = policies;
-    this.sources = policies.user().map(UserPolicies::sources).orElse(List.of());
+    this.sources = policies.sources();
     this.options = options;
     this.progress = progress;
     this.space = space();
@@ -115,7 +112,7 @@ public final class Explorer {
     int runs = 0;
     int failedRuns = 0;
     int steps = 0;
-    while (baseline.failure().isEmpty() && progress.continues(runs, findings.size())) {
+    while (baseline.failure().isEmpty() && progress.continues(runs, causes.size())) {
       Run run = randomRun(seeds.split());
       attempt(run);
       record(run, ++runs);
@@ -132,7 +129,6 @@ public final class Explorer {
         steps,
         space.maxDown(),
         attributes,
-        List.copyOf(findings.values()),
         intended,
         runs == 0 ? Set.of() : neverRan,
         runs == 0 ? List.of() : UnsetAttribute.affecting(baseline.lastState(), neverRan));
@@ -198,7 +194,7 @@ public final class Explorer {
   }
 
   private void record(Run run, int number) throws ScenarioException {
-    String expected = run.failure().map(Violation::expected).orElse(null);
+    String expected = run.failure().map(Check::expected).orElse(null);
     if (expected == null || isKnown(expected, run)) {
       return;
     }
@@ -211,14 +207,13 @@ public final class Explorer {
     String text =
         "# Found by 'rulemaker explore' in run %s of seed %s.\n".formatted(number, options.seed())
             + start.write(expected, sources, steps);
-    Finding finding = new Finding(expected, actual, number, lines, text);
-    findings.put(Cause.of(expected, steps), finding);
-    progress.found(finding);
+    causes.add(Cause.of(expected, steps));
+    progress.found(new Finding(expected, actual, number, lines, text));
   }
 
   private boolean isKnown(String expected, Run run) {
     Cause cause = Cause.of(expected, run.steps());
-    return findings.keySet().stream().anyMatch(known -> known.explains(cause));
+    return causes.stream().anyMatch(known -> known.explains(cause));
   }
 
   private Optional<List<ObjectNode>> reproduce(List<ObjectNode> steps, String expected) {

@@ -6,12 +6,12 @@ import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.invariant.ConvergedState;
-import io.rulemaker.scenarios.invariant.Violation;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
@@ -29,7 +29,7 @@ final class Run implements ReplayListener {
   private final List<ObjectNode> steps = new ArrayList<>();
   private final Set<String> intendedOutages = new TreeSet<>();
   private final Set<String> neverRan = new TreeSet<>();
-  private Violation failure;
+  private Check failure;
   private Cluster lastState;
 
   /** Creates a run that takes steps from a source until the source is exhausted. */
@@ -46,9 +46,9 @@ final class Run implements ReplayListener {
     try {
       Replay.run(scenario, policies, state -> next(scenario, state), this);
     } catch (InvariantViolation e) {
-      checked(1, "no internal error", e.getMessage(), false);
+      checked(Check.failed(1, "no internal error", e.getMessage()));
     } catch (PolicyFailure e) {
-      checked(1, "no policy fails", e.getMessage(), false);
+      checked(Check.failed(1, "no policy fails", e.getMessage()));
     }
     return this;
   }
@@ -79,9 +79,9 @@ final class Run implements ReplayListener {
   }
 
   @Override
-  public void checked(int line, String expected, String actual, boolean met) {
-    if (!met && failure == null) {
-      failure = new Violation(line, expected, actual);
+  public void checked(Check check) {
+    if (!check.met() && failure == null) {
+      failure = check;
     }
   }
 
@@ -90,7 +90,7 @@ final class Run implements ReplayListener {
     intendedOutages.add(service);
   }
 
-  Optional<Violation> failure() {
+  Optional<Check> failure() {
     return Optional.ofNullable(failure);
   }
 

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Invariant.MaxDowntime;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -86,7 +87,7 @@ final class DowntimeMeter implements Watcher {
   }
 
   /** Checks the outages since the previous call, including one that has not ended. */
-  Optional<Violation> check(ConvergedState state) {
+  Optional<Check> check(ConvergedState state) {
     wanted = ServiceLocations.wanted(state.observed());
     primitives = CibQueries.primitives(state.observed().cib, invariant.resource());
     boolean suspended = !wanted.containsAll(primitives);
@@ -99,7 +100,7 @@ final class DowntimeMeter implements Watcher {
     }
     String resource = invariant.resource();
     return Optional.of(
-        new Violation(
+        Check.failed(
             invariant.source().line(),
             resource + " is never down for more than " + seconds(invariant.limitMs()),
             resource

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.invariant;
 
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.StepAction;
@@ -50,13 +51,13 @@ public final class InvariantMonitor {
   }
 
   /** Returns and clears the detected oscillations. They can explain a failure to converge. */
-  public List<Violation> drainOscillations() {
+  public List<Check> drainOscillations() {
     return oscillations.stream().flatMap(check -> check.drain().stream()).toList();
   }
 
   /** Returns the violations since the previous call, causes before their consequences. */
-  public List<Violation> check(ConvergedState state) {
-    List<Violation> violations = new ArrayList<>(drainOscillations());
+  public List<Check> check(ConvergedState state) {
+    List<Check> violations = new ArrayList<>(drainOscillations());
     outages.forEach(check -> check.check(state).ifPresent(violations::add));
     PlacementChecks placement = new PlacementChecks(state);
     invariants.forEach(invariant -> placement.check(invariant).ifPresent(violations::add));

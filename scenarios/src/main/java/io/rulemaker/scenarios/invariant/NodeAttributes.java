@@ -2,7 +2,10 @@ package io.rulemaker.scenarios.invariant;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.StepAction;
 import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +66,23 @@ public final class NodeAttributes {
     }
     read.forEach((name, values) -> values.addAll(present.getOrDefault(name, Set.of())));
     return read;
+  }
+
+  /** Returns the attributes that a node has, a policy reads or a step of a scenario sets. */
+  public static Set<String> knownIn(Scenario scenario, Element cib, List<PolicySource> policies) {
+    Set<String> names = new TreeSet<>(of(cib).keySet());
+    names.addAll(readBy(policies, cib).keySet());
+    names.addAll(readBy(ConfiguredPolicies.of(cib), cib).keySet());
+    for (Scenario.Step step : scenario.steps()) {
+      for (StepAction action : step.actions()) {
+        if (action instanceof StepAction.SetNodeAttribute set) {
+          names.add(set.name());
+        } else if (action instanceof StepAction.SetTransientAttribute set) {
+          names.add(set.name());
+        }
+      }
+    }
+    return names;
   }
 
   /** Returns the values of the named meta attributes and parameters, which rules can bind. */

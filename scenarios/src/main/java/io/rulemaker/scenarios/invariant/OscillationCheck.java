@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.invariant;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Invariant.NoOscillation;
 import io.rulemaker.scenarios.virtual.VirtualTime;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -21,7 +22,7 @@ final class OscillationCheck implements Watcher {
   private final NoOscillation invariant;
   private final VirtualTime time;
   private final Map<String, Long> lastStartMs = new HashMap<>();
-  private Violation violation;
+  private Check violation;
   private boolean onlyWaiting;
 
   OscillationCheck(NoOscillation invariant, VirtualTime time) {
@@ -46,7 +47,7 @@ final class OscillationCheck implements Watcher {
       if (violation == null && previousMs != null && time.nowMs() - previousMs < PERIOD_MS) {
         long seconds = (time.nowMs() - previousMs) / 1000;
         String actual = action + " was repeated after " + seconds + " s of waiting";
-        violation = new Violation(invariant.source().line(), "no oscillation", actual);
+        violation = Check.failed(invariant.source().line(), "no oscillation", actual);
       }
     }
   }
@@ -71,8 +72,8 @@ final class OscillationCheck implements Watcher {
   }
 
   /** Returns and clears the first violation since the previous call. */
-  Optional<Violation> drain() {
-    Optional<Violation> found = Optional.ofNullable(violation);
+  Optional<Check> drain() {
+    Optional<Check> found = Optional.ofNullable(violation);
     violation = null;
     return found;
   }

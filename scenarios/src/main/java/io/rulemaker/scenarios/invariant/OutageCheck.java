@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.invariant;
 import io.rulemaker.analysis.survive.ServiceLocations;
 import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Invariant.NoNeedlessOutage;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -65,7 +66,7 @@ final class OutageCheck implements Watcher {
         .forEach(awaitingFailover::add);
   }
 
-  Optional<Violation> check(ConvergedState state) {
+  Optional<Check> check(ConvergedState state) {
     Set<String> down = new TreeSet<>();
     for (String service : ServiceLocations.wanted(state.observed())) {
       Set<String> nodes =
@@ -85,7 +86,7 @@ final class OutageCheck implements Watcher {
     }
     Cluster observed = state.observed();
     Map<String, Set<String>> believed = ServiceLocations.of(observed);
-    Optional<Violation> undetected = undetected(observed, down);
+    Optional<Check> undetected = undetected(observed, down);
     down.removeAll(believed.keySet());
     if (undetected.isPresent() || down.isEmpty()) {
       return undetected;
@@ -99,7 +100,7 @@ final class OutageCheck implements Watcher {
   }
 
   /** Finds a failed service that the cluster reports as running because it is not monitored. */
-  private Optional<Violation> undetected(Cluster observed, Set<String> down) {
+  private Optional<Check> undetected(Cluster observed, Set<String> down) {
     Set<String> services = reportable(observed, down);
     for (Primitive instance : observed.primitives()) {
       String name = InstanceIds.stripInstanceNumber(instance.id);
@@ -123,7 +124,7 @@ final class OutageCheck implements Watcher {
   }
 
   /** Finds a service whose failover waits for fencing that does not happen. */
-  private Optional<Violation> unfenced(
+  private Optional<Check> unfenced(
       Alternatives alternatives, Set<String> down, List<Node> unclean) {
     Cluster observed = alternatives.observed();
     if (!observed.quorate) {
@@ -145,7 +146,7 @@ final class OutageCheck implements Watcher {
   }
 
   /** Treats the outages that a fencing hold causes as intended, unless the service must run. */
-  private Optional<Violation> heldBack(Cluster observed, Set<String> blocked, Node node) {
+  private Optional<Check> heldBack(Cluster observed, Set<String> blocked, Node node) {
     Set<String> needless = named(observed, invariant.mustRun(), blocked);
     if (needless.isEmpty()) {
       blocked.forEach(intendedOutages);
@@ -155,7 +156,7 @@ final class OutageCheck implements Watcher {
   }
 
   /** Finds a service that would run without the policies, and whose outage appears unintended. */
-  private Optional<Violation> keptDown(
+  private Optional<Check> keptDown(
       Alternatives alternatives, Set<String> down, Set<String> running) {
     Cluster observed = alternatives.observed();
     if (observed.policies.user().isEmpty()) {
@@ -185,7 +186,7 @@ final class OutageCheck implements Watcher {
     return causedByPolicy(needless, alternatives.explain(primitive(needless.iterator().next())));
   }
 
-  private Optional<Violation> causedByPolicy(Set<String> needless, String reason) {
+  private Optional<Check> causedByPolicy(Set<String> needless, String reason) {
     return violation(
         "a policy",
         "policies keep "
@@ -213,7 +214,7 @@ final class OutageCheck implements Watcher {
     return service.replace(ServiceLocations.promoted(""), "");
   }
 
-  private Optional<Violation> violation(String cause, String actual) {
-    return Optional.of(new Violation(invariant.source().line(), EXPECTED + cause, actual));
+  private Optional<Check> violation(String cause, String actual) {
+    return Optional.of(Check.failed(invariant.source().line(), EXPECTED + cause, actual));
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.invariant;
 
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Invariant.Apart;
 import io.rulemaker.scenarios.Invariant.OnlyOn;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 record PlacementChecks(ConvergedState state) {
 
   /** Checks an invariant. Returns empty if it holds or is not about placement. */
-  Optional<Violation> check(Invariant invariant) {
+  Optional<Check> check(Invariant invariant) {
     if (invariant instanceof Apart apart) {
       return check(apart);
     }
@@ -35,7 +36,7 @@ record PlacementChecks(ConvergedState state) {
     return invariant instanceof OnlyOn onlyOn ? check(onlyOn) : Optional.empty();
   }
 
-  private Optional<Violation> check(Apart apart) {
+  private Optional<Check> check(Apart apart) {
     if (apart.resources().size() == 1) {
       return checkInstances(apart, apart.resources().get(0));
     }
@@ -51,12 +52,12 @@ record PlacementChecks(ConvergedState state) {
     return byPlace.entrySet().stream()
         .filter(place -> place.getValue().size() > apart.max())
         .map(place -> String.join(", ", place.getValue()) + " run " + place.getKey())
-        .map(actual -> new Violation(apart.source().line(), expected, actual))
+        .map(actual -> Check.failed(apart.source().line(), expected, actual))
         .findFirst();
   }
 
   /** Counts the instances of a clone. The members of a cloned group are counted separately. */
-  private Optional<Violation> checkInstances(Apart apart, String clone) {
+  private Optional<Check> checkInstances(Apart apart, String clone) {
     for (String primitive : CibQueries.primitives(state.observed().cib, clone)) {
       List<String> places =
           state.actual().instancesOf(primitive, service -> true).stream()
@@ -68,7 +69,7 @@ record PlacementChecks(ConvergedState state) {
         int count = Collections.frequency(places, place);
         if (count > apart.max()) {
           return Optional.of(
-              new Violation(
+              Check.failed(
                   apart.source().line(),
                   "at most %s of the instances of %s per %s"
                       .formatted(apart.max(), clone, kind(apart)),
@@ -79,7 +80,7 @@ record PlacementChecks(ConvergedState state) {
     return Optional.empty();
   }
 
-  private Optional<Violation> check(Together together) {
+  private Optional<Check> check(Together together) {
     Set<String> shared = new TreeSet<>();
     together.partners().forEach(partner -> shared.addAll(places(partner, together.attribute())));
     String expected =
@@ -90,13 +91,13 @@ record PlacementChecks(ConvergedState state) {
       String place = place(node, together.attribute());
       if (place == null || !shared.contains(place)) {
         String actual = "%s runs on %s without a partner".formatted(together.resource(), node);
-        return Optional.of(new Violation(together.source().line(), expected, actual));
+        return Optional.of(Check.failed(together.source().line(), expected, actual));
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Violation> check(OnlyOn rule) {
+  private Optional<Check> check(OnlyOn rule) {
     String subject = rule.resource() + (rule.promoted() ? " is promoted" : " runs");
     for (String node : nodes(rule.resource(), rule.promoted())) {
       String value = rule.attribute() == null ? null : state.attribute(node, rule.attribute());
@@ -107,7 +108,7 @@ record PlacementChecks(ConvergedState state) {
                 ? ""
                 : ", where " + rule.attribute() + (value == null ? " is not set" : "=" + value);
         return Optional.of(
-            new Violation(
+            Check.failed(
                 rule.source().line(),
                 subject + " only on " + describe(rule),
                 subject + " on " + node + detail));

@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.Element;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Expectation.Because;
 import io.rulemaker.scenarios.Expectation.Believed;
@@ -41,10 +42,7 @@ record ExpectationChecker(
     StepLog log,
     Set<String> fenced,
     boolean quorate) {
-  /** The outcome of checking the expectation on a line of the scenario. */
-  record Outcome(int line, String expected, String actual, boolean met) {}
-
-  Outcome check(Expectation expectation) {
+  Check check(Expectation expectation) {
     if (expectation instanceof Placement e) {
       return places(e, nodes(e.nodes()), found -> e.nodes().equals(new TreeSet<>(found)));
     }
@@ -85,22 +83,22 @@ record ExpectationChecker(
     return actions(expectation);
   }
 
-  private Outcome actions(Expectation expectation) {
+  private Check actions(Expectation expectation) {
     if (expectation instanceof Done e) {
       boolean met =
           log.actions().stream().anyMatch(action -> matcher().matches(e.pattern(), action));
-      return new Outcome(e.line(), "done: " + e.pattern(), met ? "done" : describeActions(), met);
+      return new Check(e.line(), "done: " + e.pattern(), met ? "done" : describeActions(), met);
     }
     if (expectation instanceof NotDone e) {
       List<CompletedAction> found =
           log.actions().stream().filter(action -> matcher().matches(e.pattern(), action)).toList();
-      return new Outcome(e.line(), "not done: " + e.pattern(), "done: " + found, found.isEmpty());
+      return new Check(e.line(), "not done: " + e.pattern(), "done: " + found, found.isEmpty());
     }
     if (expectation instanceof Order e) {
       String expected =
           "in this order: "
               + e.patterns().stream().map(String::valueOf).collect(Collectors.joining(", "));
-      return new Outcome(
+      return new Check(
           e.line(),
           expected,
           describeActions(),
@@ -108,8 +106,7 @@ record ExpectationChecker(
     }
     if (expectation instanceof NothingMoved e) {
       String expected = e.expected() ? "nothing moved" : "something moved";
-      return new Outcome(
-          e.line(), expected, describeActions(), changes().isEmpty() == e.expected());
+      return new Check(e.line(), expected, describeActions(), changes().isEmpty() == e.expected());
     }
     if (expectation instanceof Within e) {
       return within(e);
@@ -117,24 +114,24 @@ record ExpectationChecker(
     if (expectation instanceof NotBefore e) {
       long ms = log.firstChangeBeganMs();
       String actual = "the first action began after " + seconds(ms);
-      return new Outcome(e.line(), "no action before " + seconds(e.ms()), actual, ms >= e.ms());
+      return new Check(e.line(), "no action before " + seconds(e.ms()), actual, ms >= e.ms());
     }
     throw new IllegalArgumentException("Unsupported expectation: " + expectation);
   }
 
   /** Checks a deadline. It is not met if no action ran, or if the last action failed. */
-  private Outcome within(Within e) {
+  private Check within(Within e) {
     String expected = "done within " + seconds(e.ms());
     List<CompletedAction> changes = changes();
     if (changes.isEmpty()) {
-      return new Outcome(e.line(), expected, describeActions(), false);
+      return new Check(e.line(), expected, describeActions(), false);
     }
     CompletedAction last = changes.get(changes.size() - 1);
     if (!last.ok()) {
-      return new Outcome(e.line(), expected, "the last action failed: " + last, false);
+      return new Check(e.line(), expected, "the last action failed: " + last, false);
     }
     long ms = log.lastChangeEndedMs();
-    return new Outcome(
+    return new Check(
         e.line(), expected, "the last action ended after " + seconds(ms), ms <= e.ms());
   }
 
@@ -154,7 +151,7 @@ record ExpectationChecker(
     return ms / 1000.0 + " s";
   }
 
-  private Outcome counted(Counted e) {
+  private Check counted(Counted e) {
     Set<String> allowed = e.among().nodes();
     Predicate<List<String>> condition =
         found -> found.size() == e.count() && (allowed.isEmpty() || allowed.containsAll(found));
@@ -165,11 +162,11 @@ record ExpectationChecker(
     }
     List<String> found = fenced.stream().sorted().toList();
     String expected = "fenced: " + e.count() + " of " + among;
-    return new Outcome(e.line(), expected, "fenced: " + found, condition.test(found));
+    return new Check(e.line(), expected, "fenced: " + found, condition.test(found));
   }
 
   /** Checks that all primitives of a resource are on the same nodes, which meet a condition. */
-  private Outcome places(Placement e, String expected, Predicate<List<String>> condition) {
+  private Check places(Placement e, String expected, Predicate<List<String>> condition) {
     String verb = " " + verb(e) + " ";
     List<String> primitives = primitives(e.resource());
     List<List<String>> places = primitives.stream().map(id -> instances(e, id)).distinct().toList();
@@ -181,7 +178,7 @@ record ExpectationChecker(
                 .collect(
                     Collectors.joining("; ", "the members of " + e.resource() + " differ: ", ""));
     boolean met = places.size() == 1 && condition.test(places.get(0));
-    return new Outcome(e.line(), e.resource() + verb + expected, actual, met);
+    return new Check(e.line(), e.resource() + verb + expected, actual, met);
   }
 
   private static String verb(Placement e) {
@@ -210,7 +207,7 @@ record ExpectationChecker(
     return CibQueries.primitives(cib, resource);
   }
 
-  private Outcome because(Because e) {
+  private Check because(Because e) {
     List<String> explanations = new ArrayList<>();
     for (ExplainedEffect why : log.reasons()) {
       boolean concerned =
@@ -224,14 +221,14 @@ record ExpectationChecker(
     log.causes().stream().filter(cause -> cause.contains(e.subject())).forEach(explanations::add);
     String text = e.text().toLowerCase(Locale.ROOT);
     boolean met = explanations.stream().anyMatch(s -> s.toLowerCase(Locale.ROOT).contains(text));
-    return new Outcome(
+    return new Check(
         e.line(),
         "the explanation for " + e.subject() + " contains: " + e.text(),
         explanations.isEmpty() ? "there is no explanation" : "the explanation is " + explanations,
         met);
   }
 
-  private static Outcome outcome(int line, String expected, String actual) {
-    return new Outcome(line, expected, actual, expected.equals(actual));
+  private static Check outcome(int line, String expected, String actual) {
+    return new Check(line, expected, actual, expected.equals(actual));
   }
 }

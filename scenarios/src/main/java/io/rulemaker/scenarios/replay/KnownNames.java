@@ -4,21 +4,25 @@ import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.scenarios.ActionPattern;
 import io.rulemaker.scenarios.Expectation;
+import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
- * The resources and nodes that have existed at any time in a replay. An expectation about any other
- * name is an error, because it could pass without checking anything.
+ * The resources and nodes that have existed at any time in a replay. An expectation or invariant
+ * about any other name is an error, because it could pass without checking anything.
  */
 final class KnownNames {
   private final Set<String> resources = new HashSet<>();
   private final Set<String> promotable = new HashSet<>();
+  private final Set<String> cloned = new HashSet<>();
   private final Set<String> nodes = new HashSet<>();
 
   void addAll(Cluster cluster) {
@@ -31,9 +35,13 @@ final class KnownNames {
               if (resource instanceof Primitive && resource.isUnique()) {
                 resources.add(resource.id);
               }
-              resources.add(InstanceIds.stripInstanceNumber(resource.id));
+              String name = InstanceIds.stripInstanceNumber(resource.id);
+              resources.add(name);
               if (resource.isInPromotableClone() || resource.top() instanceof Bundle) {
-                promotable.add(InstanceIds.stripInstanceNumber(resource.id));
+                promotable.add(name);
+              }
+              if (resource.top() instanceof Clone || resource.top() instanceof Bundle) {
+                cloned.add(name);
               }
             });
   }
@@ -66,6 +74,26 @@ final class KnownNames {
       requireNode(e.node());
     } else if (expectation instanceof Expectation.Flagged e) {
       requireResource(e.resource());
+    }
+  }
+
+  void check(Invariant invariant, Supplier<Set<String>> attributes)
+      throws InapplicableStepException {
+    for (String resource : invariant.resources()) {
+      requireResource(resource);
+    }
+    requireNodes(invariant.nodes());
+    if (invariant.attribute() != null) {
+      require("node attribute", invariant.attribute(), attributes.get());
+    }
+    if (invariant instanceof Invariant.Apart apart
+        && apart.resources().size() == 1
+        && !cloned.containsAll(apart.resources())) {
+      throw new InapplicableStepException(
+          "'resources' must list a clone or several resources, or the invariant cannot fail");
+    }
+    if (invariant instanceof Invariant.OnlyOn rule && rule.promoted()) {
+      requirePromotable(rule.resource());
     }
   }
 
@@ -107,7 +135,10 @@ final class KnownNames {
   private static void require(String kind, String name, Set<String> known)
       throws InapplicableStepException {
     if (name != null && !known.contains(name)) {
-      throw new InapplicableStepException(YamlFile.unknown(kind, name, known));
+      throw new InapplicableStepException(
+          known.isEmpty()
+              ? "unknown %s '%s'; the cluster has none".formatted(kind, name)
+              : YamlFile.unknown(kind, name, known));
     }
   }
 }

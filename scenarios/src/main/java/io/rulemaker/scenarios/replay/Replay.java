@@ -7,8 +7,10 @@ import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Expectation;
+import io.rulemaker.scenarios.Invariant;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
@@ -16,9 +18,7 @@ import io.rulemaker.scenarios.StepAction;
 import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.invariant.ConvergedState;
 import io.rulemaker.scenarios.invariant.InvariantMonitor;
-import io.rulemaker.scenarios.invariant.InvariantNames;
-import io.rulemaker.scenarios.invariant.Violation;
-import io.rulemaker.scenarios.replay.ExpectationChecker.Outcome;
+import io.rulemaker.scenarios.invariant.NodeAttributes;
 import io.rulemaker.scenarios.replay.ReplayResult.Failure;
 import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
@@ -78,8 +78,6 @@ public final class Replay {
     this.watcher = new ReplayWatcher(cluster, log, interruptions, listener, this::timeMs);
     cluster.virtual().watch(watcher);
     cluster.virtual().watch(connectivity);
-    InvariantNames.check(
-        scenario, cib, policies.user().map(UserPolicies::sources).orElse(List.of()));
     this.invariants =
         new InvariantMonitor(scenario.invariants(), cluster.virtual(), listener::intendedOutage);
   }
@@ -115,10 +113,8 @@ public final class Replay {
     listener.begins(scenario);
     cluster.virtual().policies().user().stream()
         .flatMap(user -> user.missingAnnotations().stream())
-        .map(
-            problem ->
-                new Outcome(1, "'rulemaker policy load' accepts the policies", problem, false))
-        .forEach(outcome -> report(0, outcome));
+        .map(problem -> Check.failed(1, "'rulemaker policy load' accepts the policies", problem))
+        .forEach(check -> report(0, check));
     runSteps(steps);
     ReplayResult result =
         new ReplayResult(
@@ -179,8 +175,10 @@ public final class Replay {
       }
     } catch (NotConvergedException e) {
       checkPolicies(number, line);
-      report(number, invariants.drainOscillations());
-      report(number, new Outcome(line, "the cluster converges", e.getMessage() + causes(), false));
+      for (Check oscillation : invariants.drainOscillations()) {
+        report(number, oscillation);
+      }
+      report(number, Check.failed(line, "the cluster converges", e.getMessage() + causes()));
     }
   }
 
@@ -208,7 +206,7 @@ public final class Replay {
       if (expected.stream()
           .noneMatch(each -> each instanceof Expectation.Disabled e && e.matches(policy.file()))) {
         String actual = policy.file() + " was disabled: " + policy.reason();
-        report(number, new Outcome(line, "no policy oscillates or is disabled", actual, false));
+        report(number, Check.failed(line, "no policy oscillates or is disabled", actual));
       }
     }
   }
@@ -226,6 +224,7 @@ public final class Replay {
     connectivity.configure(recorded.cluster());
     List<String> nodes = recorded.onlineNodes();
     checkNodeSettings(nodes);
+    checkInvariantNames();
     listener.step(0, 0, "the cluster starts");
     if (!nodes.isEmpty()) {
       listener.happened(
@@ -240,6 +239,17 @@ public final class Replay {
       cluster.join(nodes);
     }
     cluster.settle();
+  }
+
+  private void checkInvariantNames() throws ScenarioException {
+    List<PolicySource> policies = cluster.virtual().policies().sources();
+    for (Invariant invariant : scenario.invariants()) {
+      try {
+        names.check(invariant, () -> NodeAttributes.knownIn(scenario, cib, policies));
+      } catch (InapplicableStepException e) {
+        throw new ScenarioException(invariant.source() + ": " + e.getMessage(), e);
+      }
+    }
   }
 
   /** Checks the keys that name nodes, given the nodes that are online in the recorded status. */
@@ -281,8 +291,8 @@ public final class Replay {
       cluster.pass(waitMs);
       interruptions
           .finish()
-          .map(missed -> new Outcome(step.line(), missed.action() + " begins", "it did not", false))
-          .ifPresent(outcome -> report(number, outcome));
+          .map(missed -> Check.failed(step.line(), missed.action() + " begins", "it did not"))
+          .ifPresent(check -> report(number, check));
       awaitDelayedEffects(step);
     } catch (InapplicableStepException e) {
       throw invalid(step.line(), e);
@@ -320,7 +330,7 @@ public final class Replay {
           note("fencing is disabled, so resources start before an unreachable node stops them");
         }
         String expected = splitBrain ? "no split brain" : "no safety violation";
-        report(number, new Outcome(step.line(), expected, violation, false));
+        report(number, Check.failed(step.line(), expected, violation));
       }
     }
     Set<String> fenced = cluster.virtual().fencer().drainFencedNodes();
@@ -343,7 +353,7 @@ public final class Replay {
         new ConvergedState(
             cluster.virtual(), view.cluster(), leader == null ? null : leader.node());
     checks += scenario.invariants().size();
-    report(number, invariants.check(state));
+    invariants.check(state).forEach(violation -> report(number, violation));
     return state;
   }
 
@@ -378,16 +388,10 @@ public final class Replay {
     return new Placements(cluster.cib(), actualState(), view).all();
   }
 
-  private void report(int step, List<Violation> violations) {
-    for (Violation each : violations) {
-      report(step, new Outcome(each.line(), each.expected(), each.actual(), false));
-    }
-  }
-
-  private void report(int step, Outcome outcome) {
-    listener.checked(outcome.line(), outcome.expected(), outcome.actual(), outcome.met());
-    if (!outcome.met()) {
-      failures.add(new Failure(outcome.line(), step, outcome.expected(), outcome.actual()));
+  private void report(int step, Check check) {
+    listener.checked(check);
+    if (!check.met()) {
+      failures.add(new Failure(check.line(), step, check.expected(), check.actual()));
     }
   }
 

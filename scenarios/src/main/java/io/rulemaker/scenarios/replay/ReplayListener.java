@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.replay;
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.List;
@@ -69,8 +70,8 @@ public interface ReplayListener {
   /** Called after a step for each service that policies keep down, apparently on purpose. */
   default void intendedOutage(String service) {}
 
-  /** Called when an expectation has been checked. */
-  default void checked(int line, String expected, String actual, boolean met) {}
+  /** Called when an expectation has been checked, or an invariant is violated. */
+  default void checked(Check check) {}
 
   /** Called when the scenario has finished. */
   default void over(ReplayResult result) {}

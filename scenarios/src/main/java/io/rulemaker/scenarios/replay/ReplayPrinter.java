@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
+import io.rulemaker.scenarios.Check;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
 import java.time.Instant;
@@ -131,14 +132,14 @@ public final class ReplayPrinter implements ReplayListener {
   }
 
   @Override
-  public void checked(int line, String expected, String actual, boolean met) {
-    if (met) {
-      lines.accept(indent + pad("as expected", WIDTH) + "  " + expected);
+  public void checked(Check check) {
+    if (check.met()) {
+      lines.accept(indent + pad("as expected", WIDTH) + "  " + check.expected());
     } else {
       lines.accept(
-          indent.substring(7) + pad("NOT AS EXPECTED", WIDTH + 7) + "  line " + line + ":");
-      continuation("expected: " + expected);
-      continuation("actual:   " + actual);
+          indent.substring(7) + pad("NOT AS EXPECTED", WIDTH + 7) + "  line " + check.line() + ":");
+      continuation("expected: " + check.expected());
+      continuation("actual:   " + check.actual());
     }
   }
 

@@ -8,7 +8,6 @@ import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scheduler.config.FailureTimeout;
@@ -45,11 +44,8 @@ public final class ScenarioInput {
 
   /** Returns the built-in policies together with those of a scenario. */
   public static PolicySet policies(Scenario scenario) throws ScenarioException {
-    List<PolicySource> sources = sources(scenario);
     try {
-      return sources.isEmpty()
-          ? PolicySet.builtIn()
-          : PolicySet.builtIn().with(UserPolicies.compile(sources));
+      return PolicySet.of(sources(scenario));
     } catch (PolicyException e) {
       throw new ScenarioException(String.join("\n", e.problems()), e);
     }

@@ -321,7 +321,7 @@ class InvariantsTest {
     assertRejected("apart: {resources: [web, app], by: rak}", "'rak' (did you mean 'rack'?)");
     assertRejected("apart: {resources: [web, web]}", "'resources' must list more than 1");
     assertRejected("apart: {resources: web}", "'resources' must list a clone or several");
-    assertRejected("promoted-only-on: {resource: web, nodes: n1}", "promotable resource 'web'");
+    assertRejected("promoted-only-on: {resource: web, nodes: n1}", "'web' is not promotable");
     assertRejected("no-needless-outage: false, must-run: web", "have no effect");
   }
 
