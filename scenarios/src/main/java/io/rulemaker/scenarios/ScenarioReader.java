@@ -9,6 +9,8 @@ import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.Scenario.Quorum;
 import io.rulemaker.scenarios.Scenario.Step;
+import io.rulemaker.scenarios.StepAction.Configure;
+import io.rulemaker.scenarios.StepAction.During;
 import io.rulemaker.scenarios.WrittenInvariants.Position;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.nio.file.Files;
@@ -21,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Reads scenario files. The format is described in {@code scenarios/README.md}. Paths in a scenario
@@ -37,7 +41,24 @@ public final class ScenarioReader {
       String start,
       WrittenTiming timing,
       WrittenInvariants invariants,
-      List<WrittenStep> steps) {}
+      List<WrittenStep> steps) {
+    /** Returns the names of the files and directories that the scenario refers to. */
+    Stream<String> references() {
+      Stream<String> configurations =
+          Stream.concat(
+              Stream.ofNullable(cluster),
+              steps.stream().flatMap(step -> configurations(step.actions())));
+      return Stream.concat(policies.stream(), configurations.filter(each -> !isDocument(each)));
+    }
+
+    private static Stream<String> configurations(List<StepAction> actions) {
+      return actions.stream()
+          .flatMap(
+              each -> each instanceof During during ? during.events().stream() : Stream.of(each))
+          .filter(Configure.class::isInstance)
+          .map(each -> ((Configure) each).document());
+    }
+  }
 
   private record WrittenTiming(
       Duration operation, Duration monitor, Duration fencing, Duration loss, Duration reboot) {}
@@ -53,9 +74,20 @@ public final class ScenarioReader {
    * @throws ScenarioException with a message of the form {@code file:line: problem; remedy}
    */
   public static Scenario read(Path path) throws ScenarioException {
+    return read(path, file -> {});
+  }
+
+  /**
+   * Like {@link #read(Path)}, but also reports the other files and directories that a replay needs.
+   *
+   * @param references receives each path before it is read, even if it does not exist
+   */
+  public static Scenario read(Path path, Consumer<Path> references) throws ScenarioException {
     try {
       YamlFile yaml = YamlFile.read(path);
-      Scenario scenario = bind(path, yaml);
+      Written written = yaml.bind(Written.class);
+      written.references().map(path.toAbsolutePath()::resolveSibling).forEach(references);
+      Scenario scenario = toScenario(path, written, yaml);
       if (scenario.steps().isEmpty() && scenario.invariants().isEmpty()) {
         throw yaml.invalid("/steps", "is required; list at least one step");
       }
@@ -81,9 +113,15 @@ public final class ScenarioReader {
     return word.stripLeading().startsWith("<") || word.contains("\n");
   }
 
-  /** Binds the document of a scenario file. Unlike {@link #read}, accepts one without steps. */
+  /**
+   * Binds the document of a scenario file. Unlike {@link #read(Path)}, accepts one without steps.
+   */
   public static Scenario bind(Path file, YamlFile yaml) throws YamlException {
-    Written written = yaml.bind(Written.class);
+    return toScenario(file, yaml.bind(Written.class), yaml);
+  }
+
+  private static Scenario toScenario(Path file, Written written, YamlFile yaml)
+      throws YamlException {
     String cluster = written.cluster();
     if (cluster == null || cluster.isEmpty()) {
       throw yaml.invalid("/cluster", "is required; specify a CIB file or an inline configuration");

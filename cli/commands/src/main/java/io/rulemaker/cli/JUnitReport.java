@@ -9,9 +9,9 @@ import java.util.List;
 
 /** The results of replays as JUnit XML, with one test case for each scenario or recording. */
 final class JUnitReport {
-  private final Element suite = new Element("testsuite").set("name", "rulemaker replay");
+  private JUnitReport() {}
 
-  void addScenario(ReplayResult result) {
+  static Element ofScenario(ReplayResult result) {
     Element test = testCase(result.file(), result.title());
     for (String warning : result.warnings()) {
       Element property = test.getOrCreateChild("properties").add(new Element("property"));
@@ -21,29 +21,35 @@ final class JUnitReport {
       List<String> verdict = ReplayPrinter.verdict(result);
       addProblem(test, "failure", String.join("\n", verdict.subList(1, verdict.size())));
     }
+    return test;
   }
 
-  void addRecording(Path file, boolean passed) {
+  static Element ofRecording(Path file, boolean passed) {
     Element test = testCase(file.toString(), file.toString());
     if (!passed) {
       addProblem(test, "failure", "the replayed decisions differ from the recorded ones");
     }
+    return test;
   }
 
-  /** Adds a file that could not be replayed. */
-  void addError(Path file, String message) {
-    addProblem(testCase(file.toString(), file.toString()), "error", message);
+  /** Returns the test case of a file that could not be replayed. */
+  static Element ofError(Path file, String message) {
+    Element test = testCase(file.toString(), file.toString());
+    addProblem(test, "error", message);
+    return test;
   }
 
-  String xml() {
-    suite.set("tests", String.valueOf(suite.children().size()));
+  static String xml(List<Element> testCases) {
+    Element suite = new Element("testsuite").set("name", "rulemaker replay");
+    testCases.forEach(test -> suite.add(test.copy()));
+    suite.set("tests", String.valueOf(testCases.size()));
     suite.set("failures", String.valueOf(suite.descendants("failure").size()));
     suite.set("errors", String.valueOf(suite.descendants("error").size()));
     return CibWriter.write(suite);
   }
 
-  private Element testCase(String file, String title) {
-    return suite.add(new Element("testcase")).set("classname", file).set("name", title);
+  private static Element testCase(String file, String title) {
+    return new Element("testcase").set("classname", file).set("name", title);
   }
 
   private static void addProblem(Element test, String kind, String message) {

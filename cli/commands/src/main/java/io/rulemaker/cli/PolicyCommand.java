@@ -210,9 +210,15 @@ final class PolicyCommand {
       @Parameters(
               paramLabel = "DIRECTORY",
               description = "Directory with the policies (.drl) and their tests (.yaml).")
-          Path directory)
-      throws YamlException {
+          Path directory,
+      @Mixin WatchOption watch) {
     output.rejectXml();
+    return watch.run(inputs -> runTests(directory, inputs, output));
+  }
+
+  private static int runTests(Path directory, WatchedInputs inputs, Output output)
+      throws YamlException {
+    inputs.add(directory);
     PolicySet policies = EffectivePolicies.of(List.of(), List.of(directory));
     int passed = 0;
     List<FailedTest> failed = new ArrayList<>();

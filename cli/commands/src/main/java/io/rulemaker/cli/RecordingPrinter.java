@@ -9,7 +9,7 @@ import io.rulemaker.cli.console.Output;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.recording.RecordingException;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.recording.RecordingReader;
 import io.rulemaker.scenarios.recording.RecordingReplay;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
    * Replays a recording with the given custom policies, and returns true if every decision matches
    * the recorded one.
    */
-  boolean run(Path file, List<Path> policies) throws IOException, RecordingException {
+  boolean run(Path file, List<Path> policies) throws IOException, ScenarioException {
     PolicySet policySet = EffectivePolicies.of(List.of(), policies);
     RecordingReplay.Result result;
     try (RecordingReader reader = new RecordingReader(file, output.console::warn)) {

@@ -4,10 +4,11 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.OutputFile;
 import io.rulemaker.common.command.ExitCodes;
@@ -16,7 +17,6 @@ import io.rulemaker.node.https.TimelinePage;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
-import io.rulemaker.scenarios.recording.RecordingException;
 import io.rulemaker.scenarios.recording.RecordingReader;
 import io.rulemaker.scenarios.replay.Replay;
 import io.rulemaker.scenarios.replay.ReplayListener;
@@ -26,7 +26,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -52,8 +55,6 @@ import picocli.CommandLine.Parameters;
       "78:a policy is invalid"
     })
 final class ReplayCommand implements Callable<Integer> {
-  private static final long PROGRESS_INTERVAL_NANOS = 2_000_000_000L;
-
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
@@ -81,8 +82,6 @@ final class ReplayCommand implements Callable<Integer> {
       description = "Write the results to this file as JUnit XML.")
   private Path junit;
 
-  private final JUnitReport report = new JUnitReport();
-
   @Option(
       names = {"--policies", "--policy"},
       paramLabel = "FILE|DIRECTORY",
@@ -91,93 +90,121 @@ final class ReplayCommand implements Callable<Integer> {
               + " May be repeated. Scenarios specify their own policies.")
   private List<Path> policies = new ArrayList<>();
 
+  @Mixin private WatchOption watch;
+
+  /** The latest result of each file, so that {@code --watch} repeats only the affected replays. */
+  private final Map<Path, Replayed> results = new HashMap<>();
+
+  private record Replayed(WatchedInputs inputs, int exitCode, ObjectNode json, Element testCase) {}
+
   @Override
-  public Integer call() throws ScenarioException {
+  public Integer call() {
     output.rejectXml();
+    files(); // Invalid arguments end the command, even with --watch.
+    return watch.run(this::replayAll);
+  }
+
+  private List<Path> files() {
     List<Path> files = paths.stream().flatMap(path -> scenarios(path).stream()).toList();
     if (html != null && files.size() > 1) {
       throw INVALID_ARGUMENT.exception(
           "--html requires exactly one scenario or recording, but %s were given.", files.size());
     }
-    ArrayNode replays = JsonNodeFactory.instance.arrayNode();
-    int passed = 0;
-    for (int i = 0; i < files.size(); i++) {
-      if (i > 0 && !quiet) {
-        output.progress("");
+    for (Path file : files) {
+      if (!policies.isEmpty() && !RecordingReader.isRecording(file)) {
+        throw INVALID_ARGUMENT.exception(
+            "--policies applies only to recordings; add 'policies:' to scenario '%s' instead.",
+            file);
       }
-      passed +=
-          replay(files.get(i), replays.addObject(), new Progress(i + 1, files.size())) ? 1 : 0;
+    }
+    return files;
+  }
+
+  /** Replays the files that have no current result, and returns the highest exit code of all. */
+  private int replayAll(WatchedInputs inputs) {
+    inputs.addValue(this::files);
+    List<Path> files = files();
+    results.keySet().retainAll(Set.copyOf(files));
+    results.values().removeIf(result -> result.inputs().haveChanged());
+    List<Replayed> all = new ArrayList<>();
+    for (Path file : files) {
+      Replayed result = results.computeIfAbsent(file, each -> replay(each, files.size() > 1));
+      inputs.addAll(result.inputs());
+      all.add(result);
     }
     if (files.size() > 1) {
-      output.progress("\n" + passed + " of " + files.size() + " scenarios passed");
+      long passed = all.stream().filter(result -> result.exitCode() == ExitCodes.OK).count();
+      output.progress((quiet ? "\n" : "") + passed + " of " + files.size() + " scenarios passed");
     }
-    writeReport();
-    output.show(replays);
-    return passed == files.size() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    if (junit != null) {
+      writeReport(all);
+    }
+    output.show(all.stream().map(Replayed::json).toList());
+    return all.stream().mapToInt(Replayed::exitCode).max().orElseThrow();
   }
 
-  private boolean replay(Path file, ObjectNode json, Progress progress) throws ScenarioException {
+  /** Replays one file. An error is reported and fails only this file. */
+  private Replayed replay(Path file, boolean oneOfSeveral) {
+    WatchedInputs inputs = new WatchedInputs();
+    inputs.add(file);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    Element testCase;
+    int exitCode;
     try {
-      if (!RecordingReader.isRecording(file)) {
-        return replayScenario(file, json, progress);
+      testCase =
+          RecordingReader.isRecording(file)
+              ? replayRecording(file, inputs, json)
+              : replayScenario(file, inputs, json);
+      exitCode = testCase.child("failure") == null ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    } catch (ScenarioException | RuntimeException e) {
+      exitCode = CommandErrorHandling.report(e, output.console);
+      testCase = JUnitReport.ofError(file, e.getMessage());
+      json.put("file", file.toString()).put("passed", false).put("error", e.getMessage());
+      if (oneOfSeveral) {
+        output.progress("FAILED  " + file + "  (cannot be replayed)");
       }
-      boolean passed = replayRecording(file, json);
-      report.addRecording(file, passed);
-      return passed;
-    } catch (ScenarioException | AdminException e) {
-      // Write the JUnit report even on error. Otherwise a CI server would show a stale report.
-      report.addError(file, e.getMessage());
-      writeReport();
-      throw e;
     }
+    if (oneOfSeveral && !quiet) {
+      output.progress("");
+    }
+    return new Replayed(inputs, exitCode, json, testCase);
   }
 
-  private void writeReport() {
-    try {
-      if (junit != null) {
-        OutputFile.write(junit, report.xml());
-      }
-    } catch (IOException e) {
-      throw AdminException.cannotWrite(junit, e);
-    }
-  }
-
-  private boolean replayRecording(Path file, ObjectNode json) {
+  private Element replayRecording(Path file, WatchedInputs inputs, ObjectNode json)
+      throws ScenarioException {
+    policies.forEach(inputs::add);
+    Preloader.await();
     try {
       boolean same = new RecordingPrinter(output, quiet || html != null, json).run(file, policies);
       if (html != null) {
         writePage(file.getFileName().toString(), ReplayTimeline.ofRecording(file), null, json);
       }
-      return same;
-    } catch (RecordingException e) {
-      throw INVALID_INPUT.exception(e);
+      return JUnitReport.ofRecording(file, same);
     } catch (IOException e) {
       throw AdminException.cannotRead(file, e);
     }
   }
 
-  private boolean replayScenario(Path file, ObjectNode json, Progress progress)
+  private Element replayScenario(Path file, WatchedInputs inputs, ObjectNode json)
       throws ScenarioException {
-    if (!policies.isEmpty()) {
-      throw INVALID_ARGUMENT.exception(
-          "--policies applies only to recordings; add 'policies:' to scenario '%s' instead.", file);
-    }
-    Scenario scenario = ScenarioReader.read(file);
+    Scenario scenario = ScenarioReader.read(file, inputs::add);
+    Preloader.await();
     ReplayResult result;
     if (html != null) {
       ReplayTimeline timeline = new ReplayTimeline(json);
       result = Replay.run(scenario, timeline);
       writePage(result.title(), timeline.timeline(), json, json);
     } else if (output.isText()) {
-      result = Replay.run(scenario, quiet ? progress : new ReplayPrinter(output::progress));
+      ReplayListener printer =
+          quiet ? new ReplayListener() {} : new ReplayPrinter(output::progress);
+      result = Replay.run(scenario, printer);
     } else {
       result = Replay.run(scenario, new ReplayJson(json));
     }
     if (quiet || html != null) {
       ReplayPrinter.verdict(result).forEach(output::progress);
     }
-    report.addScenario(result);
-    return result.passed();
+    return JUnitReport.ofScenario(result);
   }
 
   private void writePage(String title, Timeline timeline, JsonNode steps, ObjectNode json) {
@@ -188,6 +215,14 @@ final class ReplayCommand implements Callable<Integer> {
     }
     json.put("html", html.toString());
     output.progress("Wrote " + html);
+  }
+
+  private void writeReport(List<Replayed> all) {
+    try {
+      OutputFile.write(junit, JUnitReport.xml(all.stream().map(Replayed::testCase).toList()));
+    } catch (IOException e) {
+      throw AdminException.cannotWrite(junit, e);
+    }
   }
 
   private static List<Path> scenarios(Path path) {
@@ -207,26 +242,6 @@ final class ReplayCommand implements Callable<Integer> {
       return found;
     } catch (IOException e) {
       throw AdminException.cannotRead(path, e);
-    }
-  }
-
-  /** Periodically reports the progress of a long replay when running on a terminal. */
-  private final class Progress implements ReplayListener {
-    private final int number;
-    private final int of;
-    private long nextNs = System.nanoTime() + PROGRESS_INTERVAL_NANOS;
-
-    Progress(int number, int of) {
-      this.number = number;
-      this.of = of;
-    }
-
-    @Override
-    public void step(long timeMs, int step, String title) {
-      if (System.console() != null && System.nanoTime() >= nextNs) {
-        nextNs = System.nanoTime() + PROGRESS_INTERVAL_NANOS;
-        output.console.error("... scenario " + number + " of " + of + ", step " + step);
-      }
     }
   }
 }

@@ -7,7 +7,7 @@ import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.scenarios.Scenario;
-import io.rulemaker.scenarios.recording.RecordingException;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.recording.RecordingReader;
 import io.rulemaker.scenarios.virtual.Timing;
 import java.io.IOException;
@@ -24,7 +24,7 @@ final class ReplayTimeline extends ReplayJson {
     super(replay);
   }
 
-  static Timeline ofRecording(Path file) throws IOException, RecordingException {
+  static Timeline ofRecording(Path file) throws IOException, ScenarioException {
     TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
     try (RecordingReader reader = new RecordingReader(file, notice -> {})) {
       for (var line = reader.next(); line != null; line = reader.next()) {

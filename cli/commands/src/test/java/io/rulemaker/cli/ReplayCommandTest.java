@@ -189,4 +189,24 @@ class ReplayCommandTest {
     assertEquals(ExitCodes.PROBLEM_FOUND, replayPolicy(rule));
     assertTrue(out.toString().matches("(?s)FAILED.*@EndangersData.*"), out.toString());
   }
+
+  @Test
+  void continuesAfterScenarioWithInvalidPolicy() throws IOException {
+    String valid = SCENARIO.replace("NODE", "n1");
+    Files.writeString(directory.resolve("a.yaml"), valid + "inline-policies: {p.drl: rule}\n");
+    Files.writeString(directory.resolve("b.yaml"), valid);
+    Console console = new Console(new PrintWriter(out), new PrintWriter(err));
+
+    int exitCode = Main.run(new String[] {"replay", "-q", directory.toString()}, console);
+    assertEquals(ExitCodes.BAD_CONFIGURATION, exitCode);
+    assertTrue(err.toString().contains("p.drl:1"), err.toString());
+    String expected = "FAILED  .*a.yaml.*\nPASSED  one node.*\n\n1 of 2 scenarios passed\n";
+    assertTrue(out.toString().matches(expected), out.toString());
+
+    out.getBuffer().setLength(0);
+    Main.run(new String[] {"replay", "--json", directory.toString()}, console);
+    JsonNode replays = new ObjectMapper().readTree(out.toString());
+    assertEquals(List.of("false", "true"), replays.findValuesAsText("passed"));
+    assertTrue(replays.at("/0/error").asText().contains("p.drl:1"), out.toString());
+  }
 }

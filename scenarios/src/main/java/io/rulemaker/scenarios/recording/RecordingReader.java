@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.recording;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.common.IoErrors;
 import io.rulemaker.controller.Recording;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import io.rulemaker.transport.WireFormat.WireException;
@@ -39,21 +40,21 @@ public final class RecordingReader implements AutoCloseable {
    * Opens a recording.
    *
    * @param notices receives non-fatal notices, one line each
-   * @throws RecordingException if the file is not a recording that this version can read
+   * @throws ScenarioException if the file is not a recording that this version can read
    */
-  public RecordingReader(Path file, Consumer<String> notices) throws RecordingException {
+  public RecordingReader(Path file, Consumer<String> notices) throws ScenarioException {
     this.file = file;
     this.notices = notices;
     try {
       this.in = open(file);
     } catch (NoSuchFileException e) {
-      throw new RecordingException(file + ": no such file", e);
+      throw new ScenarioException(file + ": no such file", e);
     } catch (IOException e) {
-      throw new RecordingException(file + ": cannot read: " + IoErrors.reason(e), e);
+      throw new ScenarioException(file + ": cannot read: " + IoErrors.reason(e), e);
     }
     try {
       this.header = readHeader();
-    } catch (RecordingException e) {
+    } catch (ScenarioException e) {
       try {
         in.close();
       } catch (IOException suppressed) {
@@ -90,7 +91,7 @@ public final class RecordingReader implements AutoCloseable {
     return header;
   }
 
-  private RecordingHeader readHeader() throws RecordingException {
+  private RecordingHeader readHeader() throws ScenarioException {
     byte[] line = nextLine();
     RecordingHeader read;
     try {
@@ -105,29 +106,29 @@ public final class RecordingReader implements AutoCloseable {
       String problem =
           "unsupported recording schema %s: expected 1 to %s; replay it with the version that"
               + " wrote it (%s)";
-      throw new RecordingException(
+      throw new ScenarioException(
           place() + ": " + problem.formatted(read.schema(), RecordingHeader.SCHEMA, read.by()),
           null);
     }
     return read;
   }
 
-  private RecordingException notARecording(Exception cause) {
-    return new RecordingException(
+  private ScenarioException notARecording(Exception cause) {
+    return new ScenarioException(
         file + ":1: not a recording; expected a file written by 'rulemaker record'", cause);
   }
 
   /** Returns an exception that reports the most recently read line as corrupt. */
-  RecordingException corrupt(String problem, Throwable cause) {
-    return new RecordingException(place() + ": corrupt recording: " + problem, cause);
+  ScenarioException corrupt(String problem, Throwable cause) {
+    return new ScenarioException(place() + ": corrupt recording: " + problem, cause);
   }
 
   /**
    * Returns the next entry, or null at the end of the recording.
    *
-   * @throws RecordingException if the entry is corrupt
+   * @throws ScenarioException if the entry is corrupt
    */
-  public Recording next() throws RecordingException {
+  public Recording next() throws ScenarioException {
     byte[] line;
     while ((line = nextLine()) != null) {
       try {
@@ -149,7 +150,7 @@ public final class RecordingReader implements AutoCloseable {
   }
 
   /** Returns the next complete line without its terminator, or null if there is none. */
-  private byte[] nextLine() throws RecordingException {
+  private byte[] nextLine() throws ScenarioException {
     if (atEnd) {
       return null;
     }

@@ -6,6 +6,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.SegmentBegun;
 import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
@@ -66,9 +67,9 @@ public final class RecordingReplay {
   /**
    * Recomputes all decisions.
    *
-   * @throws RecordingException if the recording is corrupt
+   * @throws ScenarioException if the recording is corrupt
    */
-  public Result run(RecordingReader reader) throws RecordingException {
+  public Result run(RecordingReader reader) throws ScenarioException {
     Recording next;
     while ((next = reader.next()) != null) {
       try {

@@ -11,6 +11,7 @@ import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.fixtures.GoldenFile;
+import io.rulemaker.scenarios.ScenarioException;
 import java.io.File;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ class RecordingReaderTest {
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(2, "nonsense");
     Files.write(file, lines);
-    RecordingException e = assertThrows(RecordingException.class, () -> count(file));
+    ScenarioException e = assertThrows(ScenarioException.class, () -> count(file));
     assertTrue(e.getMessage().startsWith(file + ":3: corrupt recording: "), e.getMessage());
     assertFalse(e.getMessage().contains("\n"));
   }
@@ -122,7 +123,7 @@ class RecordingReaderTest {
     assertEquals(1, notices.size(), notices.toString());
     lines.set(0, lines.get(0).replace("\"schema\":1", "\"schema\":2"));
     Files.write(file, lines);
-    String message = assertThrows(RecordingException.class, () -> count(file)).getMessage();
+    String message = assertThrows(ScenarioException.class, () -> count(file)).getMessage();
     assertTrue(message.contains("unsupported recording schema 2"), message);
   }
 
@@ -131,7 +132,7 @@ class RecordingReaderTest {
     Path file = Files.writeString(directory.resolve("s.yaml"), "title: a scenario\n");
     assertFalse(RecordingReader.isRecording(file));
     assertFalse(RecordingReader.isRecording(directory.resolve("missing")));
-    assertThrows(RecordingException.class, () -> count(file));
+    assertThrows(ScenarioException.class, () -> count(file));
   }
 
   @Test
@@ -139,7 +140,7 @@ class RecordingReaderTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "lists the open files in /proc")
   void closesFileWithInvalidHeader() throws Exception {
     Path file = Files.writeString(directory.resolve("r.jsonl"), "nonsense\n").toRealPath();
-    assertThrows(RecordingException.class, () -> count(file));
+    assertThrows(ScenarioException.class, () -> count(file));
     for (File descriptor : new File("/proc/self/fd").listFiles()) {
       assertNotEquals(file.toString(), descriptor.getCanonicalPath());
     }

@@ -6,7 +6,7 @@ import io.rulemaker.controller.Recording;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.recording.RecordingException;
+import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.recording.RecordingHeader;
 import io.rulemaker.scenarios.recording.RecordingReader;
 import io.rulemaker.scenarios.recording.RecordingReplay;
@@ -79,7 +79,7 @@ record RecordingFuzzer(
       }
       try (RecordingReader reader = new RecordingReader(file, notice -> {})) {
         new RecordingReplay(PolicySet.builtIn(), this).run(reader);
-      } catch (RecordingException e) {
+      } catch (ScenarioException e) {
         if (e.getMessage().lines().count() != 1) {
           throw new InvariantViolation(
               "the error message spans several lines: '" + e.getMessage() + "'");

@@ -30,7 +30,7 @@ public final class CommandErrorHandling {
     commandLine.setParameterExceptionHandler(
         (exception, arguments) -> usageError(exception, console));
     commandLine.setExecutionExceptionHandler(
-        (exception, line, result) -> failure(exception, console));
+        (exception, line, result) -> report(exception, console));
     commandLine.setExecutionStrategy(
         result -> {
           if (!result.hasSubcommand()
@@ -66,7 +66,8 @@ public final class CommandErrorHandling {
     return ExitCodes.USAGE;
   }
 
-  private static int failure(Exception exception, Console console) {
+  /** Prints the message of an error, and returns its exit code. */
+  public static int report(Exception exception, Console console) {
     int exitCode = exitCode(exception);
     boolean expected = exception instanceof CommandFailure || exception instanceof AdminException;
     if (exitCode == ExitCodes.INTERNAL && !expected) {
